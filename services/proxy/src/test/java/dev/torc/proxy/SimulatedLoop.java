@@ -5,10 +5,13 @@ import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
+import dev.torc.transport.SocketInfo;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.BiConsumer;
 
@@ -21,7 +24,10 @@ final class SimulatedLoop implements EventLoop {
     private final BiConsumer<InetSocketAddress, Socket> connected;
     private final List<Socket> sockets = new ArrayList<>();
     private final List<Runnable> tasks = new ArrayList<>();
+    private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNs));
     private long nowNs = 1;
+
+    private record Timer(Runnable task, long dueNs) {}
 
     /** @param connected gets the other end of each connection that the proxy opens */
     SimulatedLoop(Random random, BiConsumer<InetSocketAddress, Socket> connected) {
@@ -111,33 +117,13 @@ final class SimulatedLoop implements EventLoop {
         }
 
         @Override
-        public String remoteAddress() {
-            return peer;
-        }
-
-        @Override
-        public String localAddress() {
-            return "127.0.0.1:1";
-        }
-
-        @Override
-        public boolean isLocal() {
-            return true;
-        }
-
-        @Override
-        public boolean isUnix() {
-            return false;
+        public SocketInfo socket() {
+            return new SocketInfo(-1, peer, "127.0.0.1:1", true, false, false);
         }
 
         @Override
         public boolean isTls() {
             return false;
-        }
-
-        @Override
-        public int fd() {
-            return -1;
         }
 
         @Override
@@ -185,6 +171,9 @@ final class SimulatedLoop implements EventLoop {
         if (!sockets.isEmpty()) {
             sockets.get(random.nextInt(sockets.size())).turn();
         }
+        while (!timers.isEmpty() && timers.peek().dueNs <= nowNs) {
+            timers.remove().task.run();
+        }
     }
 
     @Override
@@ -212,6 +201,6 @@ final class SimulatedLoop implements EventLoop {
 
     @Override
     public void schedule(Runnable task, long delayNs) {
-        throw new UnsupportedOperationException("the proxy has no timers");
+        timers.add(new Timer(task, nowNs + delayNs));
     }
 }

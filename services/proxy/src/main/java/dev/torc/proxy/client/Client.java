@@ -125,7 +125,8 @@ class Client implements ConnectionHandler {
     }
 
     /** Returns the user of the nodes that the client has logged in as; null for a tenant of the proxy's own. */
-    @Nullable User user() {
+    @Nullable
+    User user() {
         Tenant tenant = state.tenant();
         return tenant == null ? null : tenant.user();
     }
@@ -347,10 +348,14 @@ class Client implements ConnectionHandler {
         return !queue.isEmpty();
     }
 
-    /** Answers the current command with an error. Returns true, since the command need not be repeated. */
-    boolean refuse(String error) {
-        queue.answer(Answer.error(error));
+    /** Answers the current command. Returns true, since the command need not be repeated. */
+    boolean answer(byte[] reply) {
+        queue.answer(reply);
         return true;
+    }
+
+    boolean refuse(String error) {
+        return answer(Answer.error(error));
     }
 
     boolean refuse(ErrorReply error) {

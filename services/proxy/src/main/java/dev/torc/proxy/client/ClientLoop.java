@@ -11,11 +11,9 @@ import dev.torc.proxy.topology.Placement;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +33,6 @@ public final class ClientLoop {
     /** Time for which connections to a node that lost its keys stay open, so that pending requests can be answered. */
     private static final long RETIRE_NS = 1_000_000_000;
 
-    private record Timer(long dueNs, Runnable action) {}
-
     private final EventLoop loop;
     private final ProxyState proxy;
     private final LoopMemory memory;
@@ -47,12 +43,10 @@ public final class ClientLoop {
     private final WarmUp warmUp;
     private final @Nullable HotKeys hotKeys;
     private final MemcachedDispatcher memcached;
-    private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueNs));
     private final LoopStats stats;
     private final Set<Tracking> tracking = new LinkedHashSet<>();
     private final Set<Subscriptions> subscribers = new LinkedHashSet<>();
     private Placement placement;
-    private long nextCheckNs;
     private long nextTrackingCheckNs;
 
     public ClientLoop(EventLoop loop, ProxyState proxy, LoopMemory memory) {
@@ -67,8 +61,7 @@ public final class ClientLoop {
         this.warmUp = new WarmUp(this);
         int hot = proxy.settings().hotKeys();
         this.hotKeys = hot == 0 ? null : new HotKeys(this, proxy.written(), hot);
-        this.nextCheckNs = System.nanoTime();
-        this.nextTrackingCheckNs = nextCheckNs;
+        this.nextTrackingCheckNs = System.nanoTime();
     }
 
     /**
@@ -104,30 +97,20 @@ public final class ClientLoop {
 
     /** Runs housekeeping. Returns after how many nanoseconds to run it again. */
     public long tick(long nowNs) {
-        Timer next;
-        while ((next = timers.peek()) != null && next.dueNs <= nowNs) {
-            timers.remove();
-            next.action.run();
+        links.check(nowNs);
+        if (hotKeys != null) {
+            hotKeys.check();
         }
-        if (nowNs - nextCheckNs >= 0) {
-            nextCheckNs = nowNs + CHECK_NS;
-            links.check(nowNs);
-            if (hotKeys != null) {
-                hotKeys.check();
-            }
-            if (!tracking.isEmpty() && nowNs - nextTrackingCheckNs >= 0) {
-                nextTrackingCheckNs = nowNs + TRACKING_CHECK_NS;
-                List.copyOf(tracking).forEach(Tracking::check);
-            }
+        if (!tracking.isEmpty() && nowNs - nextTrackingCheckNs >= 0) {
+            nextTrackingCheckNs = nowNs + TRACKING_CHECK_NS;
+            List.copyOf(tracking).forEach(Tracking::check);
         }
-        next = timers.peek();
-        return Math.max(1, Math.min(nextCheckNs, next == null ? Long.MAX_VALUE : next.dueNs) - nowNs);
+        return CHECK_NS;
     }
 
     /** Runs an action on this loop after a delay. */
     void later(long delayNs, Runnable action) {
-        timers.add(new Timer(nowNs() + delayNs, action));
-        loop.hurryHousekeeping();
+        loop.schedule(action, delayNs);
     }
 
     /** Applies a new placement of the keys. */
@@ -223,7 +206,8 @@ public final class ClientLoop {
     }
 
     /** Returns the loop's hot keys, or null if the proxy keeps none. */
-    @Nullable HotKeys hotKeys() {
+    @Nullable
+    HotKeys hotKeys() {
         return hotKeys;
     }
 

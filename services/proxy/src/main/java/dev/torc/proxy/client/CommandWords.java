@@ -9,6 +9,8 @@ import dev.torc.protocol.request.Requests;
  * a loop.
  */
 final class CommandWords implements Arguments {
+    private static final int CRLF = '\r' | '\n' << 8;
+
     private final Requests requests;
     private int first;
     private int count;
@@ -35,8 +37,20 @@ final class CommandWords implements Arguments {
         boolean asItCame = address(0) < end
                 && start >= before
                 && Memory.getByte(start) == '*'
-                && Memory.getByte(start + countLine) == '$';
+                && Memory.getByte(start + countLine) == '$'
+                && Memory.getShort(start + countLine - 2) == CRLF
+                && hasLineEnds();
         length = asItCame ? (int) (end - start) : 0;
+    }
+
+    /** Whether CRLF surrounds each word. The parser does not check that, but whoever reads a kept request needs it. */
+    private boolean hasLineEnds() {
+        for (int i = 0; i < count; i++) {
+            if (Memory.getShort(address(i) - 2) != CRLF || Memory.getShort(address(i) + length(i)) != CRLF) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static int digits(int number) {

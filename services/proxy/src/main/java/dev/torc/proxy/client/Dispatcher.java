@@ -50,7 +50,7 @@ final class Dispatcher {
         this.words = new CommandWords(loop.requests());
         this.encoder = new Encoder(loop.memory().pool());
         this.local = new LocalCommands(loop);
-        this.routes = Route.of(commands, local.names());
+        this.routes = Route.of(commands, LocalCommands.NAMES);
         this.splitter = new Splitter(loop, this);
     }
 
@@ -151,8 +151,7 @@ final class Dispatcher {
                         : send(client, spec, ClientRequest.ANY_GROUP, null);
             case SPLIT -> {
                 if (loop.placement().hasFormer() && MultiFetch.standsForGet(spec, words)) {
-                    client.queue().answer(MultiFetch.askAlone(words, client.state().resp3));
-                    yield true;
+                    yield client.answer(MultiFetch.askAlone(words, client.state().resp3));
                 }
                 int group = keys.of(spec, words, client);
                 yield group == KeyGroups.SEVERAL
@@ -197,11 +196,10 @@ final class Dispatcher {
     /** Sends a command in the bytes that the client has sent. */
     private boolean send(Client client, CommandSpec spec, int group, @Nullable BlockingCommand blocking) {
         HotKeys hot = loop.hotKeys();
-        if (hot != null && spec.name().equals("get") && !client.tracking().isOn() && client.user() == null) {
+        if (hot != null && spec.fullName().equals("get") && !client.tracking().isOn() && client.user() == null) {
             byte[] known = hot.get(client, words.address(1), words.length(1), group);
             if (known != null) {
-                client.queue().answer(known);
-                return true;
+                return client.answer(known);
             }
         }
         boolean alone = blocking != null;
@@ -218,12 +216,8 @@ final class Dispatcher {
         request.keyWord = Math.max(0, spec.firstKey());
         request.alone = alone;
         request.written = hot == null ? null : keys.written(spec, words);
-        if (loop.placement().hasFormer()) {
-            request.mayWarmUp = spec.name().equals("get");
-            if (spec.isWrite()) {
-                loop.warmUp().forget(client, words, keys.positions(spec, words));
-            }
-        }
+        request.mayWarmUp = loop.placement().hasFormer() && spec.fullName().equals("get");
+        loop.warmUp().forget(client, spec, words);
         if (blocking != null) {
             request.blocking = blocking;
             request.repliesBefore = blocking.questions();
@@ -314,12 +308,14 @@ final class Dispatcher {
     }
 
     /** Sends a request once more. Returns null, or the reason why it cannot be sent now. */
-    @Nullable String sendAgain(Client client, ClientRequest request) {
+    @Nullable
+    String sendAgain(Client client, ClientRequest request) {
         BlockingCommand blocking = request.blocking;
         if (request.asking || blocking != null) {
             int asking = request.asking ? 1 : 0;
             if (request.asking) {
                 request.asking = false;
+                request.keyWord = 0;
                 encoder.command(1).word("ASKING");
             }
             if (blocking == null) {
@@ -345,7 +341,8 @@ final class Dispatcher {
     }
 
     /** Returns the server that answers while a request's own server cannot be reached; null if there is none. */
-    @Nullable NodeAddress standIn(ClientRequest request) {
+    @Nullable
+    NodeAddress standIn(ClientRequest request) {
         return request.address() == 0 ? null : standIn(request, request.address());
     }
 

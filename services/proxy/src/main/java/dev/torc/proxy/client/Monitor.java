@@ -29,18 +29,30 @@ final class Monitor {
             client.refuse(Errors.CLUSTER_DOWN);
         } else if (!isOn()) {
             encoder.command(1).word("MONITOR");
-            loop.placement().shards().forEach(shard -> watch(shard, encoder));
+            for (Shard shard : loop.placement().shards()) {
+                if (!watch(shard, encoder)) {
+                    break;
+                }
+            }
             encoder.clear();
         }
     }
 
-    private void watch(Shard shard, Encoder command) {
-        NodeLink link = command.isComplete() ? client.links().open(shard.primary(), client.linkKind()) : null;
-        if (link == null || !link.tell(command.address(), command.length())) {
+    /** Returns false if MONITOR has failed. */
+    private boolean watch(Shard shard, Encoder command) {
+        if (shard.primary().resolved() == null) {
             client.breakOff("a node that it monitors cannot be reached");
-            return;
+            return false;
         }
-        links.add(link);
+        NodeLink link = command.isComplete() ? client.links().open(shard.primary(), client.linkKind()) : null;
+        if (link != null) {
+            links.add(link);
+        }
+        if (link == null || !link.tell(command.address(), command.length())) {
+            close();
+            client.refuse("OOM the proxy has no memory or no socket left for MONITOR");
+            return false;
+        }
         link.expectOnlyMessages();
         link.listen(this::show);
         link.whenClosed(() -> {
@@ -48,6 +60,7 @@ final class Monitor {
                 client.breakOff("a node that it monitors was lost");
             }
         });
+        return true;
     }
 
     private void show(long address, int length) {

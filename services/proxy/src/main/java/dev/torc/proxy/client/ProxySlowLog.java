@@ -2,10 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.server.CommandLogCommands;
 import dev.torc.commands.feature.server.CommandLogCommands.Question;
-import dev.torc.commands.feature.stats.CommandLog;
-import dev.torc.commands.feature.stats.LoggedCommand;
 import dev.torc.protocol.reply.Reply;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -34,17 +31,10 @@ final class ProxySlowLog {
             List<SlowRequests.Entry> entries =
                     slow.latest(own, question.count() < 0 ? Long.MAX_VALUE : question.count());
             reply.array(entries.size());
-            entries.forEach(entry -> write(entry, reply));
+            for (SlowRequests.Entry entry : entries) {
+                CommandLogCommands.write(entry.logged(), 1, reply);
+                reply.bulk(entry.times());
+            }
         }
-    }
-
-    private static void write(SlowRequests.Entry entry, Reply reply) {
-        List<byte[]> words = entry.words().stream()
-                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
-                .toList();
-        LoggedCommand command = new LoggedCommand(entry.atSeconds(), words, entry.client(), entry.clientName());
-        CommandLogCommands.write(new CommandLog.Entry(entry.id(), entry.totalUs(), command), 1, reply);
-        reply.bulk("queue_us=" + entry.queueUs() + " network_us=" + entry.networkUs() + " node_us=" + entry.nodeUs()
-                + " node=" + entry.node() + " user=" + Tenant.nameOf(entry.tenant()));
     }
 }

@@ -6,6 +6,7 @@ import dev.torc.protocol.client.ReplyScanner;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.proxy.link.Bytes;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the replies to all parts of a command, one behind the other. */
 final class Replies implements Merge {
@@ -45,6 +46,11 @@ final class Replies implements Merge {
         boolean written = rule.write(this, output);
         release();
         return written;
+    }
+
+    @Override
+    public int heldBytes() {
+        return bytes.length();
     }
 
     @Override
@@ -141,6 +147,11 @@ final class Replies implements Merge {
     /** Returns the content of a bulk string, one character for each byte. */
     static String text(long bulk) {
         return Memory.toLatin1(firstElement(bulk), (int) number(bulk));
+    }
+
+    /** Returns the text of an error reply, or null for any other reply. */
+    static @Nullable String error(String reply) {
+        return reply.startsWith("-") ? reply.substring(1, reply.length() - 2) : null;
     }
 
     /** Returns the address behind a bulk string. */

@@ -288,7 +288,7 @@ final class RequestQueue {
         loop.stats().answered(ns);
         long slowMs = loop.settings().slowMs();
         if (slowMs >= 0 && ns >= slowMs * MS) {
-            keepSlow(request, ns);
+            loop.proxy().slow().add(request, client, ns);
         }
         finish(request, address, length);
         goOn();
@@ -327,20 +327,6 @@ final class RequestQueue {
     private static boolean isNull(long address, int length) {
         int type = Memory.getByte(address);
         return type == '_' || type == '$' && length == 5;
-    }
-
-    private void keepSlow(ClientRequest request, long ns) {
-        long atNode = request.answerNs();
-        long network = Math.min(atNode, request.networkNs());
-        loop.proxy()
-                .slow()
-                .add(
-                        RequestText.words(request.address(), request.length()),
-                        client,
-                        request.node(),
-                        (ns - atNode) / 1_000,
-                        network / 1_000,
-                        (atNode - network) / 1_000);
     }
 
     void failed(ClientRequest request, Fate fate, String why) {
@@ -461,13 +447,12 @@ final class RequestQueue {
         size--;
         unblock();
         Merge merge = request.merge;
-        int before = output.length();
         Bytes to = request.muted ? new Bytes(loop.memory().pool()) : output;
         boolean written = merge == null ? to.append(address, length) : merge.add(address, length, to);
         if (request.muted) {
             to.release();
         }
-        gatheredBytes = output.length() == before ? gatheredBytes + length : 0;
+        gatheredBytes = merge == null ? 0 : merge.heldBytes();
         if (!written) {
             client.breakOff("there is no memory for its replies");
         }

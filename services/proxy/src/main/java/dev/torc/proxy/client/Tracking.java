@@ -1,19 +1,17 @@
 package dev.torc.proxy.client;
 
 import dev.torc.memory.Memory;
-import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.NodeLink;
-import dev.torc.proxy.link.Request;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +33,7 @@ final class Tracking {
     /**
      * Commands that turned tracking on, sent on each new connection. CLIENT TRACKING ON adds prefixes to earlier ones.
      */
-    private final List<byte[]> commands = new ArrayList<>();
+    private final List<List<String>> commands = new ArrayList<>();
 
     private final List<String> options = new ArrayList<>();
     private final List<String> prefixes = new ArrayList<>();
@@ -68,24 +66,17 @@ final class Tracking {
         }
         if (words.is(2, "off") && words.count() == 3) {
             close();
-            client.queue().answer(Answer.OK);
-            return true;
+            return client.answer(Answer.OK);
         }
-        String problem = null;
-        for (int i = 3; i < words.count(); i++) {
-            if (words.is(i, "redirect")) {
-                problem =
-                        "ERR REDIRECT is not served by the proxy (expected: HELLO 3, and messages on this connection)";
-            }
+        if (IntStream.range(3, words.count()).anyMatch(i -> words.is(i, "redirect"))) {
+            return client.refuse(
+                    "ERR REDIRECT is not served by the proxy (expected: HELLO 3, and messages on this connection)");
         }
-        if (problem == null && !client.state().resp3) {
-            problem = "ERR CLIENT TRACKING through the proxy needs RESP3 (expected: HELLO 3 ahead of it)";
+        if (!client.state().resp3) {
+            return client.refuse("ERR CLIENT TRACKING through the proxy needs RESP3 (expected: HELLO 3 ahead of it)");
         }
-        if (problem == null && loop.placement().shards().isEmpty()) {
-            problem = Errors.CLUSTER_DOWN.text();
-        }
-        if (problem != null) {
-            return client.refuse(problem);
+        if (loop.placement().shards().isEmpty()) {
+            return client.refuse(Errors.CLUSTER_DOWN);
         }
         turnOn(words);
         return true;
@@ -93,9 +84,8 @@ final class Tracking {
 
     /** Turns tracking on. The nodes check the options: one node's refusal is the reply. */
     private void turnOn(CommandWords words) {
-        byte[] command = RespClient.encode(IntStream.range(0, words.count())
-                .mapToObj(i -> Memory.toArray(words.address(i), words.length(i)))
-                .toList());
+        List<String> command =
+                IntStream.range(0, words.count()).mapToObj(words::text).toList();
         List<String> more = new ArrayList<>();
         List<String> morePrefixes = new ArrayList<>();
         for (int i = 3; i < words.count(); i++) {
@@ -105,35 +95,36 @@ final class Tracking {
                 more.add(words.text(i).toLowerCase(Locale.ROOT));
             }
         }
+        List<NodeAddress> nodes =
+                more.contains("bcast") ? primaries() : primaries().subList(0, 1);
         refusal = null;
-        unanswered = 1;
-        Runnable whenAnswered = () -> turnedOn(command, more, morePrefixes);
-        for (NodeAddress node :
-                more.contains("bcast") ? primaries() : primaries().subList(0, 1)) {
+        unanswered = nodes.size();
+        Consumer<@Nullable String> answered = error -> {
+            refusal = error == null ? refusal : error;
+            if (--unanswered == 0) {
+                turnedOn(command, more, morePrefixes);
+            }
+        };
+        client.waitForNode();
+        for (NodeAddress node : nodes) {
             NodeLink link = link(node);
-            unanswered++;
-            if (link == null || !link.send(new Setup(link, whenAnswered), command, 0)) {
-                refusal = "ERR " + node + " cannot be reached";
-                unanswered--;
+            if (link == null
+                    || !link.ask(
+                            command,
+                            reply -> answered.accept(Replies.error(reply)),
+                            why -> answered.accept("ERR " + why))) {
+                answered.accept("ERR " + node + " cannot be reached");
             }
         }
-        client.waitForNode();
-        answered(whenAnswered);
     }
 
-    private void answered(Runnable whenAllAre) {
-        if (--unanswered == 0) {
-            whenAllAre.run();
-        }
-    }
-
-    private void turnedOn(byte[] command, List<String> more, List<String> morePrefixes) {
+    private void turnedOn(List<String> command, List<String> more, List<String> morePrefixes) {
         if (client.isEnding()) {
             return;
         }
         boolean wasOn = isOn();
         if (refusal == null) {
-            if (commands.stream().noneMatch(known -> Arrays.equals(known, command))) {
+            if (!commands.contains(command)) {
                 commands.add(command);
             }
             more.stream().filter(option -> !options.contains(option)).forEach(options::add);
@@ -151,41 +142,6 @@ final class Tracking {
 
     private List<NodeAddress> primaries() {
         return loop.placement().shards().stream().map(Shard::primary).distinct().toList();
-    }
-
-    /** Turns tracking on for a connection, which is of no use if the node refuses. */
-    private final class Setup extends Request {
-        private final NodeLink on;
-        private final @Nullable Runnable whenAnswered;
-
-        /** @param whenAnswered null if the client already has its reply */
-        Setup(NodeLink on, @Nullable Runnable whenAnswered) {
-            this.on = on;
-            this.whenAnswered = whenAnswered;
-        }
-
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-            String error = Memory.getByte(address) == '-' ? Memory.toLatin1(address + 1, replyLength - 3) : null;
-            if (whenAnswered != null) {
-                refusal = error == null ? refusal : error;
-                answered(whenAnswered);
-            } else if (error != null) {
-                on.close();
-            } else if (broadcasts()) {
-                allChanged(); // changes before this moment were not reported
-            }
-        }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
-            if (whenAnswered != null) {
-                refusal = "ERR " + why;
-                answered(whenAnswered);
-            }
-        }
     }
 
     // ---- what the client says of it
@@ -239,7 +195,8 @@ final class Tracking {
     // ---- connections
 
     /** Returns the client's connection to a node, or null if it cannot be opened now. */
-    @Nullable NodeLink link(NodeAddress node) {
+    @Nullable
+    NodeLink link(NodeAddress node) {
         NodeLink known = links.get(node);
         if (known != null && known.isUsable()) {
             return known;
@@ -252,13 +209,22 @@ final class Tracking {
         link.expectAnswers();
         link.listen((address, length) -> push(Memory.toArray(address, length)));
         link.whenClosed(() -> lost(node, link));
-        for (byte[] command : commands) {
-            if (!link.send(new Setup(link, null), command, 0)) {
+        for (List<String> command : commands) {
+            if (!link.ask(command, reply -> setUp(link, reply), _ -> {})) {
                 link.close();
                 return null;
             }
         }
         return link;
+    }
+
+    /** Takes the reply to CLIENT TRACKING on a new connection, which is of no use if the node refuses. */
+    private void setUp(NodeLink link, String reply) {
+        if (reply.startsWith("-")) {
+            link.close();
+        } else if (broadcasts()) {
+            allChanged(); // changes before this moment were not reported
+        }
     }
 
     private void push(byte[] message) {

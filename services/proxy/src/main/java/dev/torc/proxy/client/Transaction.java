@@ -56,7 +56,7 @@ final class Transaction {
     }
 
     static boolean controls(CommandSpec spec) {
-        return switch (spec.name()) {
+        return switch (spec.fullName()) {
             case "multi", "exec", "discard", "watch", "quit", "reset" -> true;
             default -> false;
         };
@@ -93,16 +93,15 @@ final class Transaction {
         refused |= open;
     }
 
-    void begin() {
+    boolean begin() {
         if (open) {
-            client.refuse(Errors.NESTED_MULTI);
-            return;
+            return client.refuse(Errors.NESTED_MULTI);
         }
         open = true;
         readOnly = true;
         demandsFreshness = false;
         commands.command(1).word("MULTI");
-        client.queue().answer(Answer.OK);
+        return client.answer(Answer.OK);
     }
 
     void add(CommandSpec spec, Route route, CommandWords words, int keys) {
@@ -134,6 +133,7 @@ final class Transaction {
         if (loop.hotKeys() != null) {
             written = WrittenKeys.join(written, WrittenKeys.of(spec, words, positions));
         }
+        loop.warmUp().forget(client, spec, words);
         count++;
         commands.all(words);
         client.queue().answer(Answer.QUEUED);
@@ -168,14 +168,10 @@ final class Transaction {
         boolean otherGroup = own != null && group != ClientRequest.ANY_GROUP && group != watchedGroup;
         if (own != null && (!own.isUsable() || otherGroup)) {
             discard();
-            client.queue()
-                    .answer(
-                            otherGroup
-                                    ? Answer.error(KeyGroups.crossSlot(loop.placement()))
-                                    : new Answer(client.state().resp3)
-                                            .nullArray()
-                                            .bytes()); // replies as if a watched key had changed
-            return true;
+            // The null array says that a watched key may have changed.
+            return otherGroup
+                    ? client.refuse(KeyGroups.crossSlot(loop.placement()))
+                    : client.answer(new Answer(client.state().resp3).nullArray().bytes());
         }
         ClientRequest request = new ClientRequest(client.queue());
         request.group = own == null ? group : watchedGroup;

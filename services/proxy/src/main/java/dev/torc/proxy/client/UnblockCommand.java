@@ -1,10 +1,9 @@
 package dev.torc.proxy.client;
 
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
-import dev.torc.proxy.link.Request;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -35,29 +34,26 @@ final class UnblockCommand {
         this.waiting = target.queue().blocking();
     }
 
-    static void run(Client by, CommandWords words) {
+    static boolean run(Client by, CommandWords words) {
         if (words.count() > 4) {
-            by.refuse(Errors.SYNTAX);
-            return;
+            return by.refuse(Errors.SYNTAX);
         }
         if (words.count() == 4 && !words.is(3, "timeout") && !words.is(3, "error")) {
-            by.refuse(Errors.BAD_UNBLOCK_REASON);
-            return;
+            return by.refuse(Errors.BAD_UNBLOCK_REASON);
         }
         Client target;
         try {
             target = by.loop().proxy().byId().get(Long.parseLong(words.text(2)));
         } catch (NumberFormatException e) {
-            by.refuse(Errors.NOT_AN_INTEGER);
-            return;
+            return by.refuse(Errors.NOT_AN_INTEGER);
         }
         if (target == null || !by.state().sees(target.state().tenant())) {
-            by.queue().answer(new Answer(false).integer(0).bytes());
-            return;
+            return by.answer(new Answer(false).integer(0).bytes());
         }
         String reason = words.count() == 4 ? words.text(3) : "TIMEOUT";
         Consumer<byte[]> answer = by.queue().answerLater();
         target.loop().eventLoop().execute(() -> new UnblockCommand(target, reason, answer).step());
+        return true;
     }
 
     private void step() {
@@ -82,30 +78,18 @@ final class UnblockCommand {
 
     private boolean ask(NodeLink own, String id) {
         NodeLink link = loop.links().shared(own.node(), LinkKind.of(false, false, 0));
-        Encoder encoder = new Encoder(loop.memory().pool());
-        encoder.command(4).word("CLIENT").word("UNBLOCK").word(id).word(reason);
-        return encoder.sendTo(link, new Question(), 0);
+        return link != null && link.ask(List.of("CLIENT", "UNBLOCK", id, reason), this::replied, _ -> retry());
     }
 
-    private final class Question extends Request {
-        @Override
-        protected void replied(long address, int replyLength) {
-            release();
-            if (Memory.getByte(address) != ':') {
-                answer.accept(Memory.toArray(address, replyLength));
-            } else if (Replies.number(address) == 0) {
-                retry();
-            } else {
-                unblocked = true;
-                waiting.removeFirst();
-                step();
-            }
-        }
-
-        @Override
-        protected void failed(Fate fate, String why) {
-            release();
+    private void replied(String reply) {
+        if (!reply.startsWith(":")) {
+            answer.accept(reply.getBytes(StandardCharsets.ISO_8859_1));
+        } else if (reply.startsWith(":0")) {
             retry();
+        } else {
+            unblocked = true;
+            waiting.removeFirst();
+            step();
         }
     }
 }

@@ -2,13 +2,21 @@ package dev.torc.proxy.link;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
+import dev.torc.protocol.client.MemcachedScanner;
+import dev.torc.protocol.client.ReplyEnds;
+import dev.torc.protocol.client.ReplyScanner;
 import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +30,9 @@ public final class NodeLink implements ConnectionHandler {
 
     /** Bytes of unanswered requests from which clients have to wait. */
     private static final long FULL_BYTES = 8L << 20;
+
+    /** Longest reply in bytes, so that an offset within it fits an int. */
+    private static final int REPLY_MAX = 1 << 30;
 
     /** Gets the messages that a node sends without a request. */
     @FunctionalInterface
@@ -44,7 +55,7 @@ public final class NodeLink implements ConnectionHandler {
     private final LinkTable table;
     private final LoopMemory memory;
     private final RequestLog log;
-    private final ReplyEnd scanner;
+    private final ReplyEnds scanner;
     private final Bytes input;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private State state = State.OPENING;
@@ -81,7 +92,7 @@ public final class NodeLink implements ConnectionHandler {
         this.node = node;
         this.stats = table.stats(node);
         this.kind = kind;
-        this.scanner = LinkKind.isMemcached(kind) ? new MemcachedReplyScanner() : new RespReplyEnd();
+        this.scanner = LinkKind.isMemcached(kind) ? new MemcachedScanner() : new ReplyScanner();
         this.memory = table.memory();
         this.log = new RequestLog(memory.pool());
         this.input = new Bytes(memory.pool());
@@ -103,33 +114,31 @@ public final class NodeLink implements ConnectionHandler {
 
     /** Sends the greeting. Returns false if there is no memory for it. */
     boolean greet(LinkSettings settings, @Nullable String as, boolean mayBlock) {
-        LinkKind.Greeting greeting = LinkKind.greeting(kind, settings, as, mayBlock);
-        byte[] bytes = greeting.bytes();
-        greetingLeft = bytes.length;
-        return send(new Opening(greeting.idCommand(), greeting.optionalCommand()), bytes, greeting.commands() - 1);
+        List<byte[]> greeting = LinkKind.greeting(kind, settings, as, mayBlock);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        greeting.forEach(bytes::writeBytes);
+        greetingLeft = bytes.size();
+        return send(new Opening(greeting.iterator()), bytes.toByteArray(), greeting.size() - 1);
     }
 
-    /** A command of the greeting. */
+    /** The commands of the greeting. */
     private final class Opening extends Request {
-        private final int idCommand;
-        private final int optionalCommand;
-        private int replies;
+        private final Iterator<byte[]> commands;
 
-        Opening(int idCommand, int optionalCommand) {
-            this.idCommand = idCommand;
-            this.optionalCommand = optionalCommand;
+        Opening(Iterator<byte[]> commands) {
+            this.commands = commands;
         }
 
         @Override
         protected void passed(long address, int replyLength) {
             String reply = Memory.toLatin1(address, replyLength - 2);
-            int command = replies++;
-            if (command == idCommand) {
+            byte[] command = commands.next();
+            if (Arrays.equals(command, LinkKind.CLIENT_ID)) {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
             }
             String refusal = LinkKind.refusal(kind, reply);
-            if (refusal != null && command != optionalCommand) {
+            if (refusal != null && !Arrays.equals(command, LinkKind.CLIENT_CAPA)) {
                 close("it refuses the proxy: " + refusal);
             } else if (refusal != null) {
                 stats.refusesConfirmedDeletes(node, refusal);
@@ -249,8 +258,32 @@ public final class NodeLink implements ConnectionHandler {
         return true;
     }
 
+    /**
+     * Sends a command of the proxy's own. Each character of its words and of its reply is one byte.
+     *
+     * @param onReply gets the whole reply in RESP
+     * @param onLoss gets the reason if no reply will come
+     * @return false if there is no memory for it, or the connection is closed
+     */
+    public boolean ask(List<String> words, Consumer<String> onReply, Consumer<String> onLoss) {
+        Request question = new Request() {
+            @Override
+            protected void replied(long address, int replyLength) {
+                release();
+                onReply.accept(Memory.toLatin1(address, replyLength));
+            }
+
+            @Override
+            protected void failed(Fate fate, String why) {
+                release();
+                onLoss.accept(why);
+            }
+        };
+        return send(question, LinkKind.encode(words, StandardCharsets.ISO_8859_1), 0);
+    }
+
     /** Sends a request from the Java heap, like {@link #send(Request, long, int, int)}. */
-    public boolean send(Request request, byte[] commands, int repliesBefore) {
+    private boolean send(Request request, byte[] commands, int repliesBefore) {
         Bytes copy = new Bytes(memory.pool());
         boolean taken = copy.append(commands) && send(request, copy.first(), copy.length(), repliesBefore);
         copy.release();
@@ -287,8 +320,7 @@ public final class NodeLink implements ConnectionHandler {
         if (input.isEmpty()) {
             return LoopMemory.READ_BYTES;
         }
-        long missing = scanner.needed() - input.length();
-        int wanted = Math.clamp(missing, 1024, Math.max(1024, input.length()));
+        int wanted = Math.clamp(scanner.missing(), 1024, Math.max(1024, input.length()));
         if (input.roomLength() == 0 && !input.reserve(wanted)) {
             close("there is no memory for its replies (network-memory)");
             input.release();
@@ -305,15 +337,13 @@ public final class NodeLink implements ConnectionHandler {
         }
         try {
             if (input.isEmpty()) {
-                int done = deliver(memory.readAddress(), bytes);
+                int done = deliver(memory.readAddress(), 0, bytes);
                 if (done < bytes && !input.append(memory.readAddress() + done, bytes - done)) {
                     close("there is no memory for its replies (network-memory)");
                 }
             } else {
                 input.added(bytes);
-                if (input.length() >= scanner.needed()) {
-                    input.drop(deliver(input.first(), input.length()));
-                }
+                input.drop(deliver(input.first(), input.length() - bytes, input.length()));
             }
         } catch (MalformedReplyException e) {
             close(String.valueOf(e.getMessage()));
@@ -323,18 +353,24 @@ public final class NodeLink implements ConnectionHandler {
         }
     }
 
-    /** Passes complete replies on. Returns their length in bytes. */
-    private int deliver(long address, int length) throws MalformedReplyException {
-        int at = 0;
+    /**
+     * Passes complete replies on. Returns their length in bytes.
+     *
+     * @param scanned how many of the bytes the scanner has seen before
+     */
+    private int deliver(long address, int scanned, int length) throws MalformedReplyException {
+        int done = 0;
+        int at = scanned;
         while (at < length && state != State.CLOSED) {
-            int reply = scanner.scan(address + at, length - at);
-            if (reply == 0) {
-                break;
+            at += scanner.scan(address + at, length - at);
+            if (scanner.isComplete()) {
+                deliverOne(address + done, at - done);
+                done = at;
+            } else if (at - done + scanner.missing() > REPLY_MAX) {
+                throw new MalformedReplyException("a reply of more than " + REPLY_MAX + " bytes");
             }
-            deliverOne(address + at, reply);
-            at += reply;
         }
-        return at;
+        return done;
     }
 
     private void deliverOne(long address, int length) throws MalformedReplyException {

@@ -3,15 +3,16 @@ package dev.torc.transport.epoll;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.AbstractLoop;
-import dev.torc.transport.AddressText;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -88,11 +89,8 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     private volatile boolean stopping;
     private volatile boolean ended;
 
-    /** Ring of the connections that want a turn. Its length is a power of two. */
-    private @Nullable EpollConnection[] queue = new EpollConnection[64];
-
-    private int queueHead;
-    private int queueSize;
+    /** The connections that want a turn. */
+    private final Queue<EpollConnection> queue = new ArrayDeque<>(64);
 
     private final Coalescer coalescer;
     private long taskDueNs = turnStartNs;
@@ -100,7 +98,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     private long acceptPausedUntilNs;
 
     /** Connections that other loops have accepted for this one. */
-    private final Queue<Accepted> arrivals = new ConcurrentLinkedQueue<>();
+    private final Queue<SocketInfo> arrivals = new ConcurrentLinkedQueue<>();
 
     /** Connection whose turn is running. */
     private @Nullable EpollConnection current;
@@ -169,8 +167,8 @@ final class EpollLoop extends AbstractLoop implements Runnable {
                 }
             }
         }
-        for (int n = queueSize; n > 0; n--) {
-            current = dequeue();
+        for (int n = queue.size(); n > 0; n--) {
+            current = queue.remove();
             current.queuedTurn();
         }
         current = null;
@@ -196,7 +194,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     /** Waits for events and returns their number. Sleeps only if nothing else is to be done before. */
     private int await() {
         int n;
-        if (queueSize > 0 || turnStartNs - taskDueNs >= 0 || !tasks.isEmpty()) {
+        if (!queue.isEmpty() || turnStartNs - taskDueNs >= 0 || !tasks.isEmpty()) {
             n = libc.pollNow(epollFd, events.address(), EVENTS_PER_TURN);
         } else if (coalescer.pauses()) {
             libc.sleep(PAUSE_NS); // the loop wakes by itself soon, so other threads need not wake it for a task
@@ -247,7 +245,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     private void accept() {
         try {
             for (EpollListener listener : transport.listeners()) {
-                Accepted accepted;
+                SocketInfo accepted;
                 for (int i = 0; i < ACCEPTS_PER_TURN && (accepted = listener.accept()) != null; i++) {
                     acceptTroubleLogged = false;
                     transport.leastLoaded().assign(accepted);
@@ -276,7 +274,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     }
 
     /** Takes over a connection. Any thread may call it. */
-    void assign(Accepted accepted) {
+    void assign(SocketInfo accepted) {
         load.incrementAndGet();
         if (inLoop()) {
             open(accepted);
@@ -294,7 +292,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     }
 
     private void openArrivals() {
-        for (Accepted next = arrivals.poll(); next != null; next = arrivals.poll()) {
+        for (SocketInfo next = arrivals.poll(); next != null; next = arrivals.poll()) {
             open(next);
         }
     }
@@ -327,16 +325,14 @@ final class EpollLoop extends AbstractLoop implements Runnable {
         if (tls) {
             throw new IllegalArgumentException("TLS (expected: a transport that has it)");
         }
-        int fd = OutgoingSocket.open(libc, address);
-        String remote = AddressText.of(address.getAddress(), address.getPort());
-        open(new Accepted(fd, remote, "?:0", address.getAddress().isLoopbackAddress(), false, true), factory);
+        open(SocketInfo.to(address, OutgoingSocket.open(libc, address)), factory);
     }
 
-    private void open(Accepted accepted) {
+    private void open(SocketInfo accepted) {
         open(accepted, handlers);
     }
 
-    private void open(Accepted accepted, HandlerFactory factory) {
+    private void open(SocketInfo accepted, HandlerFactory factory) {
         makeRoomFor(accepted.fd()); // a refused connection needs the slot too, since it is closed like any other
         EpollConnection connection = new EpollConnection(this, accepted);
         ConnectionHandler handler = null;
@@ -385,26 +381,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     }
 
     void enqueue(EpollConnection connection) {
-        if (queueSize == queue.length) {
-            @Nullable EpollConnection[] larger = new EpollConnection[2 * queueSize];
-            for (int i = 0; i < queueSize; i++) {
-                larger[i] = queue[(queueHead + i) & (queueSize - 1)];
-            }
-            queue = larger;
-            queueHead = 0;
-        }
-        queue[(queueHead + queueSize++) & (queue.length - 1)] = connection;
-    }
-
-    private EpollConnection dequeue() {
-        EpollConnection connection = queue[queueHead];
-        if (connection == null) {
-            throw new IllegalStateException("queue is empty");
-        }
-        queue[queueHead] = null;
-        queueHead = (queueHead + 1) & (queue.length - 1);
-        queueSize--;
-        return connection;
+        queue.add(connection);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.torc.transport.AbstractTransport;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
 import java.util.List;
@@ -99,7 +100,7 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
     private void acceptInItsPlace() {
         try {
             for (EpollListener listener : listeners) {
-                for (Accepted next = listener.accept(); next != null; next = listener.accept()) {
+                for (SocketInfo next = listener.accept(); next != null; next = listener.accept()) {
                     leastLoaded().assign(next);
                 }
             }

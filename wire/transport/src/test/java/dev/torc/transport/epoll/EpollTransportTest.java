@@ -8,6 +8,7 @@ import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
 import dev.torc.transport.LoopTask;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.TransportKind;
 import java.io.IOException;
@@ -99,7 +100,7 @@ class EpollTransportTest {
 
     private static void fill(EpollConnection[] connections, EpollLoop loop) {
         for (int i = 0; i < connections.length; i++) {
-            Accepted accepted = new Accepted(i, "127.0.0.1:" + (10_000 + i), "127.0.0.1:6379", true, false, false);
+            SocketInfo accepted = new SocketInfo(i, "127.0.0.1:" + (10_000 + i), "127.0.0.1:6379", true, false, false);
             connections[i] = new EpollConnection(loop, accepted);
         }
     }
