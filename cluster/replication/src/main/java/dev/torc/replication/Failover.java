@@ -56,6 +56,7 @@ final class Failover {
     private long deadlineNs;
     private @Nullable ClientMove move;
     private boolean force;
+    private volatile boolean isAborted;
 
     /**
      * Whether writes are paused and {@link #end} is known. Before that, every replica would seem to have everything.
@@ -85,7 +86,14 @@ final class Failover {
             return false;
         }
         state = State.WAITING;
+        isAborted = false;
         return true;
+    }
+
+    /** Keeps a waiting failover from choosing a replica. Returns false if none runs. Any thread may call this. */
+    synchronized boolean abort() {
+        isAborted = true;
+        return state != State.NONE;
     }
 
     /** Tells the clients, and pauses writes unless some clients must move first. */
@@ -105,8 +113,11 @@ final class Failover {
         }
     }
 
+    /** A replica of priority 0 takes over only if it is named, or if all replicas have that priority. */
     private boolean isCandidate(Follower follower) {
-        return !follower.isCopying() && (host.isEmpty() || isAt(follower, host, port));
+        boolean isEligible =
+                follower.priority() > 0 || followers.all().stream().allMatch(other -> other.priority() == 0);
+        return !follower.isCopying() && (host.isEmpty() ? isEligible : isAt(follower, host, port));
     }
 
     private void pauseWrites() {
@@ -122,7 +133,8 @@ final class Failover {
     }
 
     /** Returns the replica that must be promoted now, or null. */
-    @Nullable Follower look() {
+    @Nullable
+    Follower look() {
         if (move != null && !begun && move.isOver()) {
             Destination ofClients = move.destination();
             if (ofClients != null) {
@@ -131,7 +143,7 @@ final class Failover {
             }
             pauseWrites();
         }
-        if (state != State.WAITING || !begun) {
+        if (state != State.WAITING || !begun || isAborted) {
             return null;
         }
         boolean late = deadlineNs != Long.MAX_VALUE && server.nanoTime() - deadlineNs >= 0;

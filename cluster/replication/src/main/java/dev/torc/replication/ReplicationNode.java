@@ -250,6 +250,9 @@ public final class ReplicationNode implements ServerReplication {
         thread.submit(() -> {
             if (!role.isPrimary()) {
                 role.lead();
+                if (failover.state() == Failover.State.SWITCHING) {
+                    failover.giveUp();
+                }
             }
         });
         if (client.inExec()) { // Redis Sentinel sends CONFIG REWRITE next
@@ -309,7 +312,7 @@ public final class ReplicationNode implements ServerReplication {
         if (next != null) {
             server.log().info("Failover: replica {} takes over", next);
             long epoch = epochs().newest().number();
-            role.follow(new Target(next.host(), next.port(), epoch, true));
+            role.followNow(new Target(next.host(), next.port(), epoch, true));
         }
     }
 
@@ -320,7 +323,7 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public boolean abortFailover() {
-        if (failover.state() == Failover.State.NONE) {
+        if (!failover.abort()) {
             return false;
         }
         thread.submit(() -> {

@@ -81,12 +81,14 @@ final class ServerRole {
     }
 
     /** Returns the primary to follow, or null if this server is a primary. */
-    @Nullable Target target() {
+    @Nullable
+    Target target() {
         return target;
     }
 
     /** Returns the last link, or null if there was none since this server was a primary. */
-    @Nullable PrimaryLink link() {
+    @Nullable
+    PrimaryLink link() {
         return link;
     }
 
@@ -116,14 +118,23 @@ final class ServerRole {
      * this.
      */
     void follow(Target next) {
+        becomeReplica(next);
+        thread.submit(() -> followNow(next));
+    }
+
+    /** Follows a primary before any other change of the role can come in between. */
+    void followNow(Target next) {
+        if (!next.equals(target)) { // an order to lead may have undone what follow() did
+            becomeReplica(next);
+        }
+        stopLink();
+        connect();
+    }
+
+    private void becomeReplica(Target next) {
         target = next; // writes are refused from now on
         server.keyspace().hold(Keyspace.Hold.REPLICA, true);
         server.settings().replication.replicaOf.now(next.host(), next.port());
-        thread.submit(() -> {
-            target = next; // an order to lead may have come in between
-            stopLink();
-            connect();
-        });
     }
 
     /** Lets a restarted primary follow a replica until it has its lost writes again. */

@@ -239,6 +239,79 @@ class FollowTest {
         assertThat(old.ask("failover abort")).isEqualTo("+OK");
     }
 
+    @Test
+    void aFailoverThatIsAbortedAtOnceChangesNoRole() throws IOException {
+        Node old = node();
+        replicaOf(old);
+        String history = old.info("master_replid");
+        try (TestClient operator = old.connect()) {
+            operator.send("failover\r\nfailover abort\r\n");
+            assertThat(List.of(operator.reply(), operator.reply())).containsOnly("+OK");
+        }
+        awaitTrue(() -> old.info("master_failover_state").equals("no-failover"));
+
+        assertThat(old.ask("set a 1")).isEqualTo("+OK");
+        assertThat(old.info("master_replid")).isEqualTo(history);
+    }
+
+    @Test
+    void replicaOfNoOneEndsAFailoverWhoseReplicaDoesNotAnswer() throws IOException {
+        Node old = node();
+        replicaOf(old, "replica-announce-port " + FreePort.find());
+        old.ask("failover");
+        awaitTrue(() -> old.info("role").equals("slave"));
+
+        assertThat(old.ask("replicaof no one")).isEqualTo("+OK");
+
+        await().until(() -> old.info("master_failover_state").equals("no-failover"));
+        assertThat(old.ask("set a 1")).isEqualTo("+OK");
+    }
+
+    @Test
+    void aFailoverPassesOverAReplicaOfPriorityZero() throws IOException {
+        Node old = node();
+        replicaOf(old, "replica-priority 0");
+        Node next = replicaOf(old);
+
+        old.ask("failover");
+
+        awaitTrue(old::isLinked);
+        assertThat(next.info("role")).isEqualTo("master");
+    }
+
+    @Test
+    void aReplicaThatLeadsAndFollowsInOneTransactionDeletesNothingByItself() throws IOException {
+        Node replica = replicaOf(node());
+        Node next = node();
+        next.ask("set a 1");
+
+        for (String command : List.of("multi", "replicaof no one", "replicaof 127.0.0.1 " + next.port, "exec")) {
+            replica.ask(command);
+        }
+
+        try (TestClient reader = replica.connect()) {
+            awaitTrue(() -> reader.ask("get a").equals("1"));
+        }
+        assertThat(replica.server().state().keyspace().mayDelete()).isFalse();
+        assertThat(replica.server()
+                        .state()
+                        .settings()
+                        .replication
+                        .replicaOf
+                        .value()
+                        .port())
+                .isEqualTo(next.port);
+    }
+
+    /** Returns a new replica that has acknowledged everything. */
+    private Node replicaOf(Node primary, String... lines) throws IOException {
+        Node replica = node(lines);
+        replica.follow(primary);
+        awaitTrue(replica::isLinked);
+        primary.ask("wait " + primary.info("connected_slaves") + " 0");
+        return replica;
+    }
+
     private static boolean knowsReplicas(Node node) throws IOException {
         try (var files = Files.list(node.home)) {
             return files.anyMatch(file -> file.getFileName().toString().startsWith("replicas"));
