@@ -273,6 +273,7 @@ final class SlotFetch implements Runnable {
             problem = "";
             return;
         }
+        target = null; // the last copy cannot go on, even if one of the next steps fails
         flushes = keyspace.flushes();
         marks.clear();
         patterns.clear();

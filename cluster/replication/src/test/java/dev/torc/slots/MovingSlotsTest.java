@@ -208,6 +208,22 @@ class MovingSlotsTest {
         }
     }
 
+    @Test
+    void aNewStartThatFailsDoesNotResumeTheOldCopy() throws Exception {
+        try (TwoShards shards = new TwoShards(directory)) {
+            ask(shards, 0, "set bar source");
+            String move = shards.begin(SLOT_OF_BAR, 1);
+            awaitTrue(() -> shards.stage(move, 1) == Stage.READY);
+
+            shards.failOnce(1, "target-begun");
+            ask(shards, 1, "flushall");
+            shards.sealInTheEnd(move, SLOT_OF_BAR, 1);
+            shards.commit(move, SLOT_OF_BAR, 1);
+
+            assertThat(ask(shards, 1, "get bar")).isEqualTo("source");
+        }
+    }
+
     /** The source of the move is lost for good, so it never ends the move. */
     @Test
     void withdrawingAConfirmedMoveReleasesTheTarget() throws Exception {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,10 @@ final class TwoShards implements AutoCloseable {
     /** Returns how often a shard has begun to copy slots from the other one. */
     long copiesBegun(int shard) {
         return members.get(shard).steps.stream().filter("target-begun"::equals).count();
+    }
+
+    void failOnce(int shard, String step) {
+        members.get(shard).failing.add(step);
     }
 
     TestClient connect(int shard) throws IOException {
@@ -206,7 +211,7 @@ final class TwoShards implements AutoCloseable {
                     new SocketConnector(server),
                     member.view,
                     () -> {},
-                    member.steps::add,
+                    member::reach,
                     100);
             return member;
         }
@@ -219,6 +224,14 @@ final class TwoShards implements AutoCloseable {
         private @Nullable MovingSlots moving;
         private volatile boolean slotsMove;
         private final Queue<String> steps = new ConcurrentLinkedQueue<>();
+        private final Queue<String> failing = new ConcurrentLinkedQueue<>();
+
+        private void reach(String step) {
+            steps.add(step);
+            if (failing.remove(step)) {
+                throw new CancellationException("the test lets " + step + " fail");
+            }
+        }
 
         @Override
         public CurrentView current() {
