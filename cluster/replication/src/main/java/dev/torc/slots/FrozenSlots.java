@@ -2,11 +2,12 @@ package dev.torc.slots;
 
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
+import dev.torc.server.TaskThread;
 import dev.torc.store.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,59 +18,41 @@ final class FrozenSlots {
     /** Commands that have waited this long get an error. Clients would time out soon anyway. */
     private static final long WAIT_MAX_MS = 5_000;
 
-    /** Slots that one {@link #freeze} has frozen. */
-    static final class Hold {
-        private final SlotSet slots;
-        private final long number;
-        private final boolean isOptional;
-        private boolean overdue;
-
-        private Hold(SlotSet slots, long number, boolean isOptional) {
-            this.slots = slots;
-            this.number = number;
-            this.isOptional = isOptional;
-        }
-
-        /** Returns a number that no other hold of this server has. */
-        long number() {
-            return number;
-        }
-    }
+    /** Slots that one {@link #freeze} has frozen, with a number that no other hold of this server has. */
+    record Hold(SlotSet slots, long number) {}
 
     private final CurrentView view;
-    private final ScheduledExecutorService timer;
+    private final TaskThread timer;
     private final List<Hold> holds = new ArrayList<>();
+    private final List<Hold> overdue = new ArrayList<>();
     private long last;
 
-    FrozenSlots(CurrentView view, ScheduledExecutorService timer) {
+    FrozenSlots(CurrentView view, TaskThread timer) {
         this.view = view;
         this.timer = timer;
     }
 
     /** Lets commands on these slots wait until {@link #thaw}. After some seconds they get an error instead. */
     Hold freeze(SlotSet slots) {
-        return freeze(slots, false);
+        return freeze(slots, this::expire);
     }
 
     /** Lets commands on these slots wait until {@link #thaw}, but at most for some seconds. */
     Hold freezeBriefly(SlotSet slots) {
-        return freeze(slots, true);
+        return freeze(slots, this::end);
     }
 
-    private synchronized Hold freeze(SlotSet slots, boolean isOptional) {
-        Hold hold = new Hold(slots, ++last, isOptional);
+    private synchronized Hold freeze(SlotSet slots, Consumer<Hold> afterWait) {
+        Hold hold = new Hold(slots, ++last);
         holds.add(hold);
-        timer.schedule(() -> expire(hold), WAIT_MAX_MS, TimeUnit.MILLISECONDS);
+        timer.after(TimeUnit.MILLISECONDS.toNanos(WAIT_MAX_MS), () -> afterWait.accept(hold));
         publish();
         return hold;
     }
 
     private synchronized void expire(Hold hold) {
         if (holds.contains(hold)) {
-            hold.overdue = true;
-            if (hold.isOptional) {
-                holds.remove(hold);
-            }
+            overdue.add(hold);
             publish();
         }
     }
@@ -77,6 +60,13 @@ final class FrozenSlots {
     /** Ends a hold. Commands hear of it after the next {@link #publish}. */
     synchronized void thaw(@Nullable Hold hold) {
         holds.remove(hold);
+    }
+
+    /** Ends a hold if it still runs, and lets its commands go on. */
+    synchronized void end(@Nullable Hold hold) {
+        if (holds.remove(hold)) {
+            publish();
+        }
     }
 
     /** Ends holds and shows commands a new topology, both at once. */
@@ -92,12 +82,7 @@ final class FrozenSlots {
 
     /** Shows commands which slots are frozen now. */
     synchronized void publish() {
-        SlotSet frozen = SlotSet.NONE;
-        boolean overdue = false;
-        for (Hold hold : holds) {
-            frozen = frozen.with(hold.slots);
-            overdue |= hold.overdue;
-        }
-        view.freeze(frozen, overdue);
+        overdue.retainAll(holds);
+        view.freeze(holds.stream().map(Hold::slots).reduce(SlotSet.NONE, SlotSet::with), !overdue.isEmpty());
     }
 }

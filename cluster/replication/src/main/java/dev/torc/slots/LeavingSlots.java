@@ -219,16 +219,13 @@ public final class LeavingSlots implements SlotLinks {
 
     @Override
     public void forget(Client client) {
-        OutgoingMove move;
-        synchronized (this) {
-            move = of(client);
-        }
+        OutgoingMove move = of(client);
         if (move != null) {
             move.out.cut();
         }
     }
 
-    private @Nullable OutgoingMove of(Client client) {
+    private synchronized @Nullable OutgoingMove of(Client client) {
         for (OutgoingMove move : outgoing.values()) {
             if (move.client == client) {
                 return move;
@@ -272,7 +269,7 @@ public final class LeavingSlots implements SlotLinks {
             Journal journal = torc.replicationJournal().journal();
             synchronized (this) {
                 OutgoingMove link = outgoing.get(move);
-                if (journal != null && link != null && held.get(move) == hold) {
+                if (journal != null && link != null && hold.equals(held.get(move))) {
                     link.hold = new OutgoingMove.Hold(journal.endPosition(), hold.number());
                     link.out.wake();
                 }

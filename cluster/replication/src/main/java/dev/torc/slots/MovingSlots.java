@@ -10,6 +10,7 @@ import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.links.Connector;
 import dev.torc.replication.ClusterRole;
+import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.SlotSet;
@@ -20,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,16 +62,16 @@ public final class MovingSlots implements AutoCloseable {
     private final Consumer<String> steps;
     private final SlotCleaner cleaner;
     private final ExecutorService fetchers;
-    private final ScheduledExecutorService control;
+    private final TaskThread control;
 
     private final FrozenSlots frozen;
     private final LeavingSlots leaving;
-    private final Confirmations confirmations;
+    private volatile long confirmedOffset;
 
     /** The frozen slots of each fetch that is about to end. */
     private final Map<SlotFetch, FrozenSlots.Hold> coming = new HashMap<>();
 
-    private final List<SlotFetch> fetches = new ArrayList<>();
+    private List<SlotFetch> fetches = List.of();
     private SlotSet owned = SlotSet.NONE;
 
     /** Freezes all slots until their owners are known. */
@@ -108,11 +107,9 @@ public final class MovingSlots implements AutoCloseable {
         this.fetchers = Executors.newFixedThreadPool(
                 FETCHES_MAX,
                 task -> Thread.ofPlatform().name("torc-slots-fetch").daemon().unstarted(task));
-        this.control = Executors.newSingleThreadScheduledExecutor(
-                task -> Thread.ofPlatform().name("torc-slots").daemon().unstarted(task));
+        this.control = new TaskThread("torc-slots", server.log());
         this.frozen = new FrozenSlots(view, control);
-        this.leaving = new LeavingSlots(torc, role, frozen, this::submit, onStage, steps);
-        this.confirmations = new Confirmations(torc, role);
+        this.leaving = new LeavingSlots(torc, role, frozen, control::submit, onStage, steps);
     }
 
     /** Returns the slots that other shards fetch. */
@@ -153,7 +150,7 @@ public final class MovingSlots implements AutoCloseable {
         }
         SlotSet lost = owned.without(slots);
         if (!resting && !lost.isEmpty()) {
-            submit(() -> {
+            control.submit(() -> {
                 KeyWatch.of(server).forget(server.keyspace().whole().hashSlots(lost));
                 Leases.of(server).forget(server.keyspace(), lost);
                 passPatternsOn();
@@ -163,23 +160,13 @@ public final class MovingSlots implements AutoCloseable {
         resting = false;
         owned = slots;
         leaving.own(slots);
-        List<SlotFetch> next = new ArrayList<>();
-        for (Fetch fetch : wanted) {
-            next.add(running(fetch));
-        }
-        List<SlotFetch> ended = new ArrayList<>(fetches);
-        ended.removeAll(next);
-        ended.forEach(SlotFetch::stop);
-        SlotSet fetched = SlotSet.NONE;
-        for (Fetch fetch : wanted) {
-            fetched = fetched.with(fetch.slots());
-        }
+        List<SlotFetch> next = wanted.stream().map(this::running).toList();
+        fetches.stream().filter(fetch -> !next.contains(fetch)).forEach(SlotFetch::stop);
+        SlotSet fetched = wanted.stream().map(Fetch::slots).reduce(SlotSet.NONE, SlotSet::with);
         server.keyspace().keepSlots(fetched);
         cleaner.keep(slots.with(fetched));
-        next.removeAll(fetches);
-        fetches.removeAll(ended);
-        fetches.addAll(next);
-        next.forEach(fetchers::execute);
+        next.stream().filter(fetch -> !fetches.contains(fetch)).forEach(fetchers::execute);
+        fetches = next;
         // Frozen slots stay frozen until the next view. Otherwise clients would be redirected back and forth.
     }
 
@@ -218,10 +205,7 @@ public final class MovingSlots implements AutoCloseable {
     }
 
     private synchronized void endHandover() {
-        if (frozen.has(handedOver)) {
-            frozen.thaw(handedOver);
-            frozen.publish();
-        }
+        frozen.end(handedOver);
     }
 
     private SlotFetch running(Fetch what) {
@@ -230,7 +214,7 @@ public final class MovingSlots implements AutoCloseable {
                 return fetch;
             }
         }
-        return new SlotFetch(what, server, torc.persistence().newLoopLog(), connector, new HomeOfFetches());
+        return new SlotFetch(what, torc, role, connector, this);
     }
 
     /** Ends all moves, holds and deletions. Called when this server does not lead any more. */
@@ -240,7 +224,7 @@ public final class MovingSlots implements AutoCloseable {
         }
         resting = true;
         fetches.forEach(SlotFetch::stop);
-        fetches.clear();
+        fetches = List.of();
         coming.values().forEach(frozen::thaw);
         coming.clear();
         leaving.rest();
@@ -251,77 +235,41 @@ public final class MovingSlots implements AutoCloseable {
 
     /** Sets the processes of the replicas that must have a change before it is confirmed to its source. */
     public void confirmWith(List<String> processes) {
-        confirmations.requireReplicas(processes);
+        role.listInSync(processes);
     }
 
     /** Returns the journal position before which all confirmed changes lie, or 0 if there are none. */
     public long confirmedOffset() {
-        return confirmations.confirmedOffset();
+        return confirmedOffset;
     }
 
-    private final class HomeOfFetches implements SlotFetch.Home {
-        @Override
-        public long leadingEpoch() {
-            long epoch = role.epoch();
-            return role.leads(epoch) ? epoch : 0;
-        }
+    // ---- what fetches ask
 
-        @Override
-        public SlotSet kept() {
-            synchronized (MovingSlots.this) {
-                return fetches.stream().map(fetch -> fetch.what().slots()).reduce(owned, SlotSet::with);
-            }
-        }
+    /** Returns all slots that the shard has or fetches. */
+    synchronized SlotSet kept() {
+        return fetches.stream().map(fetch -> fetch.what().slots()).reduce(owned, SlotSet::with);
+    }
 
-        @Override
-        public void hold(SlotFetch fetch) {
-            synchronized (MovingSlots.this) {
-                if (!fetches.contains(fetch)) {
-                    return; // the fetch was just stopped
-                }
-                coming.put(fetch, frozen.freeze(fetch.what().slots()));
-            }
-            torc.awaitLoops();
-        }
-
-        @Override
-        public void reached(String step) {
-            steps.accept(step);
-        }
-
-        @Override
-        public void release(SlotFetch fetch) {
-            synchronized (MovingSlots.this) {
-                FrozenSlots.Hold hold = coming.remove(fetch);
-                if (hold != null) {
-                    frozen.thaw(hold);
-                    frozen.publish();
-                }
-            }
-        }
-
-        @Override
-        public boolean isReplicated(long position) {
-            return confirmations.isReplicated(position);
-        }
-
-        @Override
-        public boolean isSafe(long position) {
-            return confirmations.isSafe(position);
-        }
-
-        @Override
-        public void confirmed(long position) {
-            confirmations.confirmed(position);
+    /** Lets commands on a fetch's slots, and commands on all keys, wait. Does nothing if the fetch was just stopped. */
+    synchronized void hold(SlotFetch fetch) {
+        if (fetches.contains(fetch)) {
+            coming.put(fetch, frozen.freeze(fetch.what().slots()));
         }
     }
 
-    private void submit(Runnable task) {
-        try {
-            control.execute(task);
-        } catch (RejectedExecutionException e) {
-            server.log().debug("the server ends: no slots move");
-        }
+    /** Ends {@link #hold}. */
+    synchronized void release(SlotFetch fetch) {
+        frozen.end(coming.remove(fetch));
+    }
+
+    /** Called when a fetch reaches a step. A test may end the process there. */
+    void reached(String step) {
+        steps.accept(step);
+    }
+
+    /** Notes that all changes before a position of this server's journal were confirmed. */
+    void confirmed(long position) {
+        confirmedOffset = position;
     }
 
     @Override
@@ -330,7 +278,7 @@ public final class MovingSlots implements AutoCloseable {
             rest();
             closed = true;
         }
-        control.shutdownNow();
+        control.abort();
         cleaner.close();
         fetchers.close(); // waits, because the threads may still write
     }

@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.feed.RangeTarget;
+import dev.torc.journal.Journal;
 import dev.torc.links.Changes;
 import dev.torc.links.Connector;
 import dev.torc.links.FetchRequest;
@@ -15,6 +16,8 @@ import dev.torc.links.Login;
 import dev.torc.links.MessageType;
 import dev.torc.links.Start;
 import dev.torc.persistence.LoopLog;
+import dev.torc.replication.ClusterRole;
+import dev.torc.server.TorcServer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Key;
@@ -50,35 +53,6 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread, but for {@link #stop}.
  */
 final class SlotFetch implements Runnable {
-    /** The parts of the server that a fetch needs. */
-    interface Home {
-        /** Returns the number of the epoch in which this server leads, or 0 while its role is still changing. */
-        long leadingEpoch();
-
-        /** Returns all slots that the shard has or fetches. */
-        SlotSet kept();
-
-        /** Lets commands on these slots, and commands on all keys, wait. Returns when all running ones have ended. */
-        void hold(SlotFetch fetch);
-
-        /** Called when the fetch reaches a step. A test may end the process there. */
-        void reached(String step);
-
-        /** Ends {@link #hold}. */
-        void release(SlotFetch fetch);
-
-        /** Returns whether replicas have this server's journal up to a position. */
-        boolean isReplicated(long position);
-
-        /**
-         * Returns whether the replicas, and this server's disk if it has one, have the journal up to a position. If
-         * not, a sync is requested.
-         */
-        boolean isSafe(long position);
-
-        /** Notes the position in this server's journal after everything that was confirmed. */
-        void confirmed(long position);
-    }
 
     private static final long PAUSE_MIN_MS = 20;
     private static final long PAUSE_MAX_MS = 1_000;
@@ -93,7 +67,9 @@ final class SlotFetch implements Runnable {
     private final Keyspace keyspace;
     private final LoopLog log;
     private final Connector connector;
-    private final Home home;
+    private final TorcServer torc;
+    private final ClusterRole role;
+    private final MovingSlots home;
 
     /** The source's notes about how far it has heard other regions. */
     private final Set<String> marks = new HashSet<>();
@@ -121,11 +97,13 @@ final class SlotFetch implements Runnable {
     /** Position in this server's journal after the changes of {@link #last}. */
     private long lastAt;
 
-    SlotFetch(MovingSlots.Fetch what, ServerState server, LoopLog log, Connector connector, Home home) {
+    SlotFetch(MovingSlots.Fetch what, TorcServer torc, ClusterRole role, Connector connector, MovingSlots home) {
         this.what = what;
-        this.server = server;
+        this.torc = torc;
+        this.role = role;
+        this.server = torc.state();
         this.keyspace = server.keyspace();
-        this.log = log;
+        this.log = torc.persistence().newLoopLog();
         this.connector = connector;
         this.home = home;
     }
@@ -179,8 +157,8 @@ final class SlotFetch implements Runnable {
     // ---- the link
 
     private void fetch() throws IOException {
-        long targetEpoch = home.leadingEpoch();
-        if (targetEpoch == 0) {
+        long targetEpoch = role.epoch();
+        if (targetEpoch == 0 || !role.leads(targetEpoch)) {
             return; // the source commits a move only to the epoch that the topology has
         }
         try (Socket open = connector.connect(what.host(), what.port())) {
@@ -353,13 +331,38 @@ final class SlotFetch implements Runnable {
     /** Tells the source the position up to which everything is safe here. The next message contains the rest. */
     private void report(Changes now, OutputStream out) throws IOException {
         Changes before = last;
-        if (before == null || home.isReplicated(lastAt)) {
+        if (before == null || isReplicated(lastAt)) {
             if (before != null) {
                 say(before, 0, out);
             }
             last = now;
             lastAt = Objects.requireNonNull(writer).endPosition();
         }
+    }
+
+    /** Returns whether the replicas have this server's journal up to a position. If not, they are asked. */
+    private boolean isReplicated(long position) {
+        boolean isReplicated = role.isReplicated(position);
+        if (!isReplicated) {
+            role.askFollowers();
+        }
+        return isReplicated;
+    }
+
+    /**
+     * Returns whether the replicas, and this server's disk if it has one, have the journal up to a position. Then a
+     * replica that becomes primary lacks nothing that was confirmed. If not, a sync is requested.
+     */
+    private boolean isSafe(long position) {
+        Journal journal = torc.replicationJournal().journal();
+        if (journal == null) {
+            return false;
+        }
+        boolean synced = journal.syncedPosition() >= position;
+        if (!synced) {
+            journal.syncSoon(position);
+        }
+        return synced && isReplicated(position);
     }
 
     private static void say(Changes reached, long hold, OutputStream out) throws IOException {
@@ -375,6 +378,7 @@ final class SlotFetch implements Runnable {
         takeOverPatterns();
         held = true;
         home.hold(this);
+        torc.awaitLoops(); // then all commands that saw the slots unfrozen have ended
         home.reached("target-held");
         if (keyspace.flushes() != flushes) {
             held = false;
@@ -382,7 +386,7 @@ final class SlotFetch implements Runnable {
             throw new IOException("this server was emptied meanwhile: the copy begins again");
         }
         long position = Objects.requireNonNull(writer).endPosition();
-        while (!home.isSafe(position)) {
+        while (!isSafe(position)) {
             if (stopped) {
                 return;
             }
