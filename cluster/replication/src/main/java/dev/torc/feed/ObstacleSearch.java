@@ -1,11 +1,15 @@
 package dev.torc.feed;
 
+import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
+import dev.torc.links.Outbox;
 import dev.torc.store.CollectionView;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.Record;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,8 +27,22 @@ public final class ObstacleSearch {
         this.keyspace = keyspace;
     }
 
-    /** @throws BeyondLevelException if the server cannot hold a note, or a key in these ranges */
-    public void requireNone(Downgrade to, List<HashRange> ranges) throws BeyondLevelException {
+    /**
+     * Refuses a link if its reader cannot hold a note, or a key in these ranges.
+     *
+     * @param reader names the older server in the error that it gets
+     * @throws BeyondLevelException after the refusal
+     */
+    public void requireNone(Downgrade to, List<HashRange> ranges, Outbox out, String reader) throws IOException {
+        try {
+            requireNone(to, ranges);
+        } catch (BeyondLevelException e) {
+            out.refuse(new FormatLimit(to.level(), reader).refusal(e.what(), FormatLevel.STREAMS));
+            throw e;
+        }
+    }
+
+    private void requireNone(Downgrade to, List<HashRange> ranges) throws BeyondLevelException {
         if (!to.isNeeded()) {
             return;
         }

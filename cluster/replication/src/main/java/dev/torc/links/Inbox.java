@@ -18,7 +18,6 @@ public final class Inbox implements AutoCloseable {
     private final byte[] piece = new byte[PIECE];
     private int start;
     private int end;
-    private MessageType type = MessageType.HEARTBEAT;
     private int flags;
     private long epoch;
     private final AtomicLong received = new AtomicLong();
@@ -53,7 +52,6 @@ public final class Inbox implements AutoCloseable {
         if (epoch < 0) {
             throw new LinkException("epoch " + epoch + " (expected: at least 0)");
         }
-        type = found;
         flags = first >>> 8;
         body.clear();
         read(length);
@@ -62,7 +60,7 @@ public final class Inbox implements AutoCloseable {
             throw new LinkException("checksum of a message " + Integer.toHexString(checksum) + " (expected: "
                     + Integer.toHexString(actual) + ")");
         }
-        return type;
+        return found;
     }
 
     private void read(long bytes) throws IOException {

@@ -62,14 +62,8 @@ public final class Login {
             }
         }
         ReplicationSettings settings = server.settings().replication;
-        authenticate(in, out, settings.user.value(), settings.password.value());
-    }
-
-    /**
-     * @param user user name, or an empty string for the default user
-     * @param password password, or an empty string if none is needed
-     */
-    public static void authenticate(InputStream in, OutputStream out, String user, String password) throws IOException {
+        String user = settings.user.value();
+        String password = settings.password.value();
         if (password.isEmpty()) {
             return;
         }

@@ -9,6 +9,7 @@ import dev.torc.memory.PageHeap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,8 @@ public final class Outbox implements AutoCloseable {
     private static final long REFUSAL_NS = 5_000_000_000L;
     private static final long NAP_NS = 200_000;
 
-    /** Marks the chunks that an event loop still has to copy. */
-    private final boolean[] given = new boolean[CHUNKS];
+    /** Has a 1 for each chunk that an event loop still has to copy. */
+    private final AtomicIntegerArray given = new AtomicIntegerArray(CHUNKS);
 
     private final ClientConnection connection;
     private final PageHeap pages;
@@ -97,18 +98,12 @@ public final class Outbox implements AutoCloseable {
      * Sends a message soon, or at once after {@link #flush}. The caller may reuse the body's memory when this method
      * returns.
      *
+     * @param forDisk whether the replica is to sync its journal, and to report its disk from now on
      * @throws IOException if the replica reads nothing for too long, or has disconnected
      */
-    public void send(MessageType type, boolean acknowledge, long epoch, long body, long length) throws IOException {
-        sendWithFlags(type, acknowledge ? Header.ACKNOWLEDGE : 0, epoch, body, length);
-    }
-
-    /** Sends a message like {@link #send}. The replica syncs its journal, and reports its disk from now on. */
-    public void sendAskingForDisk(MessageType type, long epoch, long body, long length) throws IOException {
-        sendWithFlags(type, Header.ACKNOWLEDGE | Header.DISK, epoch, body, length);
-    }
-
-    private void sendWithFlags(MessageType type, int flags, long epoch, long body, long length) throws IOException {
+    public void send(MessageType type, boolean acknowledge, boolean forDisk, long epoch, long body, long length)
+            throws IOException {
+        int flags = (acknowledge ? Header.ACKNOWLEDGE : 0) | (forDisk ? Header.DISK : 0);
         if (CHUNK - filled < Header.BYTES) {
             flush();
         }
@@ -170,21 +165,15 @@ public final class Outbox implements AutoCloseable {
         awaitRoom();
         requireOpen();
         int chunk = current;
-        synchronized (given) {
-            given[chunk] = true;
-        }
+        given.set(chunk, 1);
         connection.push(chunks + (long) chunk * CHUNK, filled, () -> {
-            synchronized (given) {
-                given[chunk] = false;
-            }
+            given.set(chunk, 0);
             wake();
         });
         sent.addAndGet(filled);
         filled = 0;
         current = (current + 1) % CHUNKS;
-        while (isGiven(current)) {
-            LockSupport.park(this);
-        }
+        awaitCopy(current);
     }
 
     /** Waits until the connection has all messages, and room for more. */
@@ -201,15 +190,13 @@ public final class Outbox implements AutoCloseable {
 
     private void awaitCopies() {
         for (int i = 0; i < CHUNKS; i++) {
-            while (isGiven(i)) {
-                LockSupport.park(this);
-            }
+            awaitCopy(i);
         }
     }
 
-    private boolean isGiven(int chunk) {
-        synchronized (given) {
-            return given[chunk];
+    private void awaitCopy(int chunk) {
+        while (given.get(chunk) != 0) {
+            LockSupport.park(this);
         }
     }
 

@@ -8,7 +8,6 @@ import dev.torc.store.Notes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,14 +74,8 @@ final class ChangedNames {
 
     private void forgetBefore(long position) {
         knownFrom = Math.max(knownFrom, position);
-        Iterator<Map.Entry<ByteBuffer, Long>> oldest = last.entrySet().iterator();
-        while (oldest.hasNext()) {
-            Map.Entry<ByteBuffer, Long> entry = oldest.next();
-            if (entry.getValue() >= position) {
-                return;
-            }
-            bytes -= entry.getKey().capacity();
-            oldest.remove();
+        while (!last.isEmpty() && last.firstEntry().getValue() < position) {
+            bytes -= last.pollFirstEntry().getKey().capacity();
         }
     }
 
@@ -95,7 +88,8 @@ final class ChangedNames {
     }
 
     /** Returns the names of all keys that changed at or after a position, or null if they are unknown. */
-    @Nullable List<byte[]> since(long position) {
+    @Nullable
+    List<byte[]> since(long position) {
         if (position < knownFrom) {
             return null;
         }

@@ -94,7 +94,7 @@ public final class OwnChanges implements AutoCloseable {
         try (Feed feed = new Feed(journal, start)) {
             feed.readUpTo(
                     end.position(),
-                    (frame, _, at, next) -> names.add(frame, at, next),
+                    (frame, _, _, next) -> names.add(frame, next),
                     () -> !names.isFull() && server.nanoTime() - deadlineNs < 0);
         } catch (PositionGoneException e) {
             server.log().debug("A relay has missed too much: {}", e.getMessage());
@@ -103,14 +103,6 @@ public final class OwnChanges implements AutoCloseable {
             server.log().warn("Reading the journal for a relay failed: {}", e.toString());
             return unknown;
         }
-        long reached = names.reached();
-        return new ChangesSince.Own(
-                Bookmark.of(journal.epochs(), reached).toString(),
-                reached >= end.position() ? endMs : 0,
-                names.keys(),
-                names.tags(),
-                names.isEmptied(),
-                names.patterns(),
-                wentBack);
+        return names.answer(journal.epochs(), end.position(), endMs, wentBack);
     }
 }

@@ -1,6 +1,9 @@
 package dev.torc.nearcache;
 
+import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.feed.Bookmark;
 import dev.torc.journal.Effects;
+import dev.torc.journal.EpochTable;
 import dev.torc.store.Change;
 import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Notes;
@@ -41,7 +44,7 @@ final class OwnNames {
     }
 
     /** Adds a frame's changes, unless there are already enough. */
-    void add(long frame, long position, long nextPosition) {
+    void add(long frame, long nextPosition) {
         if (isFull()) {
             return;
         }
@@ -82,24 +85,11 @@ final class OwnNames {
         }
     }
 
-    /** Returns the position after the last frame that was added. */
-    long reached() {
-        return reached;
-    }
-
-    List<byte[]> keys() {
-        return keys;
-    }
-
-    Map<Long, Long> tags() {
-        return tags;
-    }
-
-    Map<String, Long> patterns() {
-        return patterns;
-    }
-
-    boolean isEmptied() {
-        return emptied;
+    /**
+     * Returns the answer for a relay. It is complete as of {@code endMs} only if all frames before the end were added.
+     */
+    ChangesSince.Own answer(EpochTable epochs, long end, long endMs, boolean wentBack) {
+        String position = Bookmark.of(epochs, reached).toString();
+        return new ChangesSince.Own(position, reached >= end ? endMs : 0, keys, tags, emptied, patterns, wentBack);
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.replication;
 
 import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.replication.primary.Follower;
+import dev.torc.replication.primary.Followers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -69,11 +70,14 @@ final class Acknowledgements implements ReplyGate {
     }
 
     /** Compares the replicas' positions with the conditions. Returns whether more writes are safe than before. */
-    synchronized boolean update(List<Follower> followers, boolean onDisk) {
+    synchronized boolean update(Followers followers, boolean onDisk) {
         if (!wantReplicas()) {
             return false;
         }
-        long position = Math.min(ofAny(followers, onDisk), ofEach(followers, onDisk));
+        long position = ofAny(followers.all(), onDisk);
+        for (String process : processes) {
+            position = Math.min(position, followers.reachedBy(process, onDisk));
+        }
         if (position <= safe) {
             return false;
         }
@@ -86,28 +90,11 @@ final class Acknowledgements implements ReplyGate {
         if (count == 0) {
             return Long.MAX_VALUE;
         }
-        long[] positions =
-                followers.stream().mapToLong(follower -> has(follower, onDisk)).toArray();
+        long[] positions = followers.stream()
+                .mapToLong(follower -> follower.reached(onDisk))
+                .toArray();
         Arrays.sort(positions);
         return positions.length < count ? -1 : positions[positions.length - count];
-    }
-
-    private long ofEach(List<Follower> followers, boolean onDisk) {
-        long least = Long.MAX_VALUE;
-        for (String process : processes) {
-            long its = -1;
-            for (Follower follower : followers) {
-                if (follower.process().equals(process)) {
-                    its = Math.max(its, has(follower, onDisk));
-                }
-            }
-            least = Math.min(least, its);
-        }
-        return least;
-    }
-
-    private static long has(Follower follower, boolean onDisk) {
-        return onDisk ? follower.synced() : follower.applied();
     }
 
     /** Forgets which writes are safe, because the conditions or the journal have changed. */

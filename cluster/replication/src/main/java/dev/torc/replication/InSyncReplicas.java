@@ -96,7 +96,7 @@ final class InSyncReplicas implements Successors {
         List<String> processes = listed;
         if (processes != null) {
             for (int i = 0; i < processes.size(); i++) {
-                if (!has(processes.get(i), position)) {
+                if (followers.reachedBy(processes.get(i), false) < position) {
                     return false;
                 }
             }
@@ -109,15 +109,6 @@ final class InSyncReplicas implements Successors {
             }
         }
         return true;
-    }
-
-    private boolean has(String process, long position) {
-        for (Follower follower : followers.all()) {
-            if (follower.process().equals(process) && follower.applied() >= position) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

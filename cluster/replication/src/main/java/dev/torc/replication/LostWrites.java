@@ -2,14 +2,12 @@ package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.journal.Epoch;
-import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
 import dev.torc.links.Login;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.replication.KnownReplicas.Address;
-import dev.torc.settings.ReplicationSettings;
 import java.io.IOException;
 import java.net.Socket;
 import org.jspecify.annotations.Nullable;
@@ -18,22 +16,12 @@ import org.jspecify.annotations.Nullable;
  * Checks after a primary's restart whether a replica has more data than the primary's own files. That data is copied
  * back before clients are served. A replica that does not answer is skipped, so this takes at most some seconds.
  */
-final class LostWrites {
+record LostWrites(ServerState server, Connector connector) {
     private static final int ANSWER_MS = 2_000;
     private static final int ANSWER_MAX = 1 << 20;
 
     /** A replica with more data, and its offset. */
     record Source(Address address, long offset) {}
-
-    private final ServerState server;
-    private final ReplicationSettings settings;
-    private final Connector connector;
-
-    LostWrites(ServerState server, Connector connector) {
-        this.server = server;
-        this.settings = server.settings().replication;
-        this.connector = connector;
-    }
 
     /**
      * Returns the replica with the most data, or null if none has more than this server.
@@ -41,8 +29,11 @@ final class LostWrites {
      * @param journal journal of this server, or null if its data comes from a snapshot or is lost, so that any replica
      *     has more
      */
-    @Nullable Source find(KnownReplicas known, @Nullable Journal journal) {
-        long mine = journal == null ? -1 : endOf(known.epoch(), journal);
+    @Nullable
+    Source find(KnownReplicas known, @Nullable Journal journal) {
+        long mine = journal == null
+                ? -1
+                : Math.min(journal.endPosition(), journal.epochs().endOf(known.epoch()));
         Source best = null;
         for (Address address : known.addresses()) {
             try {
@@ -67,25 +58,12 @@ final class LostWrites {
         try (Socket socket = connector.connect(address.host(), address.port())) {
             socket.setSoTimeout(ANSWER_MS);
             RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, ANSWER_MAX);
-            Login.authenticate(
-                    client.input(), socket.getOutputStream(), settings.user.value(), settings.password.value());
+            Login.authenticate(client.input(), socket.getOutputStream(), server);
             InfoReply info = InfoReply.parse(client.call("INFO", "replication").text());
             boolean follows = info.text("role").equals("slave")
                     && info.number("master_sync_in_progress") == 0
                     && info.text("master_replid").equals(ReplicationFigures.id(epoch));
             return follows ? info.number("master_repl_offset") - 1 : -1;
         }
-    }
-
-    /** Returns the position at which an epoch ends in the journal, or -1 if the journal has nothing of it. */
-    private static long endOf(Epoch epoch, Journal journal) {
-        boolean found = false;
-        for (EpochTable.Entry entry : journal.epochs().entries()) {
-            if (found) {
-                return entry.firstPosition();
-            }
-            found = entry.epoch().equals(epoch);
-        }
-        return found ? journal.endPosition() : -1;
     }
 }

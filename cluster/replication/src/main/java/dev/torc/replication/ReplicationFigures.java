@@ -20,22 +20,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The figures about replication in INFO, ROLE and the metrics. Thread-safe. */
-final class ReplicationFigures {
+record ReplicationFigures(ServerState server, ReplicationJournal log, ServerRole role, Followers followers) {
     private static final String NO_ID = "0".repeat(40);
 
-    private final ServerState server;
-    private final ReplicationJournal log;
-    private final ServerRole role;
-    private final Followers followers;
-
-    ReplicationFigures(ServerState server, ReplicationJournal log, ServerRole role, Followers followers) {
-        this.server = server;
-        this.log = log;
-        this.role = role;
-        this.followers = followers;
-    }
-
-    @Nullable Primary primary() {
+    @Nullable
+    Primary primary() {
         Target wanted = role.target();
         if (wanted == null || wanted.isNobody()) {
             return null;
@@ -44,22 +33,7 @@ final class ReplicationFigures {
         if (current == null) {
             return new Primary(wanted.host(), wanted.port(), Link.CONNECT, -1, -1, 0, -1, 0, "");
         }
-        long nowNs = server.nanoTime();
-        long brokenNs = current.brokenNs();
-        return new Primary(
-                wanted.host(),
-                wanted.port(),
-                current.state(),
-                current.state() == Link.CONNECTED ? seconds(nowNs - current.heardNs()) : -1,
-                brokenNs == -1 ? -1 : seconds(nowNs - brokenNs),
-                current.lagBytes(),
-                current.lagMs(),
-                current.copiedKeys(),
-                current.problem());
-    }
-
-    private static long seconds(long ns) {
-        return TimeUnit.NANOSECONDS.toSeconds(Math.max(0, ns));
+        return current.shownAs(wanted);
     }
 
     List<Replica> replicas() {
@@ -75,7 +49,7 @@ final class ReplicationFigures {
                     follower.port(),
                     follower.isCopying() ? "wait_bgsave" : "online",
                     shown(Math.max(-1, applied)),
-                    seconds(nowNs - follower.heardNs()),
+                    TimeUnit.NANOSECONDS.toSeconds(Math.max(0, nowNs - follower.heardNs())),
                     lagBytes,
                     applied < end ? TimeUnit.NANOSECONDS.toMillis(nowNs - follower.caughtUpNs()) : 0,
                     follower.priority()));
@@ -89,14 +63,13 @@ final class ReplicationFigures {
             return new History(id(Epoch.NONE), NO_ID, -1, 0, -1, 0);
         }
         List<EpochTable.Entry> entries = journal.epochs().entries();
-        EpochTable.Entry newest = entries.isEmpty() ? null : entries.getLast();
         boolean two = entries.size() > 1;
         long end = journal.endPosition();
         long oldest = journal.oldestPosition();
         return new History(
                 id(journal.epochs().newest()),
                 two ? id(entries.get(entries.size() - 2).epoch()) : NO_ID,
-                two && newest != null ? shown(newest.firstPosition()) : -1,
+                two ? shown(entries.getLast().firstPosition()) : -1,
                 shown(end),
                 shown(oldest),
                 journal.bytesAt(end) - journal.bytesAt(oldest));

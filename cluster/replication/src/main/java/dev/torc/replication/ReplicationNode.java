@@ -282,11 +282,7 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public @Nullable String failOver(String host, int port, long timeoutMs, boolean force) {
-        boolean there = host.isEmpty();
-        for (Follower follower : followers.all()) {
-            there |= Failover.isAt(follower, host, port);
-        }
-        if (!there) {
+        if (!host.isEmpty() && followers.all().stream().noneMatch(follower -> Failover.isAt(follower, host, port))) {
             return Errors.FAILOVER_NO_TARGET.text();
         }
         if (!failover.claim()) {
@@ -406,7 +402,7 @@ public final class ReplicationNode implements ServerReplication {
                 && server.settings().persistence.appendFsync.choice().equals("always");
         boolean wereAsked = inSync.areAsked();
         inSync.progress();
-        if (gate.update(followers.all(), onDisk) || wereAsked) {
+        if (gate.update(followers, onDisk) || wereAsked) {
             torc.persistence().replyGateMoved();
         }
     }

@@ -1,11 +1,9 @@
 package dev.torc.slots;
 
-import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
 import dev.torc.feed.ObstacleSearch;
 import dev.torc.feed.RangeSource;
-import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
@@ -17,7 +15,6 @@ import dev.torc.links.FetchRequest.Rest;
 import dev.torc.links.MessageType;
 import dev.torc.links.Outbox;
 import dev.torc.links.Start;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.RangeWalk;
@@ -81,7 +78,7 @@ final class SlotSender implements AutoCloseable {
         List<HashRange> ranges = rest != null && resumes ? HashRange.after(rest.hash(), walked) : HashRange.of(walked);
         long keys = count(ranges);
         try (Feed feed = new Feed(journal, rest != null && resumes ? rest.position() : journal.endIfOpen())) {
-            refuseWhatDoesNotFit(obstacles, ranges);
+            obstacles.requireNone(downgrade, ranges, out, "a node of the next shard");
             position = feed.position();
             toldPosition = position;
             changes.extend(Changes.HEADER);
@@ -106,19 +103,9 @@ final class SlotSender implements AutoCloseable {
         body.close();
     }
 
-    private void refuseWhatDoesNotFit(ObstacleSearch obstacles, List<HashRange> ranges) throws IOException {
-        try {
-            obstacles.requireNone(downgrade, ranges);
-        } catch (BeyondLevelException e) {
-            out.refuse(new FormatLimit(downgrade.level(), "a node of the next shard")
-                    .refusal(e.what(), FormatLevel.STREAMS));
-            throw e;
-        }
-    }
-
     private void send(MessageType type, Buffer what) throws IOException {
         Feed.requireEpoch(journal, epochs);
-        out.send(type, false, epochs.newest().number(), what.address(), what.length());
+        out.send(type, false, false, epochs.newest().number(), what.address(), what.length());
         what.clear();
     }
 

@@ -93,9 +93,9 @@ public final class Follower {
         return applied;
     }
 
-    /** Returns the position before which all changes are on the replica's disk, or applied if it has no journal. */
-    public long synced() {
-        return synced;
+    /** Returns {@link #applied}, or the position before which the replica's journal, if it has one, is on its disk. */
+    public long reached(boolean onDisk) {
+        return onDisk ? synced : applied;
     }
 
     /** Returns the monotonic time of the replica's last acknowledgement. */

@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /** The replicas that follow this server, and their positions. Thread-safe. */
 public final class Followers {
@@ -123,22 +122,26 @@ public final class Followers {
 
     private void run(Follower follower) {
         try (follower.out;
-                ReplicaSender sender = new ReplicaSender(follower, this, log.want(), server.keyspace())) {
+                ReplicaSender sender = new ReplicaSender(follower, this, log.want(), server)) {
             follower.sender = sender;
             sender.run();
         } catch (PositionGoneException e) {
-            log().warn("Replica {} needs changes that are gone ({}); it has to begin again", follower, e.getMessage());
+            server.log()
+                    .warn(
+                            "Replica {} needs changes that are gone ({}); it has to begin again",
+                            follower,
+                            e.getMessage());
         } catch (BeyondLevelException e) {
             older.forget(follower.toString());
             String refusal = follower + ": " + e.getMessage();
             if (!refusal.equals(lastRefusal)) { // the replica asks again every two seconds
-                log().warn("No link for replica {} (expected: upgrade it, or delete this data)", refusal);
+                server.log().warn("No link for replica {} (expected: upgrade it, or delete this data)", refusal);
             }
             lastRefusal = refusal;
         } catch (IOException e) {
-            log().info("The link to replica {} ends: {}", follower, e.getMessage());
+            server.log().info("The link to replica {} ends: {}", follower, e.getMessage());
         } catch (RuntimeException | Error e) {
-            log().error("Sending to replica {} failed", follower, e);
+            server.log().error("Sending to replica {} failed", follower, e);
         } finally {
             remove(follower);
             sentBefore.addAndGet(follower.out.sent());
@@ -244,7 +247,8 @@ public final class Followers {
         long seconds = settings.timeout.longValue();
         for (Follower follower : all) {
             if (server.nanoTime() - follower.heardNs > TimeUnit.SECONDS.toNanos(seconds)) {
-                log().warn(
+                server.log()
+                        .warn(
                                 "The link to replica {} ends: it has said nothing for {} s (repl-timeout)",
                                 follower,
                                 seconds);
@@ -271,6 +275,17 @@ public final class Followers {
             }
         }
         return count;
+    }
+
+    /** Returns the position before which a replica's process has everything, or -1 if it does not follow. */
+    public long reachedBy(String name, boolean synced) {
+        long reached = -1;
+        for (Follower follower : all) {
+            if (follower.process().equals(name)) {
+                reached = Math.max(reached, follower.reached(synced));
+            }
+        }
+        return reached;
     }
 
     /** Returns the number of replicas that can acknowledge writes: they are linked and not making a full copy. */
@@ -324,10 +339,6 @@ public final class Followers {
 
     // ---- what senders ask
 
-    Logger log() {
-        return server.log();
-    }
-
     ObstacleSearch obstacles() {
         return obstacles;
     }
@@ -339,14 +350,6 @@ public final class Followers {
 
     long process() {
         return process;
-    }
-
-    long wallMs() {
-        return server.wallMs();
-    }
-
-    long pingPeriodNs() {
-        return TimeUnit.SECONDS.toNanos(settings.pingPeriod.longValue());
     }
 
     boolean wantAcknowledgements() {

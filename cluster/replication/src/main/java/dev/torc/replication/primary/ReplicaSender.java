@@ -1,10 +1,9 @@
 package dev.torc.replication.primary;
 
-import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.call.ServerState;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
 import dev.torc.feed.RangeSource;
-import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
@@ -21,6 +20,7 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -43,6 +43,7 @@ final class ReplicaSender implements AutoCloseable {
 
     private final Follower follower;
     private final Followers followers;
+    private final ServerState server;
     private final Keyspace keyspace;
     private final Outbox out;
     private final Buffer frames;
@@ -72,10 +73,11 @@ final class ReplicaSender implements AutoCloseable {
     private long copiedKeys;
 
     /** Creates a sender that must be run by the calling thread. */
-    ReplicaSender(Follower follower, Followers followers, Journal journal, Keyspace keyspace) {
+    ReplicaSender(Follower follower, Followers followers, Journal journal, ServerState server) {
         this.follower = follower;
         this.followers = followers;
-        this.keyspace = keyspace;
+        this.server = server;
+        this.keyspace = server.keyspace();
         this.journal = journal;
         this.downgrade = new Downgrade(follower.formatLevel());
         this.epochs = journal.epochs();
@@ -102,7 +104,7 @@ final class ReplicaSender implements AutoCloseable {
 
     /** Serves the replica until the link breaks. */
     void run() throws IOException, PositionGoneException {
-        Start start = chooseOrRefuse();
+        Start start = choose();
         followers.admit(follower);
         try (Feed feed = new Feed(journal, start.position())) {
             if (start.mode() == Mode.CONTINUE) {
@@ -125,50 +127,39 @@ final class ReplicaSender implements AutoCloseable {
     }
 
     private void send(MessageType type, Buffer what) throws IOException {
-        out.send(type, followers.wantAcknowledgements(), epoch, what.address(), what.length());
+        out.send(type, followers.wantAcknowledgements(), false, epoch, what.address(), what.length());
         what.clear();
     }
 
     // ---- how to begin
-
-    private Start chooseOrRefuse() throws IOException, PositionGoneException {
-        try {
-            return choose();
-        } catch (BeyondLevelException e) {
-            out.refuse(
-                    new FormatLimit(downgrade.level(), "replica " + follower).refusal(e.what(), FormatLevel.STREAMS));
-            throw e;
-        }
-    }
 
     private Start choose() throws IOException, PositionGoneException {
         FollowRequest request = follower.request();
         long keys = keyspace.size();
         long end = journal.endIfOpen();
         if (request.copy().process() == copyOf && canSendFrom(request.position())) {
-            followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL));
-            followers.log().info("Replica {} goes on with its copy", follower);
+            followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + follower);
+            server.log().info("Replica {} goes on with its copy", follower);
             return start(Mode.RESUME, request.position(), keys);
         }
         long common = EpochTable.commonPosition(epochs, end, request.epochs(), request.position());
         if (common != EpochTable.GONE && canSendFrom(common)) {
             followers.countContinued();
-            followers.log().info("Replica {} goes on from position {}", follower, common);
+            server.log().info("Replica {} goes on from position {}", follower, common);
             return start(Mode.CONTINUE, common, keys);
         }
-        followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL));
+        followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + follower);
         followers.countCopy(!request.epochs().entries().isEmpty());
         long delayNs = followers.copyDelayNs(follower);
         if (delayNs > 0) {
-            followers
-                    .log()
+            server.log()
                     .warn(
                             "Replica {} wants one full copy after the other: it waits {} ms",
                             follower,
                             delayNs / 1_000_000);
             out.pause(delayNs);
         }
-        followers.log().info("Replica {} copies everything, {} keys", follower, keys);
+        server.log().info("Replica {} copies everything, {} keys", follower, keys);
         return start(Mode.COPY, journal.endIfOpen(), keys);
     }
 
@@ -197,14 +188,14 @@ final class ReplicaSender implements AutoCloseable {
             copiedKeys = keys;
             if (System.nanoTime() - nextProgressNs >= 0) {
                 nextProgressNs = System.nanoTime() + PROGRESS_NS;
-                followers.log().info("Replica {} copies: {} keys so far", follower, keys);
+                server.log().info("Replica {} copies: {} keys so far", follower, keys);
             }
         });
         followers.hasAll(follower);
         send(MessageType.COPIED, body);
         out.flush();
         long tookMs = (System.nanoTime() - startNs) / 1_000_000;
-        followers.log().info("Replica {} has everything: {} keys in {} ms", follower, copiedKeys, tookMs);
+        server.log().info("Replica {} has everything: {} keys in {} ms", follower, copiedKeys, tookMs);
     }
 
     // ---- frames
@@ -232,7 +223,7 @@ final class ReplicaSender implements AutoCloseable {
 
     private void sendFrames(long address, long length) throws IOException {
         Feed.requireEpoch(journal, epochs);
-        out.send(MessageType.FRAMES, followers.wantAcknowledgements(), epoch, address, length);
+        out.send(MessageType.FRAMES, followers.wantAcknowledgements(), false, epoch, address, length);
     }
 
     private void follow(Feed feed) throws IOException, PositionGoneException {
@@ -303,18 +294,11 @@ final class ReplicaSender implements AutoCloseable {
 
     private void heartbeat(long position, boolean asked, boolean forDisk, long nowNs, boolean busy) throws IOException {
         long end = journal.endPosition();
-        new Heartbeat(end, journal.bytesAt(end) - journal.bytesAt(position), followers.wallMs(), nowNs).write(body);
-        if (forDisk) {
-            out.sendAskingForDisk(MessageType.HEARTBEAT, epoch, body.address(), body.length());
-        } else {
-            out.send(
-                    MessageType.HEARTBEAT,
-                    asked || followers.wantAcknowledgements(),
-                    epoch,
-                    body.address(),
-                    body.length());
-        }
+        new Heartbeat(end, journal.bytesAt(end) - journal.bytesAt(position), server.wallMs(), nowNs).write(body);
+        boolean acknowledge = asked || followers.wantAcknowledgements();
+        out.send(MessageType.HEARTBEAT, acknowledge, forDisk, epoch, body.address(), body.length());
         body.clear();
-        nextHeartbeatNs = nowNs + (busy ? BUSY_HEARTBEAT_NS : followers.pingPeriodNs());
+        long pingSeconds = server.settings().replication.pingPeriod.longValue();
+        nextHeartbeatNs = nowNs + (busy ? BUSY_HEARTBEAT_NS : TimeUnit.SECONDS.toNanos(pingSeconds));
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.replication.replica;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Replication.Link;
+import dev.torc.commands.call.environment.Replication.Primary;
 import dev.torc.journal.BadFrameException;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.Connector;
@@ -97,7 +98,9 @@ public final class PrimaryLink {
     private volatile long diskReported = -1;
 
     private volatile long heardNs;
+    /** When the link broke, or -1 if it works or has never worked. */
     private volatile long brokenNs = -1;
+
     private volatile long bytesBefore;
 
     private long epoch;
@@ -175,9 +178,24 @@ public final class PrimaryLink {
         return state.shown;
     }
 
-    /** Returns why the last attempt failed, or an empty string while the link works. */
-    public String problem() {
-        return problem;
+    /** Returns the link as INFO shows it, under the address of the primary that this server is to follow. */
+    public Primary shownAs(Target wanted) {
+        Link link = state();
+        long broken = brokenNs;
+        return new Primary(
+                wanted.host(),
+                wanted.port(),
+                link,
+                link == Link.CONNECTED ? secondsSince(heardNs) : -1,
+                broken == -1 ? -1 : secondsSince(broken),
+                lag.bytes(),
+                link == Link.CONNECTED && lag.isCaughtUp(applied()) ? 0 : lag.millis(server.wallMs()),
+                data.copiedKeys(),
+                problem);
+    }
+
+    private long secondsSince(long ns) {
+        return TimeUnit.NANOSECONDS.toSeconds(Math.max(0, server.nanoTime() - ns));
     }
 
     /** Returns whether a full copy is unfinished, so that some data is missing. */
@@ -185,23 +203,9 @@ public final class PrimaryLink {
         return data.isPartial();
     }
 
-    /** Returns the number of keys that the unfinished copy has. */
-    public long copiedKeys() {
-        return data.copiedKeys();
-    }
-
     /** Returns the position before which all of the primary's changes are applied. */
     public long applied() {
         return data.applied();
-    }
-
-    public long lagBytes() {
-        return lag.bytes();
-    }
-
-    /** Returns the age of the newest state that this replica has completely, by the primary's clock; -1 if unknown. */
-    public long lagMs() {
-        return state == State.FOLLOWING && lag.isCaughtUp(applied()) ? 0 : lag.millis(server.wallMs());
     }
 
     /** Returns the monotonic time of the last message. */
@@ -212,11 +216,6 @@ public final class PrimaryLink {
     /** Returns whether the primary's process has ended. */
     public boolean isGone() {
         return primarysProcess.hasEnded();
-    }
-
-    /** Returns the monotonic time at which the link broke, or -1 if it works or has never worked. */
-    public long brokenNs() {
-        return brokenNs;
     }
 
     /** Returns the number of changes that only this server had. They were saved to files. */
