@@ -3,17 +3,15 @@ package dev.torc.messaging.shards;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.links.Login;
 import dev.torc.memory.NativeBuffer;
-import dev.torc.protocol.client.RespClient;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.Slots;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +41,8 @@ final class HotCopies {
     private static final int KEYS_MAX = 100;
     private static final int VALUE_MAX = 64 << 10;
 
-    /** @param value null if there is no value that could be copied */
-    private record Seen(byte @Nullable [] value, long expireAtMs) {
-        boolean isLike(Seen other) {
-            return Arrays.equals(value, other.value) && expireAtMs == other.expireAtMs;
-        }
-    }
+    /** @param value each byte as one character; null if there is no value that could be copied */
+    private record Seen(@Nullable String value, long expireAtMs) {}
 
     private record Sent(Seen what, long atMs) {}
 
@@ -110,8 +104,8 @@ final class HotCopies {
         }
         ClusterView view = cluster.view();
         for (Notes.Note note : wanted) {
-            byte[] name = note.text().substring(WORD.length()).getBytes(StandardCharsets.ISO_8859_1);
-            if (view.leads(Slots.of(name))) {
+            String name = note.text().substring(WORD.length());
+            if (view.leads(slotOf(name))) {
                 passedOn.remove(note.text());
                 look(note.text(), name, view, nowMs);
             } else {
@@ -121,48 +115,45 @@ final class HotCopies {
     }
 
     /** Asks the shard that a key has moved to for copies of it, once a second until it agrees. */
-    private void passOn(Notes.Note note, byte[] name, ClusterView view, long nowMs) {
+    private void passOn(Notes.Note note, String name, ClusterView view, long nowMs) {
         Sent last = sent.get(note.text());
-        ClusterView.Shard owner = view.owner(Slots.of(name));
+        ClusterView.Shard owner = view.owner(slotOf(name));
         CompletableFuture<?> before = passedOn.get(note.text());
         if (last == null || owner == null || owner.equals(view.myShard())) {
             return;
         }
         if (before == null || (before.isCompletedExceptionally() && nowMs - last.atMs >= REFRESH_MS)) {
             String seconds = Long.toString(Math.max(1, (note.number() + WANTED_MS - nowMs) / 1000));
-            byte[] command =
-                    RespClient.encode(List.of(ascii("TORC"), ascii("SPREAD"), name, ascii("FOR"), ascii(seconds)));
+            byte[] command = Login.command(List.of("TORC", "SPREAD", name, "FOR", seconds));
             sent.put(note.text(), new Sent(last.what, nowMs));
             passedOn.put(note.text(), shards.link(view, owner.primary()).send(command));
         }
     }
 
-    private void look(String text, byte[] name, ClusterView view, long nowMs) {
+    private void look(String text, String name, ClusterView view, long nowMs) {
         Seen now = see(name, nowMs);
         Sent last = sent.get(text);
-        if (last != null && last.what.isLike(now) && nowMs - last.atMs < REFRESH_MS) {
+        if (last != null && last.what.equals(now) && nowMs - last.atMs < REFRESH_MS) {
             return;
         }
         sent.put(text, new Sent(now, nowMs));
         long endMs = now.expireAtMs == Record.NEVER ? nowMs + LIFE_MS : Math.min(now.expireAtMs, nowMs + LIFE_MS);
         for (int i = 0; i < COPIES; i++) {
-            byte[] copy = nameOfCopy(i, name);
-            byte[] value = now.value;
-            byte[] command = RespClient.encode(
-                    value == null
-                            ? List.of(ascii("DEL"), copy)
-                            : List.of(ascii("SET"), copy, value, ascii("PXAT"), ascii(Long.toString(endMs))));
-            ClusterView.Shard shard = view.owner(Slots.of(copy));
+            String copy = "{" + i + "}hot:" + name;
+            String value = now.value;
+            byte[] command = Login.command(
+                    value == null ? List.of("DEL", copy) : List.of("SET", copy, value, "PXAT", Long.toString(endMs)));
+            ClusterView.Shard shard = view.owner(slotOf(copy));
             if (shard != null) {
                 shards.link(view, shard.primary()).send(command); // a failed command is sent again in a second
             }
         }
     }
 
-    private Seen see(byte[] name, long nowMs) {
+    private Seen see(String name, long nowMs) {
         try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
-            Key key =
-                    new Key().set(copy.address(), name.length, server.keyspace().hasher());
+            Key key = new Key()
+                    .set(copy.address(), name.length(), server.keyspace().hasher());
             Partition partition = server.keyspace().partitionOf(key);
             partition.lock();
             try {
@@ -175,21 +166,15 @@ final class HotCopies {
                         || Record.valueLength(layout) > VALUE_MAX) {
                     return new Seen(null, Record.NEVER);
                 }
-                return new Seen(Record.valueToArray(record), Record.expireAtMs(record, layout));
+                String value = new String(Record.valueToArray(record), StandardCharsets.ISO_8859_1);
+                return new Seen(value, Record.expireAtMs(record, layout));
             } finally {
                 partition.unlock();
             }
         }
     }
 
-    private static byte[] nameOfCopy(int i, byte[] name) {
-        ByteArrayOutputStream copy = new ByteArrayOutputStream();
-        copy.writeBytes(ascii("{" + i + "}hot:"));
-        copy.writeBytes(name);
-        return copy.toByteArray();
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+    private static int slotOf(String name) {
+        return Slots.of(name.getBytes(StandardCharsets.ISO_8859_1));
     }
 }
