@@ -2,7 +2,6 @@ package dev.torc.topology.manager;
 
 import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination;
-import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.MalformedException;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -10,14 +9,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of a value in the coordination tree. It is read again after each notice, and regularly without one. */
-final class Mirror<T> {
-    private final Coordination coordination;
+final class Mirror<T> extends Watched {
     private final Clocks clocks;
-    private final String path;
     private final Function<byte[], T> decoder;
     private final long rereadNanos;
     private final Consumer<String> log;
-    private final Coordination.Watch watch;
 
     private @Nullable T value;
     private byte @Nullable [] bytes;
@@ -26,10 +22,6 @@ final class Mirror<T> {
     private long seenNanos;
     private long previousSeenNanos;
     private long readNanos;
-    private boolean loaded;
-    private boolean isOld = true;
-    private boolean reading;
-    private boolean closed;
 
     Mirror(
             Coordination coordination,
@@ -38,43 +30,28 @@ final class Mirror<T> {
             Function<byte[], T> decoder,
             long rereadNanos,
             Consumer<String> log) {
-        this.coordination = coordination;
+        super(coordination, path);
         this.clocks = clocks;
-        this.path = path;
         this.decoder = decoder;
         this.rereadNanos = rereadNanos;
         this.log = log;
-        this.watch = coordination.watch(path, this::refresh);
     }
 
-    void refresh() {
-        isOld = true;
-        read();
-    }
-
+    @Override
     void tick(long now) {
-        if (isOld || now - readNanos > rereadNanos) {
+        readIfOld();
+        if (now - readNanos > rereadNanos) {
             read();
         }
     }
 
-    private void read() {
-        if (reading || closed) {
-            return;
-        }
-        reading = true;
-        isOld = false;
+    @Override
+    void ask() {
         coordination.read(path, (outcome, found) -> {
-            reading = false;
-            if (outcome != Outcome.DONE) {
-                isOld = true;
-                return;
-            }
-            readNanos = clocks.nanos();
-            loaded = true;
-            accept(found);
-            if (isOld) {
-                read();
+            if (answered(outcome)) {
+                readNanos = clocks.nanos();
+                accept(found);
+                readIfOld();
             }
         });
     }
@@ -99,16 +76,8 @@ final class Mirror<T> {
         seenNanos = clocks.nanos();
     }
 
-    boolean isLoaded() {
-        return loaded;
-    }
-
-    /** Returns whether the value was read after the last notice. */
-    boolean isFresh() {
-        return loaded && !isOld && !reading;
-    }
-
-    @Nullable T value() {
+    @Nullable
+    T value() {
         return value;
     }
 
@@ -124,10 +93,5 @@ final class Mirror<T> {
     /** Returns a time at which the value already had its previous version, or the current one if that is not known. */
     long seenBeforeNanos() {
         return previousVersion == version - 1 && previousVersion >= 0 ? previousSeenNanos : seenNanos;
-    }
-
-    void close() {
-        closed = true;
-        watch.close();
     }
 }

@@ -2,7 +2,6 @@ package dev.torc.topology.manager;
 
 import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination;
-import dev.torc.topology.Coordination.Outcome;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,19 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Copies of all values in one folder of the coordination tree, by name. */
-final class MirrorFolder<T> {
-    private final Coordination coordination;
-    private final Clocks clocks;
-    private final String path;
-    private final Function<byte[], T> decoder;
-    private final long rereadNanos;
-    private final Consumer<String> log;
-    private final Coordination.Watch watch;
+final class MirrorFolder<T> extends Watched {
+    private final Function<String, Mirror<T>> newMirror;
     private final Map<String, Mirror<T>> mirrors = new TreeMap<>();
-    private boolean listed;
-    private boolean isOld = true;
-    private boolean reading;
-    private boolean closed;
 
     MirrorFolder(
             Coordination coordination,
@@ -34,58 +23,31 @@ final class MirrorFolder<T> {
             Function<byte[], T> decoder,
             long rereadNanos,
             Consumer<String> log) {
-        this.coordination = coordination;
-        this.clocks = clocks;
-        this.path = path;
-        this.decoder = decoder;
-        this.rereadNanos = rereadNanos;
-        this.log = log;
-        this.watch = coordination.watch(path, this::relist);
+        super(coordination, path);
+        newMirror = name -> new Mirror<>(coordination, clocks, path + "/" + name, decoder, rereadNanos, log);
     }
 
-    private void relist() {
-        isOld = true;
-        list();
-    }
-
-    void refresh() {
-        relist();
-        mirrors.values().forEach(Mirror::refresh);
-    }
-
-    /** Returns whether the folder and its values were read after their last notices. */
+    @Override
     boolean isFresh() {
-        return listed && !isOld && !reading && mirrors.values().stream().allMatch(Mirror::isFresh);
+        return super.isFresh() && mirrors.values().stream().allMatch(Mirror::isFresh);
     }
 
+    @Override
     void tick(long now) {
-        if (isOld) {
-            list();
-        }
+        readIfOld();
         mirrors.values().forEach(mirror -> mirror.tick(now));
     }
 
-    private void list() {
-        if (reading || closed) {
-            return;
-        }
-        reading = true;
-        isOld = false;
+    @Override
+    void ask() {
         coordination.children(path, (outcome, names) -> {
-            reading = false;
-            if (closed) {
-                return;
-            }
-            if (outcome == Outcome.DONE) {
+            if (answered(outcome)) {
                 adopt(names);
-            } else {
-                isOld = true;
             }
         });
     }
 
     private void adopt(List<String> names) {
-        listed = true;
         Set<String> present = new HashSet<>(names);
         mirrors.entrySet().removeIf(entry -> {
             boolean gone = !present.contains(entry.getKey());
@@ -94,17 +56,16 @@ final class MirrorFolder<T> {
             }
             return gone;
         });
-        for (String name : names) {
-            mirrors.computeIfAbsent(
-                    name, key -> new Mirror<>(coordination, clocks, path + "/" + key, decoder, rereadNanos, log));
-        }
+        names.forEach(name -> mirrors.computeIfAbsent(name, newMirror));
     }
 
+    @Override
     boolean isLoaded() {
-        return listed && mirrors.values().stream().allMatch(Mirror::isLoaded);
+        return super.isLoaded() && mirrors.values().stream().allMatch(Mirror::isLoaded);
     }
 
-    @Nullable Mirror<T> get(String name) {
+    @Nullable
+    Mirror<T> get(String name) {
         return mirrors.get(name);
     }
 
@@ -112,9 +73,9 @@ final class MirrorFolder<T> {
         return mirrors;
     }
 
+    @Override
     void close() {
-        closed = true;
-        watch.close();
+        super.close();
         mirrors.values().forEach(Mirror::close);
     }
 }

@@ -14,6 +14,7 @@ import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import dev.torc.topology.TopologyFormat;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** All of the coordination tree that the active manager works with. */
@@ -30,6 +31,10 @@ final class View {
     final MirrorFolder<Lease> leases;
     final MirrorFolder<Request> requests;
     private final OldPatches oldPatches;
+    private final List<Watched> all;
+
+    /** What a commit may change, and the next decision must know. */
+    private final List<Watched> decided;
 
     View(Coordination service, Clocks clocks, Timing timing, Consumer<String> log) {
         coordination = new PatchingCoordination(service);
@@ -46,48 +51,26 @@ final class View {
         places = new MirrorFolder<>(coordination, clocks, Paths.PLACES, Place::decode, Long.MAX_VALUE, log);
         leases = new MirrorFolder<>(coordination, clocks, Paths.LEASES, Lease::decode, soon, log);
         requests = new MirrorFolder<>(coordination, clocks, Paths.REQUESTS, Request::decode, later, log);
+        all = List.of(topology, failed, formats, size, nodes, places, leases, requests);
+        decided = List.of(topology, failed, formats, size, requests);
     }
 
     void tick(long now) {
-        topology.tick(now);
-        failed.tick(now);
-        formats.tick(now);
-        size.tick(now);
-        nodes.tick(now);
-        places.tick(now);
-        leases.tick(now);
-        requests.tick(now);
+        all.forEach(watched -> watched.tick(now));
         oldPatches.tick(topology.version());
     }
 
     /** Reads again what a commit may have changed, before the next decision. */
     void refresh() {
-        topology.refresh();
-        failed.refresh();
-        formats.refresh();
-        size.refresh();
-        requests.refresh();
+        decided.forEach(Watched::readAgain);
+        requests.all().values().forEach(Watched::readAgain);
     }
 
     boolean isLoaded() {
-        return topology.isFresh()
-                && failed.isFresh()
-                && formats.isFresh()
-                && requests.isFresh()
-                && size.isFresh()
-                && nodes.isLoaded()
-                && places.isLoaded()
-                && leases.isLoaded();
+        return decided.stream().allMatch(Watched::isFresh) && all.stream().allMatch(Watched::isLoaded);
     }
 
     void close() {
-        topology.close();
-        failed.close();
-        formats.close();
-        size.close();
-        nodes.close();
-        places.close();
-        leases.close();
-        requests.close();
+        all.forEach(Watched::close);
     }
 }
