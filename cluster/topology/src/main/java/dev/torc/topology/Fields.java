@@ -147,6 +147,12 @@ final class Fields {
         }
     }
 
+    /** Returns what was made of the fields, if none is left. */
+    <T> T end(T read) {
+        end();
+        return read;
+    }
+
     /** Joins fields to a line. */
     static String line(Object... fields) {
         StringJoiner line = new StringJoiner(" ");

@@ -55,15 +55,13 @@ public record Lease(
 
     public static Lease decode(byte[] value) {
         Fields fields = Fields.ofValue(value, KIND, 2);
-        Lease lease = new Lease(
+        return fields.end(new Lease(
                 fields.number("epoch", 0, Long.MAX_VALUE),
                 fields.constant("state", State.class),
                 fields.name("primary"),
                 (int) fields.number("acks", 0, 100),
                 fields.number("reached", 0, Long.MAX_VALUE),
                 fields.names("in-sync replicas"),
-                fields.version() < 2 ? SharedSettings.DEFAULT_TIMEOUT_MILLIS : SharedSettings.timeout(fields));
-        fields.end();
-        return lease;
+                fields.version() < 2 ? SharedSettings.DEFAULT_TIMEOUT_MILLIS : SharedSettings.timeout(fields)));
     }
 }

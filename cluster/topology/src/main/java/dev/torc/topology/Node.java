@@ -69,15 +69,13 @@ public record Node(String id, long start, String host, int port, int tlsPort, St
 
     /** Reads a node. Older versions did not write a hostname. */
     static Node read(Fields fields) {
-        Node node = new Node(
+        return fields.end(new Node(
                 fields.name("id"),
                 fields.number("start", 1, Long.MAX_VALUE),
                 fields.host(),
                 (int) fields.number("port", 0, 65535),
                 (int) fields.number("TLS port", 0, 65535),
                 fields.optionalName("zone"),
-                fields.hasMore() ? fields.optionalHost("hostname") : "");
-        fields.end();
-        return node;
+                fields.hasMore() ? fields.optionalHost("hostname") : ""));
     }
 }

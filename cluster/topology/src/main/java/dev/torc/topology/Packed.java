@@ -1,10 +1,13 @@
 package dev.torc.topology;
 
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
-import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
 
 /** Compresses long texts. Short texts stay readable. */
 final class Packed {
@@ -17,15 +20,12 @@ final class Packed {
         if (text.length <= SHORT) {
             return text;
         }
-        Deflater deflater = new Deflater();
-        try {
+        try (Deflater deflater = new Deflater()) {
             deflater.setInput(text);
             deflater.finish();
             byte[] packed = Arrays.copyOf(HEAD, HEAD.length + text.length);
             int length = deflater.deflate(packed, HEAD.length, text.length);
             return deflater.finished() ? Arrays.copyOf(packed, HEAD.length + length) : text;
-        } finally {
-            deflater.end();
         }
     }
 
@@ -43,26 +43,15 @@ final class Packed {
         if (!isPacked(value)) {
             return value;
         }
-        Inflater inflater = new Inflater();
-        try {
-            inflater.setInput(value, HEAD.length, value.length - HEAD.length);
-            byte[] text = new byte[SHORT];
-            int length = 0;
-            while (!inflater.finished()) {
-                int more = inflater.inflate(text, length, text.length - length);
-                length += more;
-                if (length > max || more == 0 && length < text.length) {
-                    throw new MalformedException("packed text, damaged or longer than " + max + " bytes");
-                }
-                if (length == text.length) {
-                    text = Arrays.copyOf(text, 2 * length);
-                }
+        String refusal = "packed text, damaged or longer than " + max + " bytes";
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(value, HEAD.length, value.length))) {
+            byte[] text = in.readNBytes(max + 1);
+            if (text.length == 0 || text.length > max) {
+                throw new MalformedException(refusal);
             }
-            return Arrays.copyOf(text, length);
-        } catch (DataFormatException e) {
-            throw new MalformedException("packed text: " + e.getMessage());
-        } finally {
-            inflater.end();
+            return text;
+        } catch (IOException e) {
+            throw new MalformedException(e instanceof EOFException ? refusal : "packed text: " + e.getMessage());
         }
     }
 }

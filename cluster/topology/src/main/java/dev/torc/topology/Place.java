@@ -27,9 +27,7 @@ public record Place(String machine, int number) {
 
     public static Place decode(byte[] value) {
         Fields fields = Fields.ofValue(value, KIND, 1);
-        Place place =
-                new Place(fields.optionalHost("machine"), (int) fields.number("number", NO_NUMBER, Integer.MAX_VALUE));
-        fields.end();
-        return place;
+        return fields.end(
+                new Place(fields.optionalHost("machine"), (int) fields.number("number", NO_NUMBER, Integer.MAX_VALUE)));
     }
 }

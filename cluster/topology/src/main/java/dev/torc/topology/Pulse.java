@@ -60,8 +60,7 @@ public record Pulse(
         String dataOf = fields.version() < 2 ? "" : fields.optionalName("shard");
         Health health = fields.version() < 3 ? Health.GOOD : Health.read(fields);
         Progress leaving = fields.hasMore() ? Progress.read(fields) : Progress.NONE;
-        Pulse pulse = new Pulse(process, leads, journalEpoch, offset, coordinated, upstream, dataOf, leaving, health);
-        fields.end();
-        return pulse;
+        return fields.end(
+                new Pulse(process, leads, journalEpoch, offset, coordinated, upstream, dataOf, leaving, health));
     }
 }

@@ -43,7 +43,6 @@ public sealed interface Question {
                         fields.number("request's version", -1, Integer.MAX_VALUE));
             default -> throw new MalformedException("unknown question '" + kind + "'");
         };
-        fields.end();
-        return question;
+        return fields.end(question);
     }
 }

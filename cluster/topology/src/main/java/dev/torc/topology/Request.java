@@ -24,8 +24,6 @@ public record Request(Kind kind, String node) {
 
     public static Request decode(byte[] value) {
         Fields fields = Fields.ofValue(value, KIND, 1);
-        Request request = new Request(fields.constant("request", Kind.class), fields.optionalName("node"));
-        fields.end();
-        return request;
+        return fields.end(new Request(fields.constant("request", Kind.class), fields.optionalName("node")));
     }
 }

@@ -29,9 +29,7 @@ public record SharedSettings(long nodeTimeoutMillis) {
 
     public static SharedSettings decode(byte[] value) {
         Fields fields = Fields.ofValue(value, KIND, 1);
-        SharedSettings settings = new SharedSettings(timeout(fields));
-        fields.end();
-        return settings;
+        return fields.end(new SharedSettings(timeout(fields)));
     }
 
     /** Reads the node timeout, which settings and leases have in the same form. */

@@ -83,13 +83,11 @@ public record Size(int shards, int replicas, int nodes, long maxRate, State stat
 
     public static Size decode(byte[] value) {
         Fields fields = Fields.ofValue(value, KIND, 1);
-        Size size = new Size(
+        return fields.end(new Size(
                 (int) fields.number("shards", 0, Integer.MAX_VALUE),
                 (int) fields.number("replicas", 0, Integer.MAX_VALUE),
                 (int) fields.number("nodes", 0, Integer.MAX_VALUE),
                 fields.number("rate", 0, Long.MAX_VALUE),
-                fields.constant("state", State.class));
-        fields.end();
-        return size;
+                fields.constant("state", State.class)));
     }
 }

@@ -58,14 +58,6 @@ final class SlotMap {
         return List.copyOf(ranges.getOrDefault(shard, List.of()));
     }
 
-    int owner(int slot) {
-        return owners[slot];
-    }
-
-    int goal(int slot) {
-        return goal[slot];
-    }
-
     short[] owners() {
         return owners;
     }

@@ -38,7 +38,6 @@ public final class Topology {
 
     private final long epoch;
     private final List<Shard> shards;
-    private final Shard[] byIndex;
     private final Marks marks;
     private final SlotMap slots;
     private final Map<String, Node> nodes = new HashMap<>();
@@ -49,7 +48,6 @@ public final class Topology {
     private Topology(long epoch, Collection<Node> nodes, List<Shard> shards, Marks marks, SlotMap slots) {
         this.epoch = epoch;
         this.shards = List.copyOf(shards);
-        this.byIndex = this.shards.toArray(Shard[]::new);
         this.slots = slots;
         for (Node node : nodes) {
             require(this.nodes.put(node.id(), node) == null, () -> "node " + node.id() + " twice");
@@ -85,29 +83,29 @@ public final class Topology {
     }
 
     public boolean isFormed() {
-        return byIndex.length > 0;
+        return !shards.isEmpty();
     }
 
     /** Returns the shard that owns a slot. The cluster must be formed. */
     public Shard shard(int slot) {
-        return byIndex[slots.owner(slot)];
+        return shards.get(owner(slot));
     }
 
     /** Returns the index in {@link #shards} of a slot's owner. */
     public int owner(int slot) {
-        return slots.owner(slot);
+        return slots.owners()[slot];
     }
 
     /** Returns the {@link #owner} of each slot, in a new array. */
     public int[] owners() {
         int[] owners = new int[SLOTS];
-        Arrays.setAll(owners, slots::owner);
+        Arrays.setAll(owners, this::owner);
         return owners;
     }
 
     /** Returns the index in {@link #shards} of the shard that will get a slot. */
     public int goal(int slot) {
-        return slots.goal(slot);
+        return slots.goal()[slot];
     }
 
     /** Returns whether no slot has to move. */
@@ -131,7 +129,7 @@ public final class Topology {
 
     public @Nullable Shard shard(String id) {
         int index = indexes.getOrDefault(id, -1);
-        return index < 0 ? null : byIndex[index];
+        return index < 0 ? null : shards.get(index);
     }
 
     /** Returns the shard of a node, or null for a spare. */
@@ -235,7 +233,7 @@ public final class Topology {
     public Topology without(Shard shard) {
         int index = SlotMap.index(shards, shard.id());
         for (int slot = 0; slot < SLOTS; slot++) {
-            require(slots.owner(slot) != index && slots.goal(slot) != index, () -> shard.id() + " still has slots");
+            require(owner(slot) != index && goal(slot) != index, () -> shard.id() + " still has slots");
         }
         List<Shard> next = new ArrayList<>(shards);
         next.remove(index);

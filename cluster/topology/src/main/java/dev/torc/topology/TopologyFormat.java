@@ -107,10 +107,10 @@ public final class TopologyFormat {
             switch (line.text("kind")) {
                 case "node" -> nodes.add(Node.read(line));
                 case "shard" -> shards.add(shard(line));
-                case "drained" -> drained.add(marked(line));
-                case "joining" -> joining.add(marked(line));
-                case "replaced" -> replaced.add(marked(line));
-                case "rate" -> maxRate = rate(line);
+                case "drained" -> drained.add(line.end(line.name("node")));
+                case "joining" -> joining.add(line.end(line.name("node")));
+                case "replaced" -> replaced.add(line.end(line.name("node")));
+                case "rate" -> maxRate = line.end(line.number("rate", 1, Long.MAX_VALUE));
                 case "move" -> moves.add(move(line));
                 case "goal" -> {
                     if (goal != null) {
@@ -140,27 +140,13 @@ public final class TopologyFormat {
     }
 
     private static Shard shard(Fields line) {
-        Shard shard = new Shard(
+        return line.end(new Shard(
                 line.name("id"),
                 (int) line.number("weight", 0, 100),
                 line.number("epoch", 0, Long.MAX_VALUE),
                 line.name("primary"),
                 line.names("replicas"),
-                line.constant("state", Shard.State.class));
-        line.end();
-        return shard;
-    }
-
-    private static String marked(Fields line) {
-        String node = line.name("node");
-        line.end();
-        return node;
-    }
-
-    private static long rate(Fields line) {
-        long rate = line.number("rate", 1, Long.MAX_VALUE);
-        line.end();
-        return rate;
+                line.constant("state", Shard.State.class)));
     }
 
     private static Move move(Fields line) {

@@ -91,7 +91,6 @@ final class InSyncList {
                     && (listed.contains(process) || follower.acknowledgedOffset() >= floor);
             if (caughtUpNow && !next.contains(process) && next.size() < MAX && isMember.test(process)) {
                 dropped.removeIf(old -> Node.idOf(old).equals(Node.idOf(process)));
-                dropped.remove(process);
                 next.add(process);
             }
         }

@@ -94,7 +94,7 @@ public final class LocalNode {
         this.control = control;
         this.transfers = transfers;
         this.clocks = clocks;
-        this.hurry = new Hurry(timer, this::tickRole);
+        this.hurry = new Hurry(timer, () -> role.tick(clocks.nanos()));
         this.timing = timing;
         this.acks = acks;
         this.onTopology = onTopology;
@@ -178,10 +178,6 @@ public final class LocalNode {
 
     /** Must be called when a move of slots has reached another stage. Its next step then needs not wait for a tick. */
     public void transfersChanged() {
-        tickRole();
-    }
-
-    private void tickRole() {
         role.tick(clocks.nanos());
     }
 
@@ -364,15 +360,9 @@ public final class LocalNode {
             }
             return standby(Reason.UNDECIDED, shard.epoch());
         }
-        Node primary = topology().node(shard.primary());
-        if (primary == null || role.epoch() > shard.epoch()) {
-            return role;
-        }
-        return role instanceof ReplicaRole replica
-                        && replica.epoch() == shard.epoch()
-                        && replica.primary().equals(primary)
+        return role.epoch() > shard.epoch()
                 ? role
-                : new ReplicaRole(control, primary, shard.epoch());
+                : new ReplicaRole(control, topology().primary(shard), shard.epoch());
     }
 
     private Role standby(Reason reason, long epoch) {

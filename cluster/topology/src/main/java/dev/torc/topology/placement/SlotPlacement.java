@@ -2,7 +2,7 @@ package dev.torc.topology.placement;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntBinaryOperator;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Divides the slots among shards by their weights.
@@ -132,10 +132,10 @@ public final class SlotPlacement {
     }
 
     private void move(int[] ring) {
-        moveWhere((slot, owner) -> ring[slot]);
-        while (moveWhere((slot, owner) -> owners[(slot + SLOTS - 1) % SLOTS])) {}
+        moveWhere(slot -> ring[slot]);
+        while (moveWhere(slot -> owners[(slot + SLOTS - 1) % SLOTS])) {}
         int[] next = {0};
-        moveWhere((slot, owner) -> {
+        moveWhere(slot -> {
             while (next[0] < wanted.length && wanted[next[0]] <= 0) {
                 next[0]++;
             }
@@ -146,14 +146,14 @@ public final class SlotPlacement {
     /**
      * Moves each slot that its owner has to give to the taker that the function names, if that one still wants slots.
      */
-    private boolean moveWhere(IntBinaryOperator taker) {
+    private boolean moveWhere(IntUnaryOperator taker) {
         boolean moved = false;
         for (int slot = 0; slot < SLOTS; slot++) {
             int owner = owners[slot];
             if (owner != NOBODY && wanted[owner] >= 0) {
                 continue;
             }
-            int to = taker.applyAsInt(slot, owner);
+            int to = taker.applyAsInt(slot);
             if (to != NOBODY && wanted[to] > 0) {
                 owners[slot] = to;
                 wanted[to]--;
