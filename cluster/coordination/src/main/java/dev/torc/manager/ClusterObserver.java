@@ -79,7 +79,7 @@ public final class ClusterObserver implements AutoCloseable {
      */
     public ClusterObserver(CoordinationSettings settings, @Nullable String nodePassword) throws IOException {
         this.settings = settings;
-        nodes = new NodeConnections(NodePasswords.of(settings, nodePassword), settings.tls(), answers);
+        nodes = new NodeConnections(NodeAccess.of(settings, nodePassword), answers);
         coordination = new ZooKeeperCoordination(settings, answers);
         tree = new PatchingCoordination(coordination);
     }

@@ -40,7 +40,7 @@ public final class ManagerProcess implements AutoCloseable {
                 settings.tls(),
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
         coordination = new ZooKeeperCoordination(service, this::decide);
-        nodes = new NodeConnections(NodePasswords.of(service, settings.nodePassword()), settings.tls(), this::decide);
+        nodes = new NodeConnections(NodeAccess.of(service, settings.nodePassword()), this::decide);
         manager = new Manager(
                 name,
                 FailPoints.around(coordination),

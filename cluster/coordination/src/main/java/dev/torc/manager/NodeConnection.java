@@ -18,7 +18,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +35,7 @@ final class NodeConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConnection.class);
     private static final int WAITING_MAX = 4;
 
-    private final NodePasswords passwords;
-    private final @Nullable SSLSocketFactory tls;
+    private final NodeAccess access;
     private final Executor owner;
     private final ThreadPoolExecutor asking;
     private volatile long askedNanos;
@@ -55,13 +53,9 @@ final class NodeConnection implements AutoCloseable {
     /** A connection that answered while the first one was silent. */
     private record Second(InetSocketAddress address, NodeLink link, String process) {}
 
-    /**
-     * @param tls for nodes that have a port for TLS; null if such ports are not used
-     * @param owner runs the answers
-     */
-    NodeConnection(NodePasswords passwords, @Nullable SSLSocketFactory tls, Executor owner) {
-        this.passwords = passwords;
-        this.tls = tls;
+    /** @param owner runs the answers */
+    NodeConnection(NodeAccess access, Executor owner) {
+        this.access = access;
         this.owner = owner;
         asking = new ThreadPoolExecutor(
                 1,
@@ -96,7 +90,7 @@ final class NodeConnection implements AutoCloseable {
             owner.execute(() -> answer.answered(pulse));
         } catch (SocketTimeoutException silent) {
             complain(node, "it gives no answer");
-            trySecond(isEncrypted(node), question, answer);
+            trySecond(node, question, answer);
         } catch (ConnectException e) {
             if (closed.equals(node.process()) && ClientSockets.isRefusal(e)) {
                 owner.execute(answer::gone);
@@ -122,16 +116,11 @@ final class NodeConnection implements AutoCloseable {
         return Pulse.decode(link.request("TORC", "ASK", text).getBytes(StandardCharsets.US_ASCII));
     }
 
-    private boolean isEncrypted(Node node) {
-        return tls != null && node.tlsPort() != 0;
-    }
-
     private NodeLink connected(Node node) throws IOException {
-        boolean encrypted = isEncrypted(node);
-        if (!encrypted && node.port() == 0) {
+        if (access.port(node) == 0) {
             throw new IOException("it serves only TLS (expected: --tls-keys and --tls-trusted, to ask it)");
         }
-        InetSocketAddress wanted = new InetSocketAddress(node.host(), encrypted ? node.tlsPort() : node.port());
+        InetSocketAddress wanted = new InetSocketAddress(node.host(), access.port(node));
         if (!wanted.equals(address)) {
             disconnect();
             closed = "";
@@ -148,13 +137,13 @@ final class NodeConnection implements AutoCloseable {
         }
         NodeLink open = link;
         if (open == null) {
-            open = new NodeLink(wanted, encrypted ? tls : null, passwords);
+            open = new NodeLink(node, access);
             link = open;
         }
         return open;
     }
 
-    private void trySecond(boolean encrypted, Question question, Answer answer) {
+    private void trySecond(Node node, Question question, Answer answer) {
         InetSocketAddress wanted = address;
         if (wanted == null || !tryingSecond.compareAndSet(false, true)) {
             return;
@@ -162,7 +151,7 @@ final class NodeConnection implements AutoCloseable {
         Thread.ofVirtual().name("node").start(() -> {
             NodeLink open = null;
             try {
-                open = new NodeLink(wanted, encrypted ? tls : null, passwords);
+                open = new NodeLink(node, access);
                 Pulse pulse = ask(open, question);
                 replaceSecond(new Second(wanted, open, pulse.process()));
                 owner.execute(() -> answer.answered(pulse));

@@ -4,13 +4,12 @@ import dev.torc.coordination.ClusterSecret;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.protocol.client.RespClient;
+import dev.torc.topology.Node;
 import dev.torc.transport.ClientSockets;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to a node. Commands are answered one after the other with short texts. */
@@ -28,25 +27,25 @@ final class NodeLink implements AutoCloseable {
     /**
      * Connects and logs in. A node that knows none of the passwords still answers a manager's questions.
      *
-     * @param tls null if the port is not encrypted
      * @throws java.net.ConnectException if the address refuses
      */
-    NodeLink(InetSocketAddress address, @Nullable SSLSocketFactory tls, NodePasswords passwords) throws IOException {
-        socket = ClientSockets.connect(address.getHostString(), address.getPort(), tls, TIMEOUT_MILLIS, TIMEOUT_MILLIS);
+    NodeLink(Node node, NodeAccess access) throws IOException {
+        socket =
+                ClientSockets.connect(node.host(), access.port(node), access.tls(node), TIMEOUT_MILLIS, TIMEOUT_MILLIS);
         try {
             client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, REPLY_MAX);
-            logIn(passwords);
+            logIn(access);
         } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;
         }
     }
 
-    private void logIn(NodePasswords passwords) throws IOException {
-        if (passwords.secret() != null && refusal(ClusterSecret.USER, passwords.secret()) == null) {
+    private void logIn(NodeAccess access) throws IOException {
+        if (access.secret() != null && refusal(ClusterSecret.USER, access.secret()) == null) {
             return;
         }
-        String refusal = refusal(null, passwords.password());
+        String refusal = refusal(null, access.password());
         if (refusal != null) {
             problem = "it refuses the managers' password for nodes: " + refusal;
             lacksUsers = isLackOfUsers(refusal);
@@ -69,7 +68,8 @@ final class NodeLink implements AutoCloseable {
     }
 
     /** Returns why the node may refuse commands, or null if there is no problem. */
-    @Nullable String problem() {
+    @Nullable
+    String problem() {
         return problem;
     }
 

@@ -21,7 +21,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class NodeConnectionsTest {
-    private static final NodePasswords NO_PASSWORDS = new NodePasswords(null, null);
+    private static final NodeAccess NO_PASSWORDS = new NodeAccess(null, null, null);
 
     private static final Question QUESTION = new Question.HandOver(3, "b.7");
     private static final Pulse PULSE =
@@ -42,7 +42,7 @@ class NodeConnectionsTest {
 
     @Test
     void asksANodeAndNoticesItsEnd() throws IOException {
-        try (NodeConnections nodes = new NodeConnections(new NodePasswords("known", "secret"), null, Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(new NodeAccess("known", "secret", null), Runnable::run);
                 FakeNode fake = new FakeNode(NodeConnectionsTest::reply)) {
             Node node = node(1, fake.port());
             nodes.ask(node, QUESTION, answer);
@@ -57,7 +57,7 @@ class NodeConnectionsTest {
     /** Somebody may have changed the password with CONFIG SET. The node must not look dead then. */
     @Test
     void aNodeWithAnotherPasswordStillAnswers() throws IOException {
-        try (NodeConnections nodes = new NodeConnections(new NodePasswords(null, "old"), null, Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(new NodeAccess(null, "old", null), Runnable::run);
                 FakeNode fake = new FakeNode(NodeConnectionsTest::reply)) {
             nodes.ask(node(1, fake.port()), QUESTION, answer);
             awaitHeard(PULSE.toString());
@@ -66,7 +66,7 @@ class NodeConnectionsTest {
 
     @Test
     void aRefusedConnectionAloneDoesNotProveAnEndedProcess() throws IOException {
-        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, null, Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, Runnable::run);
                 FakeNode fake = new FakeNode(NodeConnectionsTest::reply)) {
             nodes.ask(node(1, FreePort.find()), QUESTION, answer);
             nodes.ask(node(1, fake.port()), QUESTION, answer);
@@ -85,7 +85,7 @@ class NodeConnectionsTest {
     @Test
     void theEndOfASilentNodeIsNoticed() throws IOException {
         AtomicBoolean silent = new AtomicBoolean();
-        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, null, Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, Runnable::run);
                 FakeNode fake = new FakeNode(words -> silent.get() ? null : reply(words))) {
             Node node = node(1, fake.port());
             nodes.ask(node, QUESTION, answer);
@@ -106,7 +106,7 @@ class NodeConnectionsTest {
         AtomicInteger connections = new AtomicInteger();
         ThreadLocal<Integer> own = ThreadLocal.withInitial(connections::incrementAndGet);
         AtomicBoolean lost = new AtomicBoolean();
-        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, null, Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(NO_PASSWORDS, Runnable::run);
                 FakeNode fake = new FakeNode(words -> own.get() == 1 && lost.get() ? null : reply(words))) {
             Node node = node(1, fake.port());
             nodes.ask(node, QUESTION, answer);
@@ -124,8 +124,8 @@ class NodeConnectionsTest {
     void aNodeThatDoesNotKnowItsUsersIsToldFromOneWithAnotherPassword() throws IOException {
         String loading = "-LOADING this node does not know the users of its cluster yet\r\n";
         String noAuth = "-NOAUTH Authentication required.\r\n";
-        try (NodeConnections open = new NodeConnections(NO_PASSWORDS, null, Runnable::run);
-                NodeConnections guarded = new NodeConnections(new NodePasswords(null, "secret"), null, Runnable::run);
+        try (NodeConnections open = new NodeConnections(NO_PASSWORDS, Runnable::run);
+                NodeConnections guarded = new NodeConnections(new NodeAccess(null, "secret", null), Runnable::run);
                 FakeNode spare = new FakeNode(words -> loading);
                 FakeNode guardedSpare = new FakeNode(words -> words.contains("AUTH") ? loading : noAuth);
                 FakeNode other = new FakeNode(words -> words.contains("AUTH") ? "-WRONGPASS\r\n" : noAuth)) {

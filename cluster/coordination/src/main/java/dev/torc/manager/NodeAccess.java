@@ -1,0 +1,35 @@
+package dev.torc.manager;
+
+import dev.torc.coordination.ClusterSecret;
+import dev.torc.coordination.CoordinationSettings;
+import dev.torc.topology.Node;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a manager connects to nodes and logs in.
+ *
+ * @param secret secret that the members of the cluster share, or null
+ * @param password password of the nodes' default user, for nodes that do not accept the secret, or null
+ * @param tls for nodes that have a port for TLS; null if such ports are not used
+ */
+record NodeAccess(
+        @Nullable String secret,
+        @Nullable String password,
+        @Nullable SSLSocketFactory tls) {
+    static NodeAccess of(CoordinationSettings settings, @Nullable String password) {
+        SSLSocketFactory tls =
+                settings.tls() == null ? null : settings.tls().context().getSocketFactory();
+        return new NodeAccess(ClusterSecret.of(settings), password, tls);
+    }
+
+    /** Returns the node's port for this manager, or 0 if it has none. */
+    int port(Node node) {
+        return tls(node) != null ? node.tlsPort() : node.port();
+    }
+
+    @Nullable
+    SSLSocketFactory tls(Node node) {
+        return node.tlsPort() != 0 ? tls : null;
+    }
+}
