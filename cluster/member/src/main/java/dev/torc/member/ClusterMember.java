@@ -27,8 +27,10 @@ import dev.torc.settings.NumberSetting;
 import dev.torc.settings.Setting;
 import dev.torc.slots.MovingSlots;
 import dev.torc.storage.FileNames;
+import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
+import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Health;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.Node;
@@ -68,7 +70,6 @@ public final class ClusterMember implements ServerCluster {
     private final ClusterRole replication;
     private final TaskThread decisions;
     private final Logger log;
-    private final ShownTopology shown;
     private final KnownFormats formats;
     private final MovingSlots slots;
     private final NodePlace place;
@@ -99,15 +100,14 @@ public final class ClusterMember implements ServerCluster {
         this.replication = replication.joinCluster();
         this.log = server.log();
         this.decisions = new TaskThread("torc-cluster", log);
-        this.shown = new ShownTopology(log);
-        this.formats = new KnownFormats(OlderServers.of(server), log);
-        this.place = new NodePlace(this.replication, shown);
+        this.formats = new KnownFormats(OlderServers.of(server));
+        this.place = new NodePlace(this.replication);
         this.definitions = new ClusterDefinitions(server, place, ClusterDefinitions.Patience.DEFAULT);
         this.slots = new MovingSlots(
                 torc,
                 this.replication,
                 new SocketConnector(torc),
-                shown.view(),
+                place.view(),
                 this::transfersChanged,
                 FailPoints::reach,
                 KEPT_SLOTS_MS);
@@ -148,9 +148,9 @@ public final class ClusterMember implements ServerCluster {
     private void join(String id, long startMs, Node announced, Place where, CoordinationSettings settings) {
         boolean encrypted = server.settings().tls.replication.isOn();
         ServerClocks clocks = new ServerClocks(server);
-        shown.self(announced);
+        place.self(announced);
         Topology last = Objects.requireNonNull(stored).read();
-        shown.show(last);
+        place.show(last);
         ZooKeeperCoordination service = new ZooKeeperCoordination(settings, decisions::submit);
         coordination = service;
         ShardReplication control = new ShardReplication(
@@ -188,14 +188,28 @@ public final class ClusterMember implements ServerCluster {
     private void enter(LocalNode started, ZooKeeperCoordination service) {
         node = started;
         started.start();
-        formats.follow(service);
-        shown.followFailures(service, started::topology);
+        follow(service, Paths.FORMATS, "The nodes' format levels", formats::read);
+        follow(service, Paths.FAILED, "The list of nodes that do not answer", place::readFailures);
         decisions.every(Timing.TICK_NANOS, this::tick);
+    }
+
+    /** Reads a value now and after each change. After a failure, another notice comes when the connection is back. */
+    private void follow(Coordination service, String path, String what, Consumer<@Nullable Versioned> reader) {
+        Coordination.ReadReply reply = (outcome, found) -> {
+            try {
+                if (outcome == Outcome.DONE) {
+                    reader.accept(found);
+                }
+            } catch (MalformedException e) {
+                log.warn("{} cannot be read: {}", what, e.getMessage());
+            }
+        };
+        service.watch(path, () -> service.read(path, reply));
     }
 
     private void excludeForeign() {
         isExcluded = true;
-        shown.show(Topology.EMPTY);
+        place.show(Topology.EMPTY);
         log.error(
                 "This folder has the data of another cluster, so this node does not join: its keys would be deleted"
                         + " (expected: cluster-managers and cluster-name of that cluster, or an empty folder. To join all the"
@@ -257,7 +271,7 @@ public final class ClusterMember implements ServerCluster {
         Setting.Listener moved = () -> {
             try {
                 Node next = announced(id, startMs);
-                shown.self(next);
+                place.self(next);
                 decisions.submit(() -> Objects.requireNonNull(node).announce(next));
                 return null;
             } catch (IOException e) {
@@ -285,20 +299,20 @@ public final class ClusterMember implements ServerCluster {
     }
 
     private void adopt(Topology topology) {
-        String id = shown.self().id();
+        String id = place.self().id();
         Objects.requireNonNull(stored).write(topology);
         formats.adopt(topology);
         place.adopt(topology);
         slotsMove = !topology.isBalanced();
         if (!place.isLoaded()) {
-            shown.show(topology); // commands with keys still wait
+            place.show(topology); // commands with keys still wait
             return;
         }
         Shard mine = topology.shardOf(id);
         if (mine != null && mine.primary().equals(id)) {
             Objects.requireNonNull(shard).expectToLead(mine.epoch());
         }
-        show(shown.of(topology));
+        show(place.viewOf(topology));
     }
 
     private void transfersChanged() {
@@ -347,7 +361,7 @@ public final class ClusterMember implements ServerCluster {
 
     @Override
     public CurrentView current() {
-        return shown.view();
+        return place.view();
     }
 
     @Override

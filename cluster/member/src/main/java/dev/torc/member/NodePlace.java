@@ -1,20 +1,45 @@
 package dev.torc.member;
 
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.member.definitions.Membership;
 import dev.torc.replication.ClusterRole;
+import dev.torc.topology.Coordination.Versioned;
+import dev.torc.topology.FailedNodes;
+import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** This node's place in its cluster, as the thread that decides has told it. Any thread may read. */
+/**
+ * This node's place in its cluster, as the thread that decides has told it. Commands see it as a view with this node's
+ * newest address, which marks the nodes that do not answer the managers. Any thread may read.
+ */
 final class NodePlace implements Membership {
     private final ClusterRole role;
-    private final ShownTopology shown;
+    private final CurrentView view =
+            new CurrentView(ClusterView.alone(new ClusterView.Node("0".repeat(40), "", "", 0, 0, "", false)));
+    private volatile @Nullable Node self;
+    private volatile FailedNodes failed = FailedNodes.NONE;
     private volatile Topology topology = Topology.EMPTY;
     private volatile boolean isLoaded;
 
-    NodePlace(ClusterRole role, ShownTopology shown) {
+    NodePlace(ClusterRole role) {
         this.role = role;
-        this.shown = shown;
+    }
+
+    CurrentView view() {
+        return view;
+    }
+
+    /** Returns this node as it announced itself last. */
+    Node self() {
+        return Objects.requireNonNull(self);
+    }
+
+    void self(Node announced) {
+        self = announced;
     }
 
     void adopt(Topology next) {
@@ -32,7 +57,7 @@ final class NodePlace implements Membership {
 
     @Override
     public boolean hasFailed(String node) {
-        return shown.hasFailed(node);
+        return failed.ids().contains(node);
     }
 
     @Override
@@ -42,7 +67,7 @@ final class NodePlace implements Membership {
 
     @Override
     public boolean leads() {
-        String id = shown.self().id();
+        String id = self().id();
         Shard mine = topology.shardOf(id);
         return isLoaded && mine != null && mine.primary().equals(id) && role.leads(mine.epoch());
     }
@@ -50,5 +75,23 @@ final class NodePlace implements Membership {
     @Override
     public boolean follows() {
         return role.isLinked();
+    }
+
+    ClusterView viewOf(Topology shown) {
+        return Views.of(shown, self(), failed);
+    }
+
+    void show(Topology shown) {
+        view.show(viewOf(shown));
+    }
+
+    /** Takes over the managers' list of failed nodes. */
+    void readFailures(@Nullable Versioned found) {
+        if (found != null) {
+            failed = FailedNodes.decode(found.value());
+            if (topology.isFormed()) {
+                show(topology);
+            }
+        }
     }
 }
