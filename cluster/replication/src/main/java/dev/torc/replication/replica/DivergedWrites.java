@@ -1,9 +1,14 @@
 package dev.torc.replication.replica;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.torc.feed.Feed;
 import dev.torc.journal.Effects;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
+import dev.torc.storage.WholeFile;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import dev.torc.store.Partition;
@@ -12,6 +17,8 @@ import dev.torc.store.Record;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +63,13 @@ final class DivergedWrites {
         Path file = folder.resolve("diverged-" + wallMs + ".resp");
         ChangedKeys changed = changesSince(journal, from);
         boolean whole = false;
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
+        try (FileChannel channel = FileChannel.open(file, CREATE, TRUNCATE_EXISTING, WRITE);
+                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
                 EntryCommands commands = new EntryCommands(keyspace, out)) {
             long count = changed == null ? writeAll(keyspace, commands) : write(keyspace, changed, commands);
             out.flush();
+            channel.force(true); // the copy that follows deletes the journal
+            WholeFile.syncName(file);
             whole = true;
             return new Saved(file, count, changed == null);
         } finally {
