@@ -8,6 +8,7 @@ import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
+import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,6 +59,26 @@ class ClusterRoleTest {
             FollowTest.awaitTrue(replica::isLinked);
         } finally {
             restarted.close();
+        }
+    }
+
+    @Test
+    void aServerThatIsToFollowBeforeItHasBegunToLeadDeletesNothingByItself() throws IOException {
+        InCluster cluster = new InCluster();
+        try (Node primary = new Node(directory, "primary");
+                Node replica = new Node(directory, "replica", cluster)) {
+            ClusterRole role = Objects.requireNonNull(cluster.role);
+            Keyspace keyspace = replica.server().state().keyspace();
+            keyspace.lockAll(); // the first order waits for these locks
+            try {
+                role.lead(1, true);
+                role.follow("127.0.0.1", primary.port, 0);
+            } finally {
+                keyspace.unlockAll();
+            }
+
+            FollowTest.awaitTrue(role::isLinked);
+            assertThat(keyspace.mayDelete()).isFalse();
         }
     }
 

@@ -279,30 +279,6 @@ class FollowTest {
         assertThat(next.info("role")).isEqualTo("master");
     }
 
-    @Test
-    void aReplicaThatLeadsAndFollowsInOneTransactionDeletesNothingByItself() throws IOException {
-        Node replica = replicaOf(node());
-        Node next = node();
-        next.ask("set a 1");
-
-        for (String command : List.of("multi", "replicaof no one", "replicaof 127.0.0.1 " + next.port, "exec")) {
-            replica.ask(command);
-        }
-
-        try (TestClient reader = replica.connect()) {
-            awaitTrue(() -> reader.ask("get a").equals("1"));
-        }
-        assertThat(replica.server().state().keyspace().mayDelete()).isFalse();
-        assertThat(replica.server()
-                        .state()
-                        .settings()
-                        .replication
-                        .replicaOf
-                        .value()
-                        .port())
-                .isEqualTo(next.port);
-    }
-
     /** Returns a new replica that has acknowledged everything. */
     private Node replicaOf(Node primary, String... lines) throws IOException {
         Node replica = node(lines);

@@ -98,6 +98,7 @@ public final class PrimaryLink {
     private volatile long diskReported = -1;
 
     private volatile long heardNs;
+
     /** When the link broke, or -1 if it works or has never worked. */
     private volatile long brokenNs = -1;
 
