@@ -28,8 +28,7 @@ record NodeAccess(
         return tls(node) != null ? node.tlsPort() : node.port();
     }
 
-    @Nullable
-    SSLSocketFactory tls(Node node) {
+    @Nullable SSLSocketFactory tls(Node node) {
         return node.tlsPort() != 0 ? tls : null;
     }
 }

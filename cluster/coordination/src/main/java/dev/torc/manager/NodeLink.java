@@ -68,8 +68,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     /** Returns why the node may refuse commands, or null if there is no problem. */
-    @Nullable
-    String problem() {
+    @Nullable String problem() {
         return problem;
     }
 

@@ -88,8 +88,7 @@ final class ChangedNames {
     }
 
     /** Returns the names of all keys that changed at or after a position, or null if they are unknown. */
-    @Nullable
-    List<byte[]> since(long position) {
+    @Nullable List<byte[]> since(long position) {
         if (position < knownFrom) {
             return null;
         }

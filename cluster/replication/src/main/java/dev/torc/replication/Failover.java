@@ -133,8 +133,7 @@ final class Failover {
     }
 
     /** Returns the replica that must be promoted now, or null. */
-    @Nullable
-    Follower look() {
+    @Nullable Follower look() {
         if (move != null && !begun && move.isOver()) {
             Destination ofClients = move.destination();
             if (ofClients != null) {

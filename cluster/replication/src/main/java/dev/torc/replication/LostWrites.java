@@ -29,8 +29,7 @@ record LostWrites(ServerState server, Connector connector) {
      * @param journal journal of this server, or null if its data comes from a snapshot or is lost, so that any replica
      *     has more
      */
-    @Nullable
-    Source find(KnownReplicas known, @Nullable Journal journal) {
+    @Nullable Source find(KnownReplicas known, @Nullable Journal journal) {
         long mine = journal == null
                 ? -1
                 : Math.min(journal.endPosition(), journal.epochs().endOf(known.epoch()));

@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 record ReplicationFigures(ServerState server, ReplicationJournal log, ServerRole role, Followers followers) {
     private static final String NO_ID = "0".repeat(40);
 
-    @Nullable
-    Primary primary() {
+    @Nullable Primary primary() {
         Target wanted = role.target();
         if (wanted == null || wanted.isNobody()) {
             return null;

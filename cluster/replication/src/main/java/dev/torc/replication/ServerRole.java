@@ -81,14 +81,12 @@ final class ServerRole {
     }
 
     /** Returns the primary to follow, or null if this server is a primary. */
-    @Nullable
-    Target target() {
+    @Nullable Target target() {
         return target;
     }
 
     /** Returns the last link, or null if there was none since this server was a primary. */
-    @Nullable
-    PrimaryLink link() {
+    @Nullable PrimaryLink link() {
         return link;
     }
 

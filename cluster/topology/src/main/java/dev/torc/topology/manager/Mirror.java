@@ -76,8 +76,7 @@ final class Mirror<T> extends Watched {
         seenNanos = clocks.nanos();
     }
 
-    @Nullable
-    T value() {
+    @Nullable T value() {
         return value;
     }
 

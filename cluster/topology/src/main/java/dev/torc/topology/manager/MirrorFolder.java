@@ -64,8 +64,7 @@ final class MirrorFolder<T> extends Watched {
         return super.isLoaded() && mirrors.values().stream().allMatch(Mirror::isLoaded);
     }
 
-    @Nullable
-    Mirror<T> get(String name) {
+    @Nullable Mirror<T> get(String name) {
         return mirrors.get(name);
     }
 
