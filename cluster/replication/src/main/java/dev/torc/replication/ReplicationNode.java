@@ -250,6 +250,9 @@ public final class ReplicationNode implements ServerReplication {
         thread.submit(() -> {
             if (!role.isPrimary()) {
                 role.lead();
+                if (failover.state() == Failover.State.SWITCHING) {
+                    failover.giveUp();
+                }
             }
         });
         if (client.inExec()) { // Redis Sentinel sends CONFIG REWRITE next
@@ -279,11 +282,7 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public @Nullable String failOver(String host, int port, long timeoutMs, boolean force) {
-        boolean there = host.isEmpty();
-        for (Follower follower : followers.all()) {
-            there |= Failover.isAt(follower, host, port);
-        }
-        if (!there) {
+        if (!host.isEmpty() && followers.all().stream().noneMatch(follower -> Failover.isAt(follower, host, port))) {
             return Errors.FAILOVER_NO_TARGET.text();
         }
         if (!failover.claim()) {
@@ -309,7 +308,7 @@ public final class ReplicationNode implements ServerReplication {
         if (next != null) {
             server.log().info("Failover: replica {} takes over", next);
             long epoch = epochs().newest().number();
-            role.follow(new Target(next.host(), next.port(), epoch, true));
+            role.followNow(new Target(next.host(), next.port(), epoch, true));
         }
     }
 
@@ -320,7 +319,7 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public boolean abortFailover() {
-        if (failover.state() == Failover.State.NONE) {
+        if (!failover.abort()) {
             return false;
         }
         thread.submit(() -> {
@@ -403,7 +402,7 @@ public final class ReplicationNode implements ServerReplication {
                 && server.settings().persistence.appendFsync.choice().equals("always");
         boolean wereAsked = inSync.areAsked();
         inSync.progress();
-        if (gate.update(followers.all(), onDisk) || wereAsked) {
+        if (gate.update(followers, onDisk) || wereAsked) {
             torc.persistence().replyGateMoved();
         }
     }
