@@ -27,7 +27,7 @@ public final class Exchange {
     /** Heap that a byte of the body takes: in its piece, and in the whole. */
     private static final int BODY_WEIGHT = 2;
 
-    /** Further heap that a byte of JSON takes at worst: as text, as a value, and as bytes again. */
+    /** Further heap that a byte of JSON takes at worst: in the parser, as a value, and as bytes again. */
     private static final int JSON_WEIGHT = 5;
 
     private static final List<String> PROXY_HEADERS =
@@ -190,7 +190,7 @@ public final class Exchange {
 
     /** Returns the body, which must be a JSON object. {@link #body} is empty afterwards. */
     @SuppressWarnings("unchecked")
-    public Map<String, @Nullable Object> json() throws Problem {
+    public Map<String, @Nullable Object> json() throws IOException {
         if (json != null) {
             return json;
         }
@@ -198,12 +198,9 @@ public final class Exchange {
             throw new Problem(Problem.WRONG_CONTENT_TYPE, "the body needs the header 'Content-Type: application/json'");
         }
         allowance.take((long) JSON_WEIGHT * body.length);
-        String text = Bytes.text(body);
+        byte[] utf8 = body;
         body = new byte[0];
-        if (text == null) {
-            throw Problem.badRequest("the body is not in UTF-8");
-        }
-        if (JsonReader.read(text, allowance) instanceof Map<?, ?> map) {
+        if (JsonReader.read(utf8, allowance) instanceof Map<?, ?> map) {
             json = (Map<String, @Nullable Object>) map;
             return json;
         }
@@ -211,7 +208,7 @@ public final class Exchange {
     }
 
     /** Whether the request only asks what would happen. */
-    public boolean isPreview() throws Problem {
+    public boolean isPreview() throws IOException {
         return flag(json(), "preview");
     }
 

@@ -1,6 +1,19 @@
 package dev.torc.console.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.math.BigDecimal;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +35,18 @@ public final class JsonReader {
 
     private static final Pattern WHOLE = Pattern.compile("0|-?[1-9][0-9]{0,17}");
 
+    /** Keeps no names or buffers between requests, since no allowance would count them. */
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(DEPTH_MAX)
+                    .maxNumberLength(NUMBER_LENGTH_MAX)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
     /** A number that neither {@link Long} nor {@link Double} writes as it was read. */
     private static final class Written extends BigDecimal {
         private final String text;
@@ -37,188 +62,84 @@ public final class JsonReader {
         }
     }
 
-    private final String text;
+    private final JsonParser parser;
     private final Allowance allowance;
-    private int at;
 
-    private JsonReader(String text, Allowance allowance) {
-        this.text = text;
+    private JsonReader(JsonParser parser, Allowance allowance) {
+        this.parser = parser;
         this.allowance = allowance;
     }
 
     /** @throws Problem if the text is not one JSON value; the message says where */
-    public static @Nullable Object read(String text) throws Problem {
-        return read(text, new Allowance(new AtomicLong()));
+    public static @Nullable Object read(String text) throws IOException {
+        return read(text.getBytes(UTF_8), new Allowance(new AtomicLong()));
     }
 
     /** @throws Problem also if the values need more than the allowance gives */
-    static @Nullable Object read(String text, Allowance allowance) throws Problem {
-        JsonReader reader = new JsonReader(text, allowance);
-        Object value = reader.value(0);
-        reader.skipBlanks();
-        if (reader.at < text.length()) {
-            throw reader.wrong("the end");
+    static @Nullable Object read(byte[] utf8, Allowance allowance) throws IOException {
+        JsonParser parser =
+                FACTORY.createParser(new InputStreamReader(new ByteArrayInputStream(utf8), UTF_8.newDecoder()));
+        JsonReader reader = new JsonReader(parser, allowance);
+        try {
+            Object value = reader.value(parser.nextToken());
+            if (parser.nextToken() != null) {
+                throw reader.wrong("the end");
+            }
+            return value;
+        } catch (CharacterCodingException _) {
+            throw Problem.badRequest("the body is not in UTF-8");
+        } catch (StreamConstraintsException _) {
+            throw reader.wrong("at most " + DEPTH_MAX + " levels, and numbers of " + NUMBER_LENGTH_MAX + " digits");
+        } catch (JsonProcessingException | NumberFormatException _) {
+            throw reader.wrong("the syntax of RFC 8259");
+        } finally {
+            parser.close();
         }
-        return value;
     }
 
     private Problem wrong(String expected) {
-        return Problem.badRequest("the JSON is wrong at character " + (at + 1) + " (expected: " + expected + ")");
+        long at = Math.max(1, parser.currentLocation().getCharOffset());
+        return Problem.badRequest("the JSON is wrong at character " + at + " (expected: " + expected + ")");
     }
 
-    private void skipBlanks() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
-        }
-    }
-
-    private char peek() {
-        return at < text.length() ? text.charAt(at) : '\0';
-    }
-
-    private boolean take(char c) {
-        skipBlanks();
-        if (peek() == c) {
-            at++;
-            return true;
-        }
-        return false;
-    }
-
-    private void require(char c) throws Problem {
-        if (!take(c)) {
-            throw wrong("'" + c + "'");
-        }
-    }
-
-    private @Nullable Object value(int depth) throws Problem {
-        if (depth > DEPTH_MAX) {
-            throw wrong("at most " + DEPTH_MAX + " levels");
-        }
+    private @Nullable Object value(@Nullable JsonToken token) throws IOException {
         allowance.take(VALUE_BYTES);
-        skipBlanks();
-        char first = peek();
-        return switch (first) {
-            case '{' -> object(depth);
-            case '[' -> array(depth);
-            case '"' -> string();
-            case 't' -> word("true", true);
-            case 'f' -> word("false", false);
-            case 'n' -> word("null", null);
-            default -> number();
+        return switch (token) {
+            case START_OBJECT -> object();
+            case START_ARRAY -> array();
+            case VALUE_STRING -> parser.getText();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser.getText());
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            case VALUE_NULL -> null;
+            case null, default -> throw wrong("a value");
         };
     }
 
-    private @Nullable Object word(String word, @Nullable Object value) throws Problem {
-        if (!text.startsWith(word, at)) {
-            throw wrong(word);
-        }
-        at += word.length();
-        return value;
-    }
-
-    private Map<String, @Nullable Object> object(int depth) throws Problem {
+    private Map<String, @Nullable Object> object() throws IOException {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        require('{');
-        if (take('}')) {
-            return members;
-        }
-        do {
-            skipBlanks();
-            String name = string();
+        while (parser.nextFieldName() instanceof String name) {
             if (members.containsKey(name)) {
                 throw wrong("each name once in an object");
             }
             allowance.take(VALUE_BYTES);
-            require(':');
-            members.put(name, value(depth + 1));
-        } while (take(','));
-        require('}');
+            members.put(name, value(parser.nextToken()));
+        }
         return members;
     }
 
-    private List<@Nullable Object> array(int depth) throws Problem {
+    private List<@Nullable Object> array() throws IOException {
         List<@Nullable Object> items = new ArrayList<>();
-        require('[');
-        if (take(']')) {
-            return items;
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            items.add(value(parser.currentToken()));
         }
-        do {
-            items.add(value(depth + 1));
-        } while (take(','));
-        require(']');
         return items;
     }
 
-    private String string() throws Problem {
-        if (peek() != '"') {
-            throw wrong("a string");
+    private static Number number(String digits) {
+        if (WHOLE.matcher(digits).matches()) {
+            return Long.parseLong(digits);
         }
-        at++;
-        int end = at;
-        while (end < text.length() && text.charAt(end) != '"') {
-            end += text.charAt(end) == '\\' ? 2 : 1;
-        }
-        StringBuilder out = new StringBuilder(end - at); // one that grows would need twice the memory
-        while (true) {
-            char c = peek();
-            if (at >= text.length() || c < ' ') {
-                throw wrong("the end of a string");
-            }
-            at++;
-            if (c == '"') {
-                return out.toString();
-            }
-            out.append(c == '\\' ? escaped() : c);
-        }
-    }
-
-    private char escaped() throws Problem {
-        char c = peek();
-        at++;
-        return switch (c) {
-            case '"', '\\', '/' -> c;
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'u' -> unicode();
-            default -> throw wrong("an escape sequence");
-        };
-    }
-
-    private char unicode() throws Problem {
-        int code = 0;
-        for (int i = 0; i < 4; i++) {
-            int digit = Character.digit(peek(), 16);
-            if (digit < 0) {
-                throw wrong("four hexadecimal digits");
-            }
-            code = code * 16 + digit;
-            at++;
-        }
-        return (char) code;
-    }
-
-    private Number number() throws Problem {
-        int start = at;
-        while (at < text.length() && "+-0123456789.eE".indexOf(text.charAt(at)) >= 0) {
-            at++;
-        }
-        if (at - start > NUMBER_LENGTH_MAX) {
-            throw wrong("a number of at most " + NUMBER_LENGTH_MAX + " characters");
-        }
-        String digits = text.substring(start, at);
-        try {
-            if (WHOLE.matcher(digits).matches()) {
-                return Long.parseLong(digits);
-            }
-            double number = Double.parseDouble(digits);
-            return Double.toString(number).equals(digits) ? (Number) number : new Written(digits);
-        } catch (NumberFormatException e) {
-            at = start;
-            throw wrong("a value");
-        }
+        double number = Double.parseDouble(digits);
+        return Double.toString(number).equals(digits) ? (Number) number : new Written(digits);
     }
 }

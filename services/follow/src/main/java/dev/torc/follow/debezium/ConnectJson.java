@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A key or a value of Kafka Connect's JsonConverter, with or without its schema. Its parts are maps, lists, strings,
- * booleans, {@link Numeral}s and nulls. Only this class needs Jackson, which other commands do not have.
+ * booleans, {@link Numeral}s and nulls.
  *
  * @param schema empty if there is none
  * @param payload empty for null, as in a tombstone
