@@ -19,8 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends the commands of one request as its user: those on a key to the primary of its slot. If slots have moved, it
- * asks who has them now and sends the commands again, as the old primary has not executed them.
+ * Sends the commands of one request as its user: those on a key to the primary of its slot. If slots have moved, or the
+ * primary takes no connection, it asks who has the slot now and sends the commands there. The old primary has not
+ * executed them.
  */
 public final class Commands {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -159,7 +160,7 @@ public final class Commands {
 
     private List<RespValue> following(byte[] key, Step<Node> step) throws IOException {
         try {
-            return cluster().retry(PATIENCE, e -> e instanceof RefusedException r && r.isMoved(), map -> {
+            return cluster().retry(PATIENCE, Commands::hasNotRun, map -> {
                 List<RespValue> replies = step.run(map.primary(cluster().database(), Slots.of(key)));
                 for (RespValue reply : replies) {
                     if (reply.isError() && reply.text().startsWith("MOVED ")) {
@@ -171,6 +172,10 @@ public final class Commands {
         } catch (RefusedException e) {
             throw e.isMoved() ? problem(e.error()) : e;
         }
+    }
+
+    private static boolean hasNotRun(IOException e) {
+        return e instanceof Connections.UnreachedException || e instanceof RefusedException r && r.isMoved();
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.torc.console.users;
 
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.RefusedException;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -32,6 +33,13 @@ final class Connections implements AutoCloseable {
     /** A connection that was idle for longer is tried before it is used, as the server may have closed it. */
     private static final long TRUSTED_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Thrown if a node takes no connection, so that it has run nothing of a request. */
+    static final class UnreachedException extends IOException {
+        UnreachedException(IOException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
     private record Idle(NodeAccess access, Node node, NodeClient client, long sinceNanos) {
         boolean isFor(NodeAccess login, Node at) {
             return access.equals(login) && node.address().equals(at.address());
@@ -45,15 +53,16 @@ final class Connections implements AutoCloseable {
 
     /** Returns a connection, which goes to {@link #giveBack} or is closed. */
     NodeClient take(NodeAccess access, Node node) throws IOException {
-        while (true) {
-            Idle found = newest(access, node);
-            if (found == null) {
-                return access.connect(node, ANSWER_MS, REPLY_MAX);
-            }
+        if (newest(access, node) instanceof Idle found) {
             if (System.nanoTime() - found.sinceNanos < TRUSTED_NS || answers(found.client)) {
                 return found.client;
             }
             closeAll(other -> other.isFor(access, node));
+        }
+        try {
+            return access.connect(node, ANSWER_MS, REPLY_MAX);
+        } catch (IOException e) {
+            throw e instanceof RefusedException ? e : new UnreachedException(e);
         }
     }
 

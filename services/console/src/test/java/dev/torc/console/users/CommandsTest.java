@@ -1,0 +1,61 @@
+package dev.torc.console.users;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import dev.torc.console.http.Allowance;
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.ServerAddress;
+import dev.torc.nodes.SlotMap;
+import dev.torc.peers.FakeServer;
+import dev.torc.peers.FreePort;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class CommandsTest {
+    private static final byte[] KEY = "k".getBytes(UTF_8);
+
+    /** Sets a key in a cluster that names one primary at first, and then another. */
+    private static void set(String firstPort, FakeServer next) throws IOException {
+        Iterator<String> ports = List.of(firstPort, next.port()).iterator();
+        Cluster cluster = new Cluster(
+                ServerAddress.parse("127.0.0.1:" + next.port()), new NodeAccess(null, null), (access, _) -> {
+                    Node primary = access.node("127.0.0.1", Integer.parseInt(ports.next()));
+                    return SlotMap.of(_ -> primary);
+                });
+        try (Connections connections = new Connections()) {
+            new Commands(new KnownNodes(cluster, List::of), connections, new Allowance(new AtomicLong()))
+                    .run(KEY, "SET", KEY, "v");
+        }
+    }
+
+    @Test
+    void theFirstRequestAfterAFailoverFindsTheNextPrimary() throws IOException {
+        try (FakeServer next = new FakeServer()) {
+            set(Integer.toString(FreePort.find()), next);
+
+            assertThat(next.entries()).containsKey("k");
+        }
+    }
+
+    @Test
+    void aCommandThatMayHaveRunIsNotSentAgain() throws IOException {
+        try (FakeServer crashing = new FakeServer();
+                FakeServer next = new FakeServer()) {
+            crashing.answer(_ -> {
+                throw new UncheckedIOException(new IOException("crashed"));
+            });
+
+            assertThatIOException().isThrownBy(() -> set(crashing.port(), next));
+
+            assertThat(next.seen()).isEmpty();
+        }
+    }
+}
