@@ -77,7 +77,6 @@ public final class Console implements HttpHandler, AutoCloseable {
 
     private final Options options;
     private final Guard guard;
-    private final PageFiles files = new PageFiles();
     private final Logins logins;
     private final Watcher watcher;
     private final Managers managers;
@@ -192,7 +191,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     private void serve(Exchange exchange) throws IOException {
         if (!exchange.part(0).equals("v1")) {
             String path = exchange.part(0) + (exchange.length() > 1 ? "/" + exchange.part(1) : "");
-            files.send(exchange, exchange.length() > 2 ? "no/such/page" : path);
+            PageFiles.send(exchange, exchange.length() > 2 ? "no/such/page" : path);
             return;
         }
         gate.serve(exchange);

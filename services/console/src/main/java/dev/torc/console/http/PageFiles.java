@@ -3,7 +3,6 @@ package dev.torc.console.http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -21,18 +20,16 @@ public final class PageFiles {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private record Stored(byte[] body, String tag) {}
-
-    private final Map<String, Stored> files = new ConcurrentHashMap<>();
+    private PageFiles() {}
 
     /**
      * Sends a file.
      *
      * @param path below the page's folder; empty for the page itself
      */
-    public void send(Exchange exchange, String path) throws IOException {
+    public static void send(Exchange exchange, String path) throws IOException {
         String name = path.isEmpty() ? "index.html" : path;
-        Stored file = NAME.matcher(name).matches() ? file(name) : null;
+        byte[] file = NAME.matcher(name).matches() ? file(name) : null;
         if (file == null) {
             throw new Problem(Problem.NOT_FOUND, "there is no page /" + path);
         }
@@ -41,33 +38,18 @@ public final class PageFiles {
         }
         exchange.replyHeader("Content-Security-Policy", POLICY);
         exchange.replyHeader("Cache-Control", "no-cache");
-        exchange.replyHeader("ETag", file.tag);
-        if (file.tag.equals(exchange.header("If-None-Match"))) {
-            exchange.reply(304, type(name), new byte[0]);
-        } else {
-            exchange.reply(200, type(name), file.body);
-        }
+        CRC32 sum = new CRC32();
+        sum.update(file);
+        String tag = '"' + Long.toHexString(sum.getValue()) + '"';
+        exchange.replyHeader("ETag", tag);
+        String type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "application/octet-stream");
+        boolean isKnown = tag.equals(exchange.header("If-None-Match"));
+        exchange.reply(isKnown ? 304 : 200, type, isKnown ? new byte[0] : file);
     }
 
-    private static String type(String name) {
-        return TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "application/octet-stream");
-    }
-
-    private @Nullable Stored file(String name) throws IOException {
-        Stored known = files.get(name);
-        if (known != null) {
-            return known;
-        }
+    private static byte @Nullable [] file(String name) throws IOException {
         try (InputStream in = PageFiles.class.getResourceAsStream("/dev/torc/console/page/" + name)) {
-            if (in == null) {
-                return null;
-            }
-            byte[] body = in.readAllBytes();
-            CRC32 sum = new CRC32();
-            sum.update(body);
-            Stored file = new Stored(body, '"' + Long.toHexString(sum.getValue()) + '"');
-            files.put(name, file);
-            return file;
+            return in == null ? null : in.readAllBytes();
         }
     }
 }
