@@ -6,43 +6,18 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 
-/** The sender of one request, whose login the servers have just accepted. It keeps no rights: it asks for each. */
-public final class User {
-    private final Credentials credentials;
-    private final boolean isReadOnly;
-    private final boolean isLocal;
-    private final Commands commands;
-
-    User(Credentials credentials, boolean isReadOnly, boolean isLocal, Commands commands) {
-        this.credentials = credentials;
-        this.isReadOnly = isReadOnly;
-        this.isLocal = isLocal;
-        this.commands = commands;
-    }
-
+/**
+ * The sender of one request, whose login the servers have just accepted. It keeps no rights: it asks for each.
+ *
+ * @param isLocal whether the request comes from the console's own machine
+ */
+public record User(Credentials credentials, boolean isReadOnly, boolean isLocal, Commands commands) {
     public String name() {
         return credentials.shownName();
     }
 
-    Credentials credentials() {
-        return credentials;
-    }
-
     public NodeAccess access() {
         return commands.access();
-    }
-
-    public Commands commands() {
-        return commands;
-    }
-
-    public boolean isReadOnly() {
-        return isReadOnly;
-    }
-
-    /** Whether the request comes from the console's own machine. */
-    public boolean isLocal() {
-        return isLocal;
     }
 
     /** Asks any node for a right. */
