@@ -1,11 +1,15 @@
 package dev.torc.console.http;
 
+import dev.torc.protocol.client.RespValue;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,19 @@ public final class Bytes {
     public static Object toJson(byte[] bytes) {
         String text = text(bytes);
         return text != null ? text : Map.of(BASE64, Base64.getEncoder().encodeToString(bytes));
+    }
+
+    /** Returns a string of a server's reply for JSON. Null counts as the empty string. */
+    public static Object toJson(RespValue string) throws IOException {
+        return string.bytes() instanceof byte[] bytes ? toJson(bytes) : "";
+    }
+
+    public static List<Object> toJson(List<RespValue> strings) throws IOException {
+        List<Object> items = new ArrayList<>();
+        for (RespValue string : strings) {
+            items.add(toJson(string));
+        }
+        return items;
     }
 
     /** Decodes UTF-8, or returns null if the bytes are something else. */

@@ -19,23 +19,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes all keys miss that match a pattern or have a tag, or first says how many that would be. */
-final class Invalidation {
+record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
     /** After this time a preview estimates the rest. */
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private static final int PIECE = 1_000;
     private static final int EXAMPLES = 10;
     private static final int TAGS_MAX = 1_000;
-
-    private final Commands commands;
-    private final byte[] pattern;
-    private final List<byte[]> tags;
-
-    private Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
-        this.commands = commands;
-        this.pattern = pattern;
-        this.tags = tags;
-    }
 
     /** @throws Problem unless the request has one of prefix, match and tags */
     static Invalidation of(Commands commands, Map<String, @Nullable Object> request) throws Problem {
@@ -81,7 +71,6 @@ final class Invalidation {
      */
     Map<String, Object> preview() throws IOException {
         long deadline = System.nanoTime() + PATIENCE_NS;
-        long found = 0;
         double estimated = 0;
         boolean isExact = true;
         List<Object> examples = new ArrayList<>();
@@ -110,11 +99,10 @@ final class Invalidation {
             } while (!walk.isDone() && System.nanoTime() < end);
             boolean isComplete = walk.isDone();
             isExact &= isComplete;
-            found += here;
             estimated += isComplete ? here : Math.max(here, (double) here * keys / seen);
         }
         Map<String, Object> preview = new LinkedHashMap<>();
-        preview.put("keys", isExact ? found : Math.round(estimated));
+        preview.put("keys", Math.round(estimated));
         preview.put("exact", isExact);
         preview.put("examples", examples);
         return preview;

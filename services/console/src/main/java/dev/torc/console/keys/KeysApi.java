@@ -68,10 +68,8 @@ public final class KeysApi {
 
     private static void get(Exchange exchange, Commands commands, byte[] key) throws IOException {
         if (exchange.text("raw") == null) {
-            exchange.reply(
-                    200,
-                    new ValueReader(commands)
-                            .read(key, exchange.text("from"), exchange.number("count", COUNT, COUNT_MAX)));
+            int count = exchange.number("count", COUNT, COUNT_MAX);
+            exchange.reply(200, new ValueReader(commands, key, exchange.text("from"), count).read());
             return;
         }
         RespValue value = commands.forBytes().run(key, "GET", key);

@@ -1,7 +1,6 @@
 package dev.torc.console.keys;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.stream.Collectors;
  * keys {@code user:1:cart}, {@code user:2:cart} and {@code user:2:name} make the groups {@code user:*}, and in it
  * {@code user:*:cart} and {@code user:*:name}.
  */
-final class PrefixTree {
+record PrefixTree(char separator) {
     private static final int DEPTH_MAX = 8;
     private static final int CHILDREN_MAX = 40;
 
@@ -43,19 +42,13 @@ final class PrefixTree {
      */
     record Sample(String key, long bytes, long ttlMillis, double weight, boolean isDrawn) {}
 
-    private final char separator;
-
-    PrefixTree(char separator) {
-        this.separator = separator;
-    }
-
     /** Returns the groups at the top as JSON, those with most memory first. */
     List<Map<String, Object>> of(List<Sample> samples) {
-        return children(samples, "", 0, 0);
+        return children(samples, "", 0);
     }
 
     /** @param part number of the part that the groups differ in */
-    private List<Map<String, Object>> children(List<Sample> samples, String pattern, int part, int depth) {
+    private List<Map<String, Object>> children(List<Sample> samples, String pattern, int part) {
         Map<String, List<Sample>> byName = byName(samples, pattern, part);
         List<Map<String, Object>> groups = new ArrayList<>();
         byName.forEach((name, of) -> {
@@ -64,8 +57,8 @@ final class PrefixTree {
             Map<String, Object> group = figures(of);
             group.put("name", name);
             group.put("pattern", isGroup ? below + "*" : below);
-            if (isGroup && depth < DEPTH_MAX) {
-                List<Map<String, Object>> children = children(of, below, part + 1, depth + 1);
+            if (isGroup && part < DEPTH_MAX) {
+                List<Map<String, Object>> children = children(of, below, part + 1);
                 Map<String, Object> first = children.isEmpty() ? Map.of() : children.getFirst();
                 boolean isSame = children.size() == 1 && Objects.equals(first.get("samples"), group.get("samples"));
                 if (isSame && !"*".equals(first.get("name"))) { // one line says as much as two
@@ -127,23 +120,15 @@ final class PrefixTree {
 
     /** Returns a part of a key's name with the separator that ends it; empty if the name has fewer parts. */
     private String name(String key, int part) {
-        int start = start(key, part);
-        if (start < 0) {
-            return "";
-        }
-        int end = key.indexOf(separator, start);
-        return end < 0 ? key.substring(start) : key.substring(start, end + 1);
-    }
-
-    private int start(String key, int part) {
         int start = 0;
         for (int i = 0; i < part; i++) {
             start = key.indexOf(separator, start) + 1;
             if (start == 0) {
-                return -1;
+                return "";
             }
         }
-        return start;
+        int end = key.indexOf(separator, start);
+        return end < 0 ? key.substring(start) : key.substring(start, end + 1);
     }
 
     private static Map<String, Object> figures(List<Sample> samples) {
@@ -164,7 +149,7 @@ final class PrefixTree {
         group.put("expiring", expiring / keys);
         if (ttls.length > 0) {
             group.put("ttl", ttls[ttls.length / 2] / 1000.0);
-            group.put("ttlMax", Arrays.stream(ttls).max().orElse(0) / 1000.0);
+            group.put("ttlMax", ttls[ttls.length - 1] / 1000.0);
         }
         group.put("example", samples.getFirst().key);
         return group;

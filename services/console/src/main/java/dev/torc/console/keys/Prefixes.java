@@ -24,7 +24,7 @@ import java.util.Set;
  * <p>A small shard is read whole. In a larger one the big keys are counted one by one, and a random sample stands for
  * the others. A big key in the sample would stand for many keys, and one outside would be missing.
  */
-final class Prefixes {
+record Prefixes(Commands commands) {
     private static final int PIECE = 500;
 
     /** Big keys that a node is asked for. It knows at least so many, if it has them. */
@@ -34,12 +34,6 @@ final class Prefixes {
     private static final double BIG_SHARE = 0.25;
 
     private static final long BIG_BYTES = 64 << 10;
-
-    private final Commands commands;
-
-    Prefixes(Commands commands) {
-        this.commands = commands;
-    }
 
     Map<String, Object> look(int samples, char separator) throws IOException {
         List<Node> primaries = commands.primaries();

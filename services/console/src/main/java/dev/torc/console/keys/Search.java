@@ -9,23 +9,18 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Finds keys whose names match a pattern, a page at a time, with what a list shows of each. */
-final class Search {
+record Search(Commands commands) {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** Keys looked at together, where few may match. */
     private static final int LOOKED_AT = 1_000;
-
-    private final Commands commands;
-
-    Search(Commands commands) {
-        this.commands = commands;
-    }
 
     /**
      * Returns {@code keys}, each with type, time to live and bytes, and {@code next} if there may be more. A page may
@@ -53,28 +48,33 @@ final class Search {
 
     private void describe(Node node, List<byte[]> keys, List<Object> into) throws IOException {
         List<byte[][]> questions = new ArrayList<>();
+        keys.forEach(key -> questions.addAll(questions(key)));
+        Iterator<RespValue> answers = commands.at(node, questions).iterator();
         for (byte[] key : keys) {
-            questions.add(words("TYPE", key));
-            questions.add(words("PTTL", key));
-            questions.add(words("MEMORY", "USAGE", key));
+            into.add(description(key, answers));
         }
-        List<RespValue> answers = keys.isEmpty() ? List.of() : commands.at(node, questions);
-        for (int i = 0; i < keys.size(); i++) {
-            Map<String, Object> key = new LinkedHashMap<>();
-            key.put("key", Bytes.toJson(keys.get(i)));
-            RespValue type = answers.get(3 * i);
-            RespValue ttl = answers.get(3 * i + 1);
-            RespValue bytes = answers.get(3 * i + 2);
-            if (!type.isError()) {
-                key.put("type", type.text());
-            }
-            if (!ttl.isError() && ttl.integer() >= 0) {
-                key.put("ttl", ttl.integer() / 1000.0);
-            }
-            if (!bytes.isError() && !bytes.isNull()) {
-                key.put("bytes", bytes.integer());
-            }
-            into.add(key);
+    }
+
+    static List<byte[][]> questions(byte[] key) {
+        return List.of(words("TYPE", key), words("PTTL", key), words("MEMORY", "USAGE", key));
+    }
+
+    /** Takes the answers to a key's {@link #questions}. What the user may not ask is left out. */
+    static Map<String, Object> description(byte[] name, Iterator<RespValue> answers) throws IOException {
+        RespValue type = answers.next();
+        RespValue ttl = answers.next();
+        RespValue bytes = answers.next();
+        Map<String, Object> key = new LinkedHashMap<>();
+        key.put("key", Bytes.toJson(name));
+        if (!type.isError()) {
+            key.put("type", type.text());
         }
+        if (!ttl.isError() && ttl.integer() >= 0) {
+            key.put("ttl", ttl.integer() / 1000.0);
+        }
+        if (!bytes.isError() && !bytes.isNull()) {
+            key.put("bytes", bytes.integer());
+        }
+        return key;
     }
 }

@@ -15,6 +15,7 @@ import dev.torc.store.types.SortedSetType;
 import dev.torc.store.types.StreamType;
 import dev.torc.store.types.StringType;
 import dev.torc.store.types.ValueType;
+import dev.torc.terminal.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,92 +42,82 @@ final class ValueReader {
     private static final int TEXT_MAX = 1 << 20;
 
     private final Commands commands;
+    private final byte[] key;
+    private final @Nullable String from;
+    private final int count;
+    private final Map<String, Object> data = new LinkedHashMap<>();
 
-    ValueReader(Commands commands) {
+    /**
+     * @param from where the page begins, as the page before said; null for the first
+     * @param count about how many elements
+     */
+    ValueReader(Commands commands, byte[] key, @Nullable String from, int count) {
         this.commands = commands;
+        this.key = key;
+        this.from = from;
+        this.count = count;
     }
 
     /**
-     * Returns a key's type, time to live and value.
+     * Returns the key's type, time to live and value.
      *
-     * @param from where the page begins, as the page before said; null for the first
-     * @param count about how many elements
      * @throws Problem if there is no such key
      */
-    Map<String, Object> read(byte[] key, @Nullable String from, int count) throws IOException {
-        List<RespValue> about = commands.together(
-                key,
-                List.of(
-                        words("TYPE", key),
-                        words("PTTL", key),
-                        words("MEMORY", "USAGE", key),
-                        words("TORC", "TAGS", key)));
+    Map<String, Object> read() throws IOException {
+        List<byte[][]> questions = new ArrayList<>(Search.questions(key));
+        questions.add(words("TORC", "TAGS", key));
+        List<RespValue> about = commands.together(key, questions);
         String type = checked(about.get(0)).text();
         if (type.equals("none")) {
             throw new Problem(Problem.NOT_FOUND, "there is no such key");
         }
-        Map<String, Object> data = new LinkedHashMap<>();
-        data.put("key", Bytes.toJson(key));
-        data.put("type", type);
-        long ttlMillis = checked(about.get(1)).integer();
-        if (ttlMillis >= 0) {
-            data.put("ttl", ttlMillis / 1000.0);
-        }
-        if (!about.get(2).isError() && !about.get(2).isNull()) {
-            data.put("bytes", about.get(2).integer());
-        }
-        if (!about.get(3).isError()) {
-            data.put("tags", about.get(3).integer());
+        checked(about.get(1)); // a key without "ttl" would seem to have no end
+        data.putAll(Search.description(key, about.iterator()));
+        if (!about.getLast().isError()) {
+            data.put("tags", about.getLast().integer());
         }
         switch (ValueType.named(type)) {
-            case StringType _ -> string(key, data);
-            case ListType _ -> list(key, from, count, data);
-            case SetType _ -> set(key, from, count, data);
-            case HashType _, ExpiringHashType _ -> hash(key, from, count, data);
-            case SortedSetType _ -> sortedSet(key, from, count, data);
-            case StreamType _ -> stream(key, from, count, data);
+            case StringType _ -> string();
+            case ListType _ -> list();
+            case SetType _ -> set();
+            case HashType _, ExpiringHashType _ -> hash();
+            case SortedSetType _ -> sortedSet();
+            case StreamType _ -> stream();
             case null -> {} // a module's type, which has no value that others can read
         }
         return data;
     }
 
-    private void string(byte[] key, Map<String, Object> data) throws IOException {
-        long length = commands.run(key, "STRLEN", key).integer();
-        data.put("length", length);
+    private void string() throws IOException {
+        long length = length("STRLEN");
         RespValue value =
                 length > TEXT_MAX ? commands.run(key, "GETRANGE", key, 0, TEXT_MAX - 1) : commands.run(key, "GET", key);
-        data.put("value", json(value));
+        data.put("value", Bytes.toJson(value));
         if (length > TEXT_MAX) {
             data.put("cut", true);
         }
     }
 
-    private void list(byte[] key, @Nullable String from, int count, Map<String, Object> data) throws IOException {
+    private void list() throws IOException {
         long first = number(from);
-        long length = length(data, commands.run(key, "LLEN", key));
-        List<Object> items = new ArrayList<>();
-        for (RespValue item :
-                commands.run(key, "LRANGE", key, first, first + count - 1).items()) {
-            items.add(json(item));
-        }
-        data.put("value", items);
-        next(data, first + count < length ? Long.toString(first + count) : null);
+        long length = length("LLEN");
+        RespValue items = commands.run(key, "LRANGE", key, first, first + count - 1);
+        data.put("value", Bytes.toJson(items.items()));
+        next(first + count < length ? Long.toString(first + count) : null);
     }
 
-    private void sortedSet(byte[] key, @Nullable String from, int count, Map<String, Object> data) throws IOException {
+    private void sortedSet() throws IOException {
         long first = number(from);
-        long length = length(data, commands.run(key, "ZCARD", key));
+        long length = length("ZCARD");
         List<RespValue> pairs = commands.run(key, "ZRANGE", key, first, first + count - 1, "WITHSCORES")
                 .items();
         List<Object> items = new ArrayList<>();
         for (int i = 0; i + 1 < pairs.size(); i += 2) {
-            Map<String, Object> item = new LinkedHashMap<>();
-            item.put("member", json(pairs.get(i)));
-            item.put("score", score(pairs.get(i + 1).text()));
-            items.add(item);
+            Object score = score(pairs.get(i + 1).text());
+            items.add(new Json().put("member", Bytes.toJson(pairs.get(i))).put("score", score));
         }
         data.put("value", items);
-        next(data, first + count < length ? Long.toString(first + count) : null);
+        next(first + count < length ? Long.toString(first + count) : null);
     }
 
     /** Returns a score as a number, or as text where JSON has no number for it. */
@@ -138,22 +129,18 @@ final class ValueReader {
         return score == Math.rint(score) && Math.abs(score) < 1e15 ? (Object) (long) score : score;
     }
 
-    private void set(byte[] key, @Nullable String from, int count, Map<String, Object> data) throws IOException {
-        length(data, commands.run(key, "SCARD", key));
-        List<Object> items = new ArrayList<>();
-        for (RespValue item : page(key, "SSCAN", from, count, count, data)) {
-            items.add(json(item));
-        }
-        data.put("value", items);
+    private void set() throws IOException {
+        length("SCARD");
+        data.put("value", Bytes.toJson(page("SSCAN", count)));
     }
 
-    private void hash(byte[] key, @Nullable String from, int count, Map<String, Object> data) throws IOException {
-        length(data, commands.run(key, "HLEN", key));
-        List<RespValue> pairs = page(key, "HSCAN", from, count, 2 * count, data);
+    private void hash() throws IOException {
+        length("HLEN");
+        List<RespValue> pairs = page("HSCAN", 2 * count);
         Map<String, Object> fields = new LinkedHashMap<>();
         for (int i = 0; i + 1 < pairs.size(); i += 2) {
-            if (json(pairs.get(i)) instanceof String name) {
-                fields.put(name, json(pairs.get(i + 1)));
+            if (Bytes.toJson(pairs.get(i)) instanceof String name) {
+                fields.put(name, Bytes.toJson(pairs.get(i + 1)));
             }
         }
         data.put("value", 2 * fields.size() == pairs.size() ? fields : pairs(pairs));
@@ -162,15 +149,13 @@ final class ValueReader {
     private static List<Object> pairs(List<RespValue> values) throws IOException {
         List<Object> pairs = new ArrayList<>();
         for (int i = 0; i + 1 < values.size(); i += 2) {
-            pairs.add(List.of(json(values.get(i)), json(values.get(i + 1))));
+            pairs.add(List.of(Bytes.toJson(values.get(i)), Bytes.toJson(values.get(i + 1))));
         }
         return pairs;
     }
 
     /** Reads by a cursor until there are enough words. The server may return more than it is asked for. */
-    private List<RespValue> page(
-            byte[] key, String scan, @Nullable String from, int count, int words, Map<String, Object> data)
-            throws IOException {
+    private List<RespValue> page(String scan, int words) throws IOException {
         String cursor = from == null ? "0" : from;
         List<RespValue> found = new ArrayList<>();
         do {
@@ -178,34 +163,33 @@ final class ValueReader {
             cursor = reply.item(0).text();
             found.addAll(reply.item(1).items());
         } while (!cursor.equals("0") && found.size() < words);
-        next(data, cursor.equals("0") ? null : cursor);
+        next(cursor.equals("0") ? null : cursor);
         return found;
     }
 
-    private void stream(byte[] key, @Nullable String from, int count, Map<String, Object> data) throws IOException {
-        long length = length(data, commands.run(key, "XLEN", key));
+    private void stream() throws IOException {
+        long length = length("XLEN");
         List<Object> entries = new ArrayList<>();
         String last = "";
         for (RespValue entry : commands.run(key, "XRANGE", key, from == null ? "-" : "(" + from, "+", "COUNT", count)
                 .items()) {
             last = entry.item(0).text();
-            Map<String, Object> item = new LinkedHashMap<>();
-            item.put("id", last);
-            item.put("fields", pairs(entry.item(1).items()));
-            entries.add(item);
+            List<Object> fields = pairs(entry.item(1).items());
+            entries.add(new Json().put("id", last).put("fields", fields));
         }
         data.put("value", entries);
-        next(data, entries.size() == count && length > count ? last : null);
+        next(entries.size() == count && length > count ? last : null);
     }
 
-    private static long length(Map<String, Object> data, RespValue length) throws IOException {
-        data.put("length", length.integer());
-        return length.integer();
+    private long length(String command) throws IOException {
+        long length = commands.run(key, command, key).integer();
+        data.put("length", length);
+        return length;
     }
 
-    private static void next(Map<String, Object> data, @Nullable String from) {
-        if (from != null) {
-            data.put("next", from);
+    private void next(@Nullable String position) {
+        if (position != null) {
+            data.put("next", position);
         }
     }
 
@@ -217,10 +201,5 @@ final class ValueReader {
             throw Problem.badRequest("from=" + from + " (expected: what the page before has as 'next')");
         }
         return Long.parseLong(from);
-    }
-
-    static Object json(RespValue value) throws IOException {
-        byte[] bytes = value.bytes();
-        return bytes == null ? "" : Bytes.toJson(bytes);
     }
 }

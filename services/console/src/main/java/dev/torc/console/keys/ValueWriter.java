@@ -26,22 +26,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Stores a key's new value, in the form that {@link ValueReader} has, with its time to live and tags at once. */
-final class ValueWriter {
+/**
+ * Stores a key's new value, in the form that {@link ValueReader} has, with its time to live and tags at once.
+ *
+ * @param isNew whether a key that exists has to stay as it is
+ */
+record ValueWriter(Commands commands, boolean isNew) {
     private static final int PIECE = 1_000;
     private static final int TAGS_MAX = 50;
     private static final Pattern ID = Pattern.compile("([0-9]{1,19})(?:-([0-9]{1,19}))?");
     private static final Pattern DECIMAL =
             Pattern.compile("[+-]?([0-9]{1,400}(?:\\.[0-9]{0,400})?|\\.[0-9]{1,400})(?:[eE][+-]?[0-9]{1,4})?");
-
-    private final Commands commands;
-    private final boolean isNew;
-
-    /** @param isNew whether a key that exists has to stay as it is */
-    ValueWriter(Commands commands, boolean isNew) {
-        this.commands = commands;
-        this.isNew = isNew;
-    }
 
     /**
      * What a key gets beside its value.

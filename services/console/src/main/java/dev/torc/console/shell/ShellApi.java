@@ -127,9 +127,6 @@ public final class ShellApi {
             String type = value.isError() ? "error" : value.type() == RespType.INTEGER ? "integer" : "status";
             return Map.of(type, value.text());
         }
-        byte[] bytes = value.bytes();
-        return value.type() == RespType.INTEGER
-                ? (Object) value.integer()
-                : Bytes.toJson(bytes == null ? new byte[0] : bytes);
+        return value.type() == RespType.INTEGER ? (Object) value.integer() : Bytes.toJson(value);
     }
 }
