@@ -6,7 +6,6 @@ import dev.torc.console.http.Bytes;
 import dev.torc.console.users.Commands;
 import dev.torc.nodes.LoadMeter;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What keeps the nodes busy: one list each of hot keys, big keys, slow requests and clients, for all nodes. The lists
@@ -25,9 +24,6 @@ import java.util.stream.Gatherers;
 final class Activity {
     private static final int SHOWN_MAX = 200;
     private static final int A_NODE = 50;
-
-    /** Nodes that are asked together. */
-    private static final int AT_A_TIME = 32;
 
     /** Uses a second from which a key is worth a line. */
     private static final int HOT = 10;
@@ -38,26 +34,21 @@ final class Activity {
     private static final Set<String> CLIENT_FIELDS =
             Set.of("id", "addr", "name", "age", "idle", "db", "cmd", "user", "tot-mem", "flags", "lib-name");
 
-    private Activity() {}
+    private final Members.Member member;
+    private final String address;
+    private final List<Map<String, Object>> hotKeys = new ArrayList<>();
+    private final List<Map<String, Object>> bigKeys = new ArrayList<>();
+    private final List<Map<String, Object>> slow = new ArrayList<>();
+    private final List<Map<String, Object>> clients = new ArrayList<>();
+    private final List<Object> problems = new ArrayList<>();
 
-    private static final class Lists {
-        final List<Map<String, Object>> hotKeys = new ArrayList<>();
-        final List<Map<String, Object>> bigKeys = new ArrayList<>();
-        final List<Map<String, Object>> slow = new ArrayList<>();
-        final List<Map<String, Object>> clients = new ArrayList<>();
-        final List<Object> problems = new ArrayList<>();
+    private Activity(Members.Member member) {
+        this.member = member;
+        this.address = member.node().address();
     }
 
-    static Map<String, Object> of(Watcher.View view, Commands commands) throws IOException {
-        List<Members.Member> members = view.members().inShards().stream()
-                .filter(member -> {
-                    NodeWatch watch = view.watches().get(member.node());
-                    return watch != null && watch.problem().isEmpty();
-                })
-                .toList();
-        List<Lists> all = members.stream()
-                .gather(Gatherers.mapConcurrent(AT_A_TIME, member -> ask(commands, member, view)))
-                .toList();
+    static Map<String, Object> of(Watcher.View view, Commands commands) {
+        List<Activity> all = view.askAll((member, watch) -> new Activity(member).ask(commands, watch));
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("hotKeys", first(all, of -> of.hotKeys, "usesPerSecond"));
         data.put("bigKeys", first(all, of -> of.bigKeys, "bytes"));
@@ -69,7 +60,7 @@ final class Activity {
 
     /** Returns the entries of one list of all nodes that have the largest values of a field. */
     private static List<Map<String, Object>> first(
-            List<Lists> all, Function<Lists, List<Map<String, Object>>> list, String field) {
+            List<Activity> all, Function<Activity, List<Map<String, Object>>> list, String field) {
         return all.stream()
                 .flatMap(of -> list.apply(of).stream())
                 .sorted(Comparator.comparingLong((Map<String, Object> entry) -> number(entry, field))
@@ -82,16 +73,16 @@ final class Activity {
         return entry.get(field) instanceof Long number ? number : 0;
     }
 
-    private static Lists ask(Commands commands, Members.Member member, Watcher.View view) {
-        Lists lists = new Lists();
-        Node node = member.node();
-        String address = node.address();
-        NodeWatch watch = view.watches().get(node);
-        Figures figures = watch == null ? null : watch.newest();
+    /** Fills the lists of one node. They stay empty if the watcher knows that it does not answer. */
+    private Activity ask(Commands commands, @Nullable NodeWatch watch) {
+        if (watch == null || !watch.problem().isEmpty()) {
+            return this;
+        }
+        Figures figures = watch.newest();
         boolean hasMany = figures != null && figures.clients() > CLIENTS_MAX;
         try {
             List<RespValue> replies = commands.at(
-                    node,
+                    member.node(),
                     List.of(
                             words("SLOWLOG", "GET", A_NODE),
                             words("TORC", "HOTKEYS", "COUNT", A_NODE, "MIN", HOT),
@@ -99,38 +90,32 @@ final class Activity {
                             hasMany ? words("PING") : words("CLIENT", "LIST")));
             for (RespValue reply : replies) {
                 if (reply.isError() && !reply.text().startsWith("ERR unknown")) { // Redis has no TORC
-                    lists.problems.add(address + ": " + reply.text());
+                    problems.add(address + ": " + reply.text());
                 }
             }
-            slow(replies.get(0), address, lists);
+            slow(replies.get(0));
             if (member.isPrimary()) { // replicas have the same keys
-                keys(replies.get(1), address, "uses-per-second", "usesPerSecond", lists.hotKeys);
-                keys(replies.get(2), address, "bytes", "bytes", lists.bigKeys);
+                keys(replies.get(1), "uses-per-second", "usesPerSecond", hotKeys);
+                keys(replies.get(2), "bytes", "bytes", bigKeys);
             }
             if (hasMany) {
-                lists.problems.add(address + " has more than " + CLIENTS_MAX + " clients: they are not listed");
+                problems.add(address + " has more than " + CLIENTS_MAX + " clients: they are not listed");
             } else {
-                clients(replies.get(3), address, lists);
+                clients(replies.get(3));
             }
         } catch (IOException e) {
-            lists.problems.add(String.valueOf(e.getMessage()));
+            problems.add(String.valueOf(e.getMessage()));
         }
-        return lists;
+        return this;
     }
 
-    private static void keys(RespValue reply, String node, String field, String shown, List<Map<String, Object>> into)
-            throws IOException {
-        for (RespValue entry : reply.isError() ? List.<RespValue>of() : reply.items()) {
-            RespValue key = entry.get("key");
-            RespValue value = entry.get(field);
-            byte[] name = key == null ? null : key.bytes();
-            if (name != null && value != null) {
-                Map<String, Object> data = new LinkedHashMap<>();
-                data.put("key", Bytes.toJson(name));
-                data.put(shown, value.integer());
-                data.put("node", node);
-                into.add(data);
-            }
+    private void keys(RespValue reply, String field, String shown, List<Map<String, Object>> into) throws IOException {
+        for (NodeWatch.RankedKey key : NodeWatch.RankedKey.all(reply, field)) {
+            Map<String, Object> data = new LinkedHashMap<>();
+            data.put("key", key.name());
+            data.put(shown, key.figure());
+            data.put("node", address);
+            into.add(data);
         }
     }
 
@@ -141,7 +126,7 @@ final class Activity {
     }
 
     /** An entry is id, Unix seconds, microseconds, words, client's address and name. */
-    private static void slow(RespValue reply, String node, Lists into) throws IOException {
+    private void slow(RespValue reply) throws IOException {
         for (RespValue entry : reply.isError() ? List.<RespValue>of() : reply.items()) {
             if (isWatching(entry.item(3).item(0).text())) {
                 continue;
@@ -149,19 +134,14 @@ final class Activity {
             Map<String, Object> data = new LinkedHashMap<>();
             data.put("at", entry.item(1).integer() * 1000);
             data.put("micros", entry.item(2).integer());
-            List<Object> words = new ArrayList<>();
-            for (RespValue word : entry.item(3).items()) {
-                byte[] bytes = word.bytes();
-                words.add(Bytes.toJson(bytes == null ? new byte[0] : bytes));
-            }
-            data.put("command", words);
+            data.put("command", Bytes.toJson(entry.item(3).items()));
             data.put("client", entry.items().size() > 4 ? entry.item(4).text() : "");
-            data.put("node", node);
-            into.slow.add(data);
+            data.put("node", address);
+            slow.add(data);
         }
     }
 
-    private static void clients(RespValue reply, String node, Lists into) throws IOException {
+    private void clients(RespValue reply) throws IOException {
         for (String line :
                 reply.isError() ? List.<String>of() : reply.text().lines().toList()) {
             Map<String, Object> data = new LinkedHashMap<>();
@@ -173,8 +153,8 @@ final class Activity {
                     data.put(field.substring(0, equals), isNumber ? (Object) Long.parseLong(value) : value);
                 }
             }
-            data.put("node", node);
-            into.clients.add(data);
+            data.put("node", address);
+            clients.add(data);
         }
     }
 }

@@ -91,14 +91,12 @@ final class Events {
         @Nullable Track[] ownersNow = new @Nullable Track[Slots.COUNT];
         for (int i = 0; i < shards.size(); i++) {
             Track shard = shards.get(i);
-            for (Member member : members.shards().get(i).nodes()) {
+            List<Member> all = members.shards().get(i).nodes();
+            for (Member member : all) {
                 now.put(member.node().id(), noticeNode(at, member, shard, looks.apply(member.node())));
             }
-            for (Member member : members.shards().get(i).nodes()) {
-                if (member.isPrimary()) {
-                    noticePrimary(at, member.node(), shard, now);
-                    break;
-                }
+            if (!all.isEmpty() && all.getFirst().isPrimary()) {
+                noticePrimary(at, all.getFirst().node(), shard, now);
             }
             for (List<Integer> range : members.shards().get(i).slots()) {
                 Arrays.fill(ownersNow, range.getFirst(), range.getLast() + 1, shard);

@@ -12,36 +12,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code GET /v1/memory}: the hit ratio by memory and the causes of misses, for all nodes and for each. */
-public final class MemoryApi {
-    /** Nodes that are asked together. */
-    private static final int AT_A_TIME = 32;
-
+public record MemoryApi(Watcher watcher) {
     /** Heap that one node's curve takes in a reply. */
     private static final int CURVE_BYTES = 4_000;
-
-    private final Watcher watcher;
-
-    public MemoryApi(Watcher watcher) {
-        this.watcher = watcher;
-    }
 
     private record Answer(Members.Member member, @Nullable NodeCurve curve, String problem) {}
 
     public void serve(Exchange exchange, User user) throws IOException {
         Watcher.View view = watcher.view();
-        List<Members.Member> members = view.members().inShards();
-        exchange.allowance().take((long) members.size() * CURVE_BYTES);
-        Commands commands = user.commands();
+        exchange.allowance().take((long) view.members().inShards().size() * CURVE_BYTES);
         List<NodeCurve> curves = new ArrayList<>();
         List<Map<String, Object>> nodes = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        for (Answer answer : members.stream()
-                .gather(Gatherers.mapConcurrent(AT_A_TIME, member -> ask(commands, member, view)))
-                .toList()) {
+        for (Answer answer : view.askAll((member, watch) -> ask(user.commands(), member, watch))) {
             String address = answer.member.node().address();
             if (answer.curve == null) {
                 String prefix = answer.problem.contains(address) ? "" : address + ": ";
@@ -61,8 +47,7 @@ public final class MemoryApi {
         exchange.reply(200, data);
     }
 
-    private static Answer ask(Commands commands, Members.Member member, Watcher.View view) {
-        NodeWatch watch = view.watches().get(member.node());
+    private static Answer ask(Commands commands, Members.Member member, @Nullable NodeWatch watch) {
         if (watch != null && !watch.problem().isEmpty()) {
             return new Answer(member, null, watch.problem());
         }

@@ -26,12 +26,22 @@ final class NodeWatch implements AutoCloseable {
             words("INFO", "server", "clients", "memory", "stats", "replication", "keyspace", "objectives", "regions");
 
     /**
-     * A key that is used much.
+     * An entry of TORC HOTKEYS or TORC BIGKEYS.
      *
-     * @param key as JSON, see {@link Bytes}
-     * @param part of the node's recent operations
+     * @param name as JSON, see {@link Bytes}
      */
-    record HotKey(Object key, long perSecond, double part) {}
+    record RankedKey(Object name, long figure) {
+        /** Returns the keys of a reply, each with one of its fields; none for an error. */
+        static List<RankedKey> all(RespValue reply, String field) throws IOException {
+            List<RankedKey> keys = new ArrayList<>();
+            for (RespValue entry : reply.isError() ? List.<RespValue>of() : reply.items()) {
+                if (entry.get("key") instanceof RespValue key && entry.get(field) instanceof RespValue figure) {
+                    keys.add(new RankedKey(Bytes.toJson(key), figure.integer()));
+                }
+            }
+            return keys;
+        }
+    }
 
     private final Node node;
 
@@ -39,9 +49,9 @@ final class NodeWatch implements AutoCloseable {
     private final ReentrantLock asking = new ReentrantLock();
 
     private @Nullable NodeClient client;
-    private FadingRate operations = FadingRate.UNKNOWN;
+    private volatile FadingRate operations = FadingRate.UNKNOWN;
     private volatile @Nullable Counters last;
-    private volatile List<HotKey> hotKeys = List.of();
+    private volatile List<RankedKey> hotKeys = List.of();
     private volatile String problem = "";
 
     /** Whether the problem is an error reply, such as to a login that has ended. Then the node is up. */
@@ -89,7 +99,7 @@ final class NodeWatch implements AutoCloseable {
             operations = before == null
                     ? FadingRate.UNKNOWN
                     : operations.after((nanos - before.nanos()) / 1e9, figures.operations());
-            hotKeys = isPrimary ? hotKeys(open.receive()) : List.of();
+            hotKeys = isPrimary ? RankedKey.all(open.receive(), "uses-per-second") : List.of();
             newest = figures;
             last = now;
             problem = "";
@@ -103,19 +113,6 @@ final class NodeWatch implements AutoCloseable {
         }
     }
 
-    private List<HotKey> hotKeys(RespValue reply) throws IOException {
-        List<HotKey> keys = new ArrayList<>();
-        for (RespValue entry : reply.isError() ? List.<RespValue>of() : reply.items()) {
-            RespValue key = entry.get("key");
-            RespValue uses = entry.get("uses-per-second");
-            byte[] name = key == null ? null : key.bytes();
-            if (name != null && uses != null) {
-                keys.add(new HotKey(Bytes.toJson(name), uses.integer(), operations.partOf(uses.integer())));
-            }
-        }
-        return keys;
-    }
-
     /** Returns what the round found that began at a time in Unix milliseconds. */
     Look since(long unixMillis) {
         Figures figures = newest;
@@ -125,12 +122,18 @@ final class NodeWatch implements AutoCloseable {
                 figures != null && figures.at() >= unixMillis ? figures : null);
     }
 
-    @Nullable Figures newest() {
+    @Nullable
+    Figures newest() {
         return newest;
     }
 
-    List<HotKey> hotKeys() {
+    /** Returns the keys with most uses a second, the hottest first. */
+    List<RankedKey> hotKeys() {
         return hotKeys;
+    }
+
+    FadingRate operations() {
+        return operations;
     }
 
     /** Returns why the node does not answer; empty if it does. */

@@ -2,7 +2,7 @@ package dev.torc.console.live;
 
 import dev.torc.console.live.Members.Member;
 import dev.torc.console.live.Members.Shard;
-import dev.torc.console.live.NodeWatch.HotKey;
+import dev.torc.console.live.NodeWatch.RankedKey;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.topology.Node;
 import dev.torc.topology.load.Outlier;
@@ -31,11 +31,15 @@ record Picture(Watcher.View view, Knowledge managers, Predicate<Node> showsKeys)
     Map<String, Object> toMap(@Nullable Long since) {
         Members members = view.members();
         List<ShardLoad> loads = new ArrayList<>();
+        SourceFigures sources = new SourceFigures();
         for (int i = 0; i < members.shards().size(); i++) {
-            Figures figures = figures(members.shards().get(i));
-            if (figures != null) {
-                loads.add(new ShardLoad(
-                        view.tracks().get(i).name(), 1, figures.operations(), figures.usedBytes(), figures.maxBytes()));
+            Shard shard = members.shards().get(i);
+            String name = view.tracks().get(i).name();
+            if (figures(shard) instanceof Figures figures) {
+                loads.add(new ShardLoad(name, 1, figures.operations(), figures.usedBytes(), figures.maxBytes()));
+            }
+            if (!members.isCluster() || !shard.slots().isEmpty()) { // without slots it has no values that could be old
+                sources.add(name, primary(shard) instanceof NodeWatch primary ? primary.info() : Map.of());
             }
         }
         List<Outlier> outliers = Outlier.among(loads);
@@ -58,23 +62,9 @@ record Picture(Watcher.View view, Knowledge managers, Predicate<Node> showsKeys)
         data.put(
                 "objectives",
                 Objective.of(infos).stream().map(Objective::toJson).toList());
-        data.put("sources", sources().toJson());
+        data.put("sources", sources.toJson());
         data.putAll(managers.more());
         return data;
-    }
-
-    /** A shard without slots has no values that could be old. */
-    private SourceFigures sources() {
-        Members members = view.members();
-        SourceFigures sources = new SourceFigures();
-        for (int i = 0; i < members.shards().size(); i++) {
-            Shard shard = members.shards().get(i);
-            NodeWatch primary = primary(shard);
-            if (!members.isCluster() || !shard.slots().isEmpty()) {
-                sources.add(view.tracks().get(i).name(), primary == null ? Map.of() : primary.info());
-            }
-        }
-        return sources;
     }
 
     private @Nullable NodeWatch primary(Shard shard) {
@@ -128,17 +118,17 @@ record Picture(Watcher.View view, Knowledge managers, Predicate<Node> showsKeys)
     }
 
     private void addCause(Node node, NodeWatch primary, @Nullable Figures figures, Map<String, Object> data) {
-        if (figures == null || primary.hotKeys().isEmpty()) {
+        List<RankedKey> hotKeys = primary.hotKeys(); // the watcher may replace them at any moment
+        if (figures == null || hotKeys.isEmpty()) {
             return;
         }
-        HotKey hottest = primary.hotKeys().getFirst();
-        if (hottest.perSecond() < CAUSE_MIN || hottest.part() < CAUSE_PART) {
+        RankedKey hottest = hotKeys.getFirst();
+        double part = primary.operations().partOf(hottest.figure());
+        if (hottest.figure() < CAUSE_MIN || part < CAUSE_PART) {
             return;
         }
         if (showsKeys.test(node)) {
-            data.put(
-                    "busiestKey",
-                    Map.of("key", hottest.key(), "usesPerSecond", hottest.perSecond(), "part", hottest.part()));
+            data.put("busiestKey", Map.of("key", hottest.name(), "usesPerSecond", hottest.figure(), "part", part));
         } else {
             data.put("hasHiddenCause", true);
         }

@@ -19,7 +19,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +72,17 @@ public final class Watcher implements AutoCloseable {
      *
      * @param tracks the shards, in the order of {@code members}
      */
-    record View(Members members, Map<Node, NodeWatch> watches, List<Track> tracks, Timeline timeline) {}
+    record View(Members members, Map<Node, NodeWatch> watches, List<Track> tracks, Timeline timeline) {
+        /** Nodes that are asked together. */
+        private static final int AT_A_TIME = 32;
+
+        /** Returns an answer for each node of all shards. A node that has just left has no watch. */
+        <T> List<T> askAll(BiFunction<Members.Member, @Nullable NodeWatch, T> question) {
+            return members.inShards().stream()
+                    .gather(Gatherers.mapConcurrent(AT_A_TIME, one -> question.apply(one, watches.get(one.node()))))
+                    .toList();
+        }
+    }
 
     /** Watches from now on, whether somebody looks or not. */
     public synchronized void stayAwake() {
