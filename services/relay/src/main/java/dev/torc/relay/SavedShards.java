@@ -2,6 +2,7 @@ package dev.torc.relay;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads the {@link SavedProgress} of all relays, to find the shards that may have changes to tell. One of them may have
- * left the cluster while its relay was away, and must hold up every relay's clock. For one thread.
+ * Reads the {@link SavedProgress} of all relays, not only of this one. A shard may have left the cluster while its
+ * relay was away, and must hold up every relay's clock. For one thread.
  */
 final class SavedShards {
     private static final Duration POLL = Duration.ofMillis(100);
@@ -20,7 +21,9 @@ final class SavedShards {
     private static final int POLLS_MAX = 50;
 
     private final Consumer<byte[], byte[]> consumer;
-    private final Set<String> withSlots = new HashSet<>();
+    private final Map<String, ShardProgress> progress = new HashMap<>();
+    /** Shards with a record in their own partition. Their other records are from before the topic has grown. */
+    private final Set<String> inOwnPartition = new HashSet<>();
 
     /** @param consumer that nobody else uses */
     SavedShards(Consumer<byte[], byte[]> consumer) {
@@ -28,40 +31,47 @@ final class SavedShards {
     }
 
     /**
-     * Returns the shards whose saved progress names slots.
+     * Returns the progress that each shard had saved before this call.
      *
      * @param partitions all of the topic
      * @throws IOException if the topic is not read to its end yet. The next call goes on
      */
-    Set<String> read(List<TopicPartition> partitions) throws IOException {
+    Map<String, ShardProgress> read(List<TopicPartition> partitions) throws IOException {
         if (!consumer.assignment().containsAll(partitions)) {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
+            inOwnPartition.clear();
         }
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions, ANSWER);
         for (int polls = 0; !isAt(ends); polls++) {
             if (polls == POLLS_MAX) {
                 throw new IOException("the shards' progress is not read yet");
             }
-            consumer.poll(POLL).forEach(this::take);
+            consumer.poll(POLL).forEach(record -> take(record, partitions.size()));
         }
-        return Set.copyOf(withSlots);
+        return Map.copyOf(progress);
     }
 
     private boolean isAt(Map<TopicPartition, Long> ends) {
         return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey(), ANSWER) >= end.getValue());
     }
 
-    private void take(ConsumerRecord<byte[], byte[]> record) {
+    private void take(ConsumerRecord<byte[], byte[]> record, int partitions) {
         if (record.key() == null) {
             return;
         }
-        ShardProgress progress = SavedProgress.read(record);
-        if (progress == null || progress.slots().isEmpty()) {
-            withSlots.remove(SavedProgress.text(record.key()));
-        } else {
-            withSlots.add(SavedProgress.text(record.key()));
+        String shard = SavedProgress.text(record.key());
+        if (record.partition() == SavedProgress.partition(shard, partitions)) {
+            inOwnPartition.add(shard);
+        } else if (inOwnPartition.contains(shard)) {
+            return;
         }
+        progress.compute(shard, (_, _) -> SavedProgress.read(record));
+    }
+
+    /** Forgets a shard that is gone for good, before the topic says so. */
+    void forget(String shard) {
+        progress.remove(shard);
     }
 
     /** Ends a call that waits. Any thread. */

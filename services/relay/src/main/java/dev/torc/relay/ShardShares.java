@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.WakeupException;
@@ -49,13 +48,6 @@ final class ShardShares extends Worker {
     private final SavedShards ofAllRelays;
     private final ConnectedNodes nodes;
     private final Work work;
-    private final Map<String, ShardProgress> progress = new HashMap<>();
-
-    /** Partitions that this relay has got, and whose ends it does not know yet. */
-    private final Set<TopicPartition> assigned = new HashSet<>();
-
-    /** Partitions that are not read up to their ends yet. */
-    private final Map<TopicPartition, Long> unread = new HashMap<>();
 
     /** Partitions whose shards this relay tells. */
     private final Set<Integer> mine = new HashSet<>();
@@ -92,7 +84,7 @@ final class ShardShares extends Worker {
             while (!isClosing()) {
                 try {
                     if (founders != null) {
-                        read();
+                        consumer.poll(POLL); // only takes part in the group
                     }
                     if (founders == null || System.nanoTime() - lookedNs > LOOK_NS) {
                         lookedNs = System.nanoTime();
@@ -116,25 +108,6 @@ final class ShardShares extends Worker {
         }
     }
 
-    /** Reads saved progress. A partition without a leader ends this with an exception, and is tried again. */
-    private void read() {
-        for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-            if (record.key() != null) {
-                progress.compute(SavedProgress.text(record.key()), (_, _) -> SavedProgress.read(record));
-            }
-        }
-        if (!assigned.isEmpty()) {
-            unread.putAll(consumer.endOffsets(assigned, ANSWER));
-            assigned.clear();
-        }
-        for (TopicPartition partition : List.copyOf(unread.keySet())) {
-            if (consumer.position(partition, ANSWER) >= unread.getOrDefault(partition, 0L)) {
-                unread.remove(partition);
-                mine.add(partition.partition());
-            }
-        }
-    }
-
     /** Begins and ends the work for shards that have come or gone, or that belong to another partition now. */
     private void look() throws IOException {
         Map<String, ShardLayout.Shard> shards = ShardLayout.ask(nodes).shards();
@@ -145,8 +118,13 @@ final class ShardShares extends Worker {
         List<TopicPartition> all = IntStream.range(0, partitions)
                 .mapToObj(partition -> new TopicPartition(saved.topic(), partition))
                 .toList();
-        Set<String> names = new HashSet<>(ofAllRelays.read(all));
-        names.addAll(shards.keySet());
+        Map<String, ShardProgress> progress = ofAllRelays.read(all);
+        Set<String> names = new HashSet<>(shards.keySet());
+        progress.forEach((name, its) -> {
+            if (!its.slots().isEmpty()) {
+                names.add(name);
+            }
+        });
         known = Set.copyOf(names);
         Set<String> first = founders != null ? founders : isEmpty(all) ? known : Set.of();
         founders = first;
@@ -162,7 +140,7 @@ final class ShardShares extends Worker {
                 work.begin(name, primary, progress.getOrDefault(name, ShardProgress.NONE), first.contains(name));
             } else if (!work.goOn(name, primary)) {
                 end(name);
-                progress.remove(name);
+                ofAllRelays.forget(name);
                 saved.save(name, null);
             }
         }
@@ -181,19 +159,12 @@ final class ShardShares extends Worker {
     private final class Listener implements ConsumerRebalanceListener {
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            if (!partitions.isEmpty()) { // Kafka takes none for all
-                consumer.seekToBeginning(partitions);
-                assigned.addAll(partitions);
-            }
+            partitions.forEach(partition -> mine.add(partition.partition()));
         }
 
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
-            for (TopicPartition partition : partitions) {
-                assigned.remove(partition);
-                unread.remove(partition);
-                mine.remove(partition.partition());
-            }
+            partitions.forEach(partition -> mine.remove(partition.partition()));
             Map.copyOf(working).forEach((shard, partition) -> {
                 if (!mine.contains(partition)) {
                     end(shard);

@@ -35,7 +35,7 @@ class ShardSharesTest implements ShardShares.Work {
 
     private final Map<String, Begun> begun = new ConcurrentHashMap<>();
 
-    /** Its partition has no leader for the first question after it is assigned, and for the first at all. */
+    /** Its partition has no leader for every second question, from the first on. */
     private static class Leaderless extends MockConsumer<byte[], byte[]> {
         private final AtomicInteger questions = new AtomicInteger();
 
@@ -62,14 +62,23 @@ class ShardSharesTest implements ShardShares.Work {
         }
     }
 
-    /** Returns a reader of the whole topic, which has these records. */
-    private static SavedShards all(List<ConsumerRecord<byte[], byte[]>> records) {
-        MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest") {
+    /** Returns a consumer whose partitions have no leader for the first question. */
+    private static MockConsumer<byte[], byte[]> reader() {
+        AtomicInteger questions = new AtomicInteger();
+        return new MockConsumer<>("earliest") {
             @Override
             public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+                if (questions.getAndIncrement() == 0) {
+                    throw new TimeoutException("no leader");
+                }
                 return endOffsets(partitions);
             }
         };
+    }
+
+    /** Returns a reader of the whole topic, which has these records. */
+    private static SavedShards all(List<ConsumerRecord<byte[], byte[]>> records) {
+        MockConsumer<byte[], byte[]> consumer = reader();
         consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
         consumer.updateEndOffsets(Map.of(PARTITION, (long) records.size()));
         consumer.schedulePollTask(() -> records.forEach(consumer::addRecord));
@@ -91,9 +100,9 @@ class ShardSharesTest implements ShardShares.Work {
                 consumer, new SavedProgress(new MockProducer<>(), PARTITION.topic()), all, region.home(), this);
     }
 
-    private void run(Path directory, Leaderless consumer, int shards) throws IOException {
+    private void run(Path directory, List<ConsumerRecord<byte[], byte[]>> records, int shards) throws IOException {
         try (Region eu = new Region("eu", directory, "");
-                ShardShares shares = shares(eu, consumer, all(List.of()))) {
+                ShardShares shares = shares(eu, new Leaderless(records.size()), all(records))) {
             shares.start();
             await().atMost(Duration.ofSeconds(60)).until(() -> begun.size() == shards);
             shares.checkWorking();
@@ -119,21 +128,46 @@ class ShardSharesTest implements ShardShares.Work {
 
     @Test
     void aPartitionWithoutALeaderIsAskedAgain(@TempDir Path directory) throws IOException {
-        run(directory, new Leaderless(0), 1);
+        run(directory, List.of(), 1);
 
         assertThat(begun).containsEntry("server", new Begun(true, ShardProgress.NONE, true));
     }
 
     @Test
     void aShardThatLeftWhileNoRelayRanIsFinished(@TempDir Path directory) throws IOException {
-        Leaderless consumer = new Leaderless(1);
-        consumer.schedulePollTask(() -> consumer.addRecord(progress(0, "left", "5-9")));
-
-        run(directory, consumer, 2);
+        run(directory, List.of(progress(0, "left", "5-9")), 2);
 
         assertThat(begun)
                 .containsEntry("left", new Begun(false, new ShardProgress("1-64-a", SlotSet.range(5, 9)), false))
                 .containsEntry("server", new Begun(true, ShardProgress.NONE, false));
+    }
+
+    @Test
+    void progressFromBeforeTheTopicHasGrownDoesNotBringAFinishedShardBack(@TempDir Path directory) throws IOException {
+        TopicPartition added = new TopicPartition(PARTITION.topic(), 1);
+        assertThat(SavedProgress.partition("a", 2)).isEqualTo(added.partition());
+        Leaderless withoutShare = new Leaderless(1) {
+            @Override
+            public synchronized void rebalance(Collection<TopicPartition> share) {}
+        };
+        withoutShare.updatePartitions(
+                added.topic(),
+                List.of(
+                        new PartitionInfo(added.topic(), 0, null, null, null),
+                        new PartitionInfo(added.topic(), 1, null, null, null)));
+        withoutShare.updateEndOffsets(Map.of(added, 1L));
+        MockConsumer<byte[], byte[]> all = reader();
+        all.updateBeginningOffsets(Map.of(PARTITION, 0L, added, 0L));
+        all.updateEndOffsets(Map.of(PARTITION, 1L, added, 1L));
+        all.schedulePollTask(() -> all.addRecord(new ConsumerRecord<>(added.topic(), 1, 0, bytes("a"), null)));
+        all.schedulePollTask(() -> all.addRecord(progress(0, "a", "5-9")));
+        try (Region eu = new Region("eu", directory, "");
+                ShardShares shares = shares(eu, withoutShare, new SavedShards(all))) {
+            shares.start();
+            await().atMost(Duration.ofSeconds(60)).until(() -> !shares.shards().isEmpty());
+
+            assertThat(shares.shards()).containsExactly("server");
+        }
     }
 
     private static byte[] bytes(String text) {
