@@ -1,9 +1,12 @@
 package dev.torc.relay;
 
+import dev.torc.nodes.Work;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -67,6 +70,17 @@ public record KafkaAccess(String brokers, Properties given) {
                 reasons.append(": ").append(cause.getMessage());
             }
             throw new IOException(reasons.toString(), e);
+        }
+    }
+
+    /** Waits for an admin client's answer. It throws the reason of a failure, as Kafka's other clients do. */
+    public static <T> T await(Future<T> answer) throws IOException {
+        try {
+            return answer.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e.getCause());
+        } catch (InterruptedException e) {
+            throw Work.interrupted();
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -20,7 +19,6 @@ import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,7 +84,9 @@ final class KafkaLog implements EventLog, AutoCloseable {
             Map<TopicPartition, Long> starts = consumer.beginningOffsets(all, ANSWER);
             Map<TopicPartition, Long> ends = consumer.endOffsets(all, ANSWER);
             Map<TopicPartition, OffsetAndMetadata> commits = consumer.committed(all, ANSWER);
-            Map<String, TopicDescription> described = describe(all);
+            Set<String> names = all.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+            Map<String, TopicDescription> described =
+                    KafkaAccess.await(admin.describeTopics(names).allTopicNames());
             for (TopicPartition partition : all) {
                 TopicDescription topic = Objects.requireNonNull(described.get(partition.topic()));
                 OffsetAndMetadata commit = commits.get(partition);
@@ -103,19 +103,6 @@ final class KafkaLog implements EventLog, AutoCloseable {
             return extents;
         } catch (RetriableException e) {
             throw new IOException("Kafka: " + e.getMessage(), e);
-        }
-    }
-
-    private Map<String, TopicDescription> describe(Set<TopicPartition> partitions) {
-        try {
-            return admin.describeTopics(
-                            partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()))
-                    .allTopicNames()
-                    .get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e);
-        } catch (InterruptedException e) {
-            throw new InterruptException(e);
         }
     }
 

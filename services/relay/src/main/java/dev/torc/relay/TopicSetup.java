@@ -1,5 +1,7 @@
 package dev.torc.relay;
 
+import static dev.torc.relay.KafkaAccess.await;
+
 import dev.torc.nodes.Work;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,12 +9,11 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -24,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes a region's topics where they are missing, or says with which commands an administrator makes them. */
-final class TopicSetup {
+record TopicSetup(Admin admin, String brokers, Shape shape) {
     /** How long a region may be cut off without having to compare all its data. */
     private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(3);
 
@@ -44,16 +45,6 @@ final class TopicSetup {
      * @param copies their replication factor; 0 for three, or as many as there are brokers
      */
     record Shape(int partitions, int copies) {}
-
-    private final Admin admin;
-    private final String brokers;
-    private final Shape shape;
-
-    TopicSetup(Admin admin, String brokers, Shape shape) {
-        this.admin = admin;
-        this.brokers = brokers;
-        this.shape = shape;
-    }
 
     /**
      * Makes the topics that are missing.
@@ -79,14 +70,13 @@ final class TopicSetup {
                 if (find(name) == null) {
                     create(choices);
                 }
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof AuthorizationException) {
-                    throw new IOException(
-                            "this user may not create topics. An administrator can:\n" + command(events.getFirst())
-                                    + "\n" + command(positions.getFirst()),
-                            e);
-                }
-                throw failed(name, e);
+            } catch (AuthorizationException e) {
+                throw new IOException(
+                        "this user may not create topics. An administrator can:\n" + command(events.getFirst()) + "\n"
+                                + command(positions.getFirst()),
+                        e);
+            } catch (KafkaException e) {
+                throw failed("Kafka, topic " + name, e);
             }
             if (awaitKnown(name).partitions().stream()
                     .anyMatch(partition -> partition.replicas().size() == 1)) {
@@ -99,25 +89,24 @@ final class TopicSetup {
     }
 
     /** Creates a topic with the first settings that the brokers allow. */
-    private void create(List<NewTopic> choices) throws ExecutionException, IOException {
+    private void create(List<NewTopic> choices) throws IOException {
         for (Iterator<NewTopic> next = choices.iterator(); ; ) {
             NewTopic topic = next.next();
             try {
-                await(admin.createTopics(List.of(topic)).all().toCompletionStage());
+                await(admin.createTopics(List.of(topic)).all());
                 LOG.info("Made the topic {} with {}", topic.name(), topic.configs());
                 return;
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof TopicExistsException) { // another relay was faster
-                    return;
-                }
-                if (!next.hasNext() || !isAboutSettings(e.getCause())) {
+            } catch (TopicExistsException _) { // another relay was faster
+                return;
+            } catch (KafkaException e) {
+                if (!next.hasNext() || !isAboutSettings(e)) {
                     throw e;
                 }
             }
         }
     }
 
-    private static boolean isAboutSettings(@Nullable Throwable refusal) {
+    private static boolean isAboutSettings(KafkaException refusal) {
         return refusal instanceof PolicyViolationException
                 || refusal instanceof InvalidRequestException
                 || refusal instanceof InvalidConfigurationException && !(refusal instanceof AuthorizationException);
@@ -125,11 +114,9 @@ final class TopicSetup {
 
     private int brokerCount() throws IOException {
         try {
-            return Math.max(
-                    1,
-                    await(admin.describeCluster().nodes().toCompletionStage()).size());
-        } catch (ExecutionException e) {
-            throw failed("Kafka", e.getCause() == null ? e : e.getCause());
+            return Math.max(1, await(admin.describeCluster().nodes()).size());
+        } catch (KafkaException e) {
+            throw failed("Kafka", e);
         }
     }
 
@@ -150,14 +137,11 @@ final class TopicSetup {
     /** Returns a topic's description, or null if there is none that this user may see. */
     private @Nullable TopicDescription find(String topic) throws IOException {
         try {
-            return await(admin.describeTopics(List.of(topic)).allTopicNames().toCompletionStage())
-                    .get(topic);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException
-                    || e.getCause() instanceof AuthorizationException) {
-                return null;
-            }
-            throw failed(topic, e);
+            return await(admin.describeTopics(List.of(topic)).allTopicNames()).get(topic);
+        } catch (UnknownTopicOrPartitionException | AuthorizationException _) {
+            return null;
+        } catch (KafkaException e) {
+            throw failed("Kafka, topic " + topic, e);
         }
     }
 
@@ -180,19 +164,7 @@ final class TopicSetup {
         return command.toString();
     }
 
-    private static IOException failed(String topic, ExecutionException e) {
-        return failed("Kafka, topic " + topic, e.getCause() == null ? e : e.getCause());
-    }
-
     private static IOException failed(String what, Throwable cause) {
         return new IOException(what + ": " + cause.getMessage(), cause);
-    }
-
-    private static <T> T await(CompletionStage<T> stage) throws ExecutionException, IOException {
-        try {
-            return stage.toCompletableFuture().get();
-        } catch (InterruptedException e) {
-            throw Work.interrupted();
-        }
     }
 }

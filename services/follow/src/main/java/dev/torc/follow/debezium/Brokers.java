@@ -1,7 +1,6 @@
 package dev.torc.follow.debezium;
 
 import dev.torc.follow.apply.ChangedException;
-import dev.torc.nodes.Work;
 import dev.torc.relay.KafkaAccess;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -110,11 +108,9 @@ final class Brokers implements AutoCloseable {
 
     private <T> T await(KafkaFuture<T> answer) throws IOException {
         try {
-            return answer.get();
-        } catch (ExecutionException e) {
-            throw failure(e.getCause() == null ? e : e.getCause());
-        } catch (InterruptedException e) {
-            throw Work.interrupted();
+            return KafkaAccess.await(answer);
+        } catch (KafkaException e) {
+            throw failure(e);
         }
     }
 
