@@ -1,18 +1,17 @@
 package dev.torc.relay;
 
+import static org.apache.kafka.common.Uuid.randomUuid;
+
 import dev.torc.nodes.Work;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URISyntaxException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Base64;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** A single Kafka broker on this machine, as a process of its own: for {@code torc regions try} and for tests. */
@@ -46,7 +45,7 @@ public final class LocalBroker implements AutoCloseable {
         if (!Files.exists(data.resolve("meta.properties"))) {
             Files.write(
                     data.resolve("meta.properties"),
-                    List.of("version=1", "cluster.id=" + newId(), "node.id=1", "directory.id=" + newId()));
+                    List.of("version=1", "cluster.id=" + randomUuid(), "node.id=1", "directory.id=" + randomUuid()));
         }
         Path settings = directory.resolve("server.properties");
         Files.write(settings, settings(port, controllerPort, data));
@@ -74,16 +73,6 @@ public final class LocalBroker implements AutoCloseable {
             broker.close();
             throw e;
         }
-    }
-
-    /** Returns a random id as Kafka writes them. */
-    private static String newId() {
-        UUID id = UUID.randomUUID();
-        byte[] bytes = ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(id.getMostSignificantBits())
-                .putLong(id.getLeastSignificantBits())
-                .array();
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
     private static List<String> settings(int port, int controllerPort, Path data) {
