@@ -64,7 +64,8 @@ final class Delivery {
     }
 
     /** Has all shards forget slots. Returns the error if they must be asked again. */
-    @Nullable String forget(Event.Forget slots) throws IOException {
+    @Nullable
+    String forget(Event.Forget slots) throws IOException {
         if (slots.reason() == Reason.FAMILY && !asksForOlderNode()) {
             return null; // the nodes end the family by its tags
         }
@@ -130,15 +131,7 @@ final class Delivery {
 
     /** Runs a command for all shards at the first primary that is reached. */
     private RespValue runAnywhere(List<Object> command) throws IOException {
-        IOException problem = new IOException("the cluster has no primary");
-        for (Node primary : nodes.slots().primaries()) {
-            try {
-                return nodes.callAt(primary, command.toArray());
-            } catch (IOException e) {
-                problem = e;
-            }
-        }
-        throw problem;
+        return nodes.askAny(primary -> nodes.callAt(primary, command.toArray()));
     }
 
     /** Applies events, which are given by their index, and empties the map. */

@@ -15,15 +15,7 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
 
 /** Writes events into the own region's topic. Any thread. */
-final class EventSender implements OwnTopic {
-    private final Producer<byte[], byte[]> producer;
-    private final String topic;
-
-    EventSender(Producer<byte[], byte[]> producer, String topic) {
-        this.producer = producer;
-        this.topic = topic;
-    }
-
+record EventSender(Producer<byte[], byte[]> producer, String topic) implements OwnTopic {
     /** The producer knows the number from its metadata, which it renews in the background. */
     @Override
     public int partitions() throws IOException {

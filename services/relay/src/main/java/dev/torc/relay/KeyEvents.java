@@ -12,23 +12,13 @@ import java.util.stream.Stream;
  * Asks the cluster for the events of keys, and sends them. No key is dropped: if its event is too large for the topic,
  * other regions are told to forget their value. For one thread.
  */
-final class KeyEvents {
+record KeyEvents(Nodes nodes, OwnTopic topic, Traffic traffic) {
     /**
      * The keys whose events the cluster did not give.
      *
      * @param error one of its replies
      */
     record Refused(List<byte[]> keys, String error) {}
-
-    private final Nodes nodes;
-    private final OwnTopic topic;
-    private final Traffic traffic;
-
-    KeyEvents(Nodes nodes, OwnTopic topic, Traffic traffic) {
-        this.nodes = nodes;
-        this.topic = topic;
-        this.traffic = traffic;
-    }
 
     /** Adds the events of keys to a batch, and waits until the topic has the batch. */
     Refused send(List<byte[]> keys, OwnTopic.Batch batch) throws IOException {

@@ -2,6 +2,7 @@ package dev.torc.relay;
 
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.SlotMap;
+import dev.torc.nodes.Work;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -23,4 +24,17 @@ interface Nodes {
 
     /** Runs a command at one node, once. A {@code byte[]} stays as it is, and any other word becomes its text. */
     RespValue callAt(Node node, Object... words) throws IOException;
+
+    /** Asks the primaries in turn, until one answers. */
+    default <T> T askAny(Work.Step<Node, T> question) throws IOException {
+        IOException failure = new IOException("the cluster has no primary");
+        for (Node primary : slots().primaries()) {
+            try {
+                return question.run(primary);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw failure;
+    }
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +13,7 @@ import org.slf4j.LoggerFactory;
 /** The publishers of the shards that this relay tells, and where their progress goes. */
 final class Publishers implements ShardShares.Work, ShardChanges.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Publishers.class);
+    private static final long PATIENCE_MS = 10_000;
 
     private final Map<String, ShardPublisher> byShard = new ConcurrentHashMap<>();
     private final Home home;
@@ -21,21 +21,15 @@ final class Publishers implements ShardShares.Work, ShardChanges.Listener {
     private final Traffic traffic;
     private final ClockSender clock;
     private final Repair repair;
-    private final BiConsumer<String, ShardProgress> saving;
+    private final SavedProgress saved;
 
-    Publishers(
-            Home home,
-            OwnTopic topic,
-            Traffic traffic,
-            ClockSender clock,
-            Repair repair,
-            BiConsumer<String, ShardProgress> saving) {
+    Publishers(Home home, OwnTopic topic, Traffic traffic, ClockSender clock, Repair repair, SavedProgress saved) {
         this.home = home;
         this.topic = topic;
         this.traffic = traffic;
         this.clock = clock;
         this.repair = repair;
-        this.saving = saving;
+        this.saved = saved;
     }
 
     Set<String> shards() {
@@ -51,7 +45,9 @@ final class Publishers implements ShardShares.Work, ShardChanges.Listener {
 
     @Override
     public void begin(String shard, @Nullable Node primary, ShardProgress start, boolean isFounding) {
-        ShardPublisher publisher = new ShardPublisher(shard, start, isFounding, home, topic, traffic, this);
+        ConnectedNodes nodes = new ConnectedNodes(home, PATIENCE_MS);
+        ShardChanges changes = new ShardChanges(shard, start, isFounding, nodes, topic, traffic, this, Worker::nowMs);
+        ShardPublisher publisher = new ShardPublisher(shard, nodes, changes);
         publisher.primary(primary);
         byShard.put(shard, publisher);
         clock.reached(shard, 0, Set.of()); // a shard that has left holds up the region's time too
@@ -85,7 +81,7 @@ final class Publishers implements ShardShares.Work, ShardChanges.Listener {
 
     @Override
     public void save(String shard, ShardProgress progress) {
-        saving.accept(shard, progress);
+        saved.save(shard, progress);
     }
 
     @Override

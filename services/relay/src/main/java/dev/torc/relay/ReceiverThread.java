@@ -1,9 +1,6 @@
 package dev.torc.relay;
 
-import java.io.IOException;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
@@ -18,33 +15,11 @@ final class ReceiverThread extends Worker {
     private final ConnectedNodes nodes;
     private final Receiver receiver;
 
-    ReceiverThread(KafkaLog log, String region, Home home, EventSender sender, Repair repair, Traffic traffic) {
+    ReceiverThread(KafkaLog log, String region, Home home, Repair repair, Traffic traffic) {
         super(Thread.ofPlatform().name("receiver").daemon());
         this.log = log;
         this.nodes = new ConnectedNodes(home, PATIENCE_MS);
-        this.receiver = new Receiver(
-                region,
-                log,
-                nodes,
-                new Mending(sender, repair),
-                traffic,
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-    }
-
-    private record Mending(EventSender sender, Repair repair) implements Receiver.Mending {
-        @Override
-        public void ask(List<Event.Digests> questions) throws IOException {
-            OwnTopic.Batch batch = sender.batch();
-            for (Event.Digests question : questions) {
-                batch.send(question.firstSlot(), question);
-            }
-            batch.await();
-        }
-
-        @Override
-        public void compare(Event.Digests digests) {
-            repair.compare(digests);
-        }
+        this.receiver = new Receiver(region, log, nodes, repair, traffic, Worker::nowMs);
     }
 
     /** Returns up to when this region has everything from each other one. */

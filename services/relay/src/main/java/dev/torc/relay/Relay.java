@@ -39,9 +39,9 @@ public final class Relay implements AutoCloseable {
         SavedProgress saved = new SavedProgress(producer, topics.positions());
         repair = new Repair(home, sender, mendRate, traffic);
         KafkaLog others = new KafkaLog(kafka.consumer(topics.receivers(), "none"), kafka.admin(), topics);
-        receiver = new ReceiverThread(others, topics.region(), home, sender, repair, traffic);
+        receiver = new ReceiverThread(others, topics.region(), home, repair, traffic);
         clock = new ClockSender(sender, this::allShards, receiver::heard);
-        publishers = new Publishers(home, sender, traffic, clock, repair, saved::save);
+        publishers = new Publishers(home, sender, traffic, clock, repair, saved);
         SavedShards ofAllRelays = new SavedShards(kafka.consumer(topics.publishers(), "earliest"));
         shares = new ShardShares(kafka.consumer(topics.publishers(), "earliest"), saved, ofAllRelays, home, publishers);
         repair.start();

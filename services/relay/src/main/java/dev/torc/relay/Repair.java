@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>What is still to do takes one byte a slot, however much was missed. One thread, at a limited rate.
  */
-final class Repair extends Worker {
+final class Repair extends Worker implements Receiver.Mending {
     private static final Logger LOG = LoggerFactory.getLogger(Repair.class);
 
     /** Slots whose digests go together. */
@@ -96,8 +96,17 @@ final class Repair extends Worker {
         }
     }
 
-    /** Compares another region's digests with those here, later. */
-    void compare(Event.Digests digests) {
+    @Override
+    public void ask(List<Event.Digests> questions) throws IOException {
+        OwnTopic.Batch batch = topic.batch();
+        for (Event.Digests question : questions) {
+            batch.send(question.firstSlot(), question);
+        }
+        batch.await();
+    }
+
+    @Override
+    public void compare(Event.Digests digests) {
         if (!others.offer(digests)) {
             LOG.warn("Too many slots to compare at once: some are left out");
         }

@@ -41,15 +41,7 @@ record ShardLayout(Map<String, Shard> shards) {
 
     /** Asks the primaries in turn, until one answers. */
     static ShardLayout ask(Nodes nodes) throws IOException {
-        IOException failure = new IOException("the cluster has no primary");
-        for (Node primary : nodes.slots().primaries()) {
-            try {
-                return ask(nodes, primary);
-            } catch (IOException e) {
-                failure = e;
-            }
-        }
-        throw failure;
+        return nodes.askAny(primary -> ask(nodes, primary));
     }
 
     /** Released nodes name only the shards that have slots, and each primary only its own. */

@@ -2,7 +2,6 @@ package dev.torc.relay;
 
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,7 +10,6 @@ import org.slf4j.LoggerFactory;
 final class ShardPublisher extends Worker {
     private static final Logger LOG = LoggerFactory.getLogger(ShardPublisher.class);
     private static final long RETRY_MS = 500;
-    private static final long PATIENCE_MS = 10_000;
 
     private final String shard;
     private final ConnectedNodes nodes;
@@ -19,27 +17,12 @@ final class ShardPublisher extends Worker {
     private volatile @Nullable Node primary;
     private volatile boolean isDone;
 
-    /** @see ShardChanges#ShardChanges */
-    ShardPublisher(
-            String shard,
-            ShardProgress start,
-            boolean isFounding,
-            Home home,
-            OwnTopic topic,
-            Traffic traffic,
-            ShardChanges.Listener listener) {
+    /** @param nodes those that {@code changes} uses. They are closed when the thread ends */
+    ShardPublisher(String shard, ConnectedNodes nodes, ShardChanges changes) {
         super(Thread.ofVirtual().name("shard-" + shard));
         this.shard = shard;
-        this.nodes = new ConnectedNodes(home, PATIENCE_MS);
-        this.changes = new ShardChanges(
-                shard,
-                start,
-                isFounding,
-                nodes,
-                topic,
-                traffic,
-                listener,
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        this.nodes = nodes;
+        this.changes = changes;
     }
 
     /** Says which node is the shard's primary now; null if the shard has left the cluster. */

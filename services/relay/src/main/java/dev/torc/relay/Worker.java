@@ -21,6 +21,11 @@ abstract class Worker implements AutoCloseable {
         });
     }
 
+    /** Returns the time of a clock that never goes back. */
+    static long nowMs() {
+        return System.nanoTime() / 1_000_000;
+    }
+
     final void start() {
         thread.start();
     }
