@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +39,13 @@ final class PostgresReading implements ChangeSource.Reading {
     private boolean hasGap;
     private volatile @Nullable IOException heartbeatsFailure;
 
-    /** This object closes the connection and the visibility. */
-    PostgresReading(
-            PostgresSource source,
-            Connection connection,
-            LogName log,
-            Visibility visibility,
-            Catalog catalog,
-            List<Rule> rules) {
+    /** This object closes the connection. */
+    PostgresReading(PostgresSource source, Connection connection, LogName log, Catalog catalog, List<Rule> rules)
+            throws IOException, SQLException {
         this.source = source;
         this.connection = connection;
         this.log = log;
-        this.visibility = visibility;
+        this.visibility = source.visibility(this::keepAlive);
         Map<Integer, List<Rule>> byRelation = new HashMap<>();
         for (Rule rule : rules) {
             for (Catalog.Relation relation : catalog.of(rule)) {
@@ -91,12 +85,8 @@ final class PostgresReading implements ChangeSource.Reading {
         hasGap = wanted < confirmed;
     }
 
-    void awaitWriters(Collection<Long> relations) throws IOException, SQLException {
-        visibility.awaitWriters(relations, this::keepAlive);
-    }
-
-    void awaitStandbys(long position) throws IOException, SQLException {
-        visibility.awaitStandbys(position, this::keepAlive);
+    Visibility visibility() {
+        return visibility;
     }
 
     /**
@@ -151,8 +141,8 @@ final class PostgresReading implements ChangeSource.Reading {
         }
         if (!output.transactions().isEmpty()) {
             try {
-                visibility.awaitPrimary(output.transactions(), this::keepAlive);
-                awaitStandbys(output.lastNeededCommit() + 1);
+                visibility.awaitPrimary(output.transactions());
+                visibility.awaitStandbys(output.lastNeededCommit() + 1);
             } catch (SQLException e) {
                 throw reason(source.failure(e));
             }

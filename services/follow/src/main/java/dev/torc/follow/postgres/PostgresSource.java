@@ -96,13 +96,17 @@ public final class PostgresSource implements ChangeSource {
             needs.addAll(tables.ofTables(catalog, rules));
             require(needs);
             slot.state(control());
-            try (Visibility visibility = new Visibility(control(), options.standbys, status)) {
-                visibility.awaitStandbys(0, () -> {});
+            try (Visibility visibility = visibility(() -> {})) {
+                visibility.awaitStandbys(0);
             }
             options.database.connectForLog().close();
         } catch (SQLException e) {
             throw failure(e);
         }
+    }
+
+    Visibility visibility(Visibility.Meanwhile meanwhile) throws IOException, SQLException {
+        return new Visibility(control(), options.standbys, status, meanwhile);
     }
 
     private void require(MissingSetup needs) throws IOException {
@@ -164,8 +168,7 @@ public final class PostgresSource implements ChangeSource {
             long wanted = log.hasOriginOf(heard.log()) && heard.of(0).offset() <= end
                     ? heard.of(0).offset()
                     : 0;
-            reading = new PostgresReading(
-                    this, forLog, log, new Visibility(control(), options.standbys, status), catalog, rules);
+            reading = new PostgresReading(this, forLog, log, catalog, rules);
             reading.stream(options.slot, options.publication, wanted);
             ReplicationSlot.State state = watch(control()); // nobody else can confirm a position now
             reading.begin(wanted, state == null ? end : state.confirmed());
@@ -208,8 +211,8 @@ public final class PostgresSource implements ChangeSource {
             }
         }
         if (reading.hasGap() || !reading.log().text().equals(heard.log())) {
-            reading.awaitWriters(joined);
-            reading.awaitStandbys(endOfLog());
+            reading.visibility().awaitWriters(joined);
+            reading.visibility().awaitStandbys(endOfLog());
         }
         knownEntries = entries;
     }

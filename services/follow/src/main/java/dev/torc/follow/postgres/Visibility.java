@@ -42,11 +42,14 @@ final class Visibility implements AutoCloseable {
     private final Connection primary;
     private final Map<Database, Connection> standbys = new LinkedHashMap<>();
     private final FollowStatus status;
+    private final Meanwhile meanwhile;
 
     /** @param primary stays open after {@link #close} */
-    Visibility(Connection primary, List<Database> standbys, FollowStatus status) throws IOException {
+    Visibility(Connection primary, List<Database> standbys, FollowStatus status, Meanwhile meanwhile)
+            throws IOException {
         this.primary = primary;
         this.status = status;
+        this.meanwhile = meanwhile;
         for (Database standby : standbys) {
             try {
                 this.standbys.put(standby, standby.connect());
@@ -58,41 +61,34 @@ final class Visibility implements AutoCloseable {
     }
 
     /** Waits until a new query at the primary sees some committed transactions. */
-    void awaitPrimary(Collection<Integer> transactions, Meanwhile meanwhile) throws IOException, SQLException {
+    void awaitPrimary(Collection<Integer> transactions) throws IOException, SQLException {
         await(
                 () -> {
                     SeenTransactions now =
                             SeenTransactions.parse(String.valueOf(ask(primary, "SELECT pg_current_snapshot()")));
                     return transactions.stream().allMatch(now::sees);
                 },
-                "PostgreSQL does not show a commit yet. Does it wait for a synchronous standby?",
-                meanwhile);
+                "PostgreSQL does not show a commit yet. Does it wait for a synchronous standby?");
     }
 
     /** Waits for the transactions that have written to some relations and are still open. */
-    void awaitWriters(Collection<Long> relations, Meanwhile meanwhile) throws IOException, SQLException {
+    void awaitWriters(Collection<Long> relations) throws IOException, SQLException {
         String oids = relations.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
         String writers = ask(primary, "SELECT array_agg(virtualtransaction) " + WRITERS, oids);
         if (writers != null) {
+            String stillOpen = "SELECT 1 " + WRITERS + " AND virtualtransaction = ANY (?::text[])";
             await(
-                    () -> ask(
-                                    primary,
-                                    "SELECT 1 " + WRITERS + " AND virtualtransaction = ANY (?::text[])",
-                                    oids,
-                                    writers)
-                            == null,
-                    "a transaction is still open that may have written to a table before the publication had it",
-                    meanwhile);
+                    () -> ask(primary, stillOpen, oids, writers) == null,
+                    "a transaction is still open that may have written to a table before the publication had it");
         }
     }
 
     /** Waits until all standbys have replayed the log up to a position. */
-    void awaitStandbys(long position, Meanwhile meanwhile) throws IOException, SQLException {
+    void awaitStandbys(long position) throws IOException, SQLException {
         for (Map.Entry<Database, Connection> standby : standbys.entrySet()) {
             await(
                     () -> replayed(standby.getKey(), standby.getValue()) >= position,
-                    "the standby " + standby.getKey() + " has not replayed a commit yet",
-                    meanwhile);
+                    "the standby " + standby.getKey() + " has not replayed a commit yet");
         }
     }
 
@@ -108,7 +104,7 @@ final class Visibility implements AutoCloseable {
         }
     }
 
-    private void await(Condition condition, String complaint, Meanwhile meanwhile) throws IOException, SQLException {
+    private void await(Condition condition, String complaint) throws IOException, SQLException {
         long beginNs = System.nanoTime();
         for (long pauseUs = PAUSE_MIN_US; !condition.holds(); pauseUs = Math.min(2 * pauseUs, PAUSE_MAX_US)) {
             if (System.nanoTime() - beginNs > COMPLAIN_NS) {
