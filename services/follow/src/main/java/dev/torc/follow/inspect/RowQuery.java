@@ -10,7 +10,6 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 
@@ -48,9 +47,7 @@ final class RowQuery implements AutoCloseable {
         this.connection = connection;
         this.isPostgres = isPostgres;
         this.parameters = query.columns();
-        String sql = query.parts().stream()
-                .map(part -> part instanceof Template.Fixed fixed ? fixed.text() : "?")
-                .collect(Collectors.joining());
+        String sql = query.written(text -> text, _ -> "?");
         if (isPostgres && hasSeveralStatements(connection, sql)) {
             throw new SQLException("it has several statements (expected: one)");
         }

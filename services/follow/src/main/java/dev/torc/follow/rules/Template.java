@@ -3,6 +3,8 @@ package dev.torc.follow.rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The form of a key or tag, such as {@code product:{id}}: fixed text, and places for the values of columns. */
@@ -97,11 +99,17 @@ public record Template(List<Part> parts) {
 
     /** Returns the pattern, as for SCAN, that matches the names of all rows. */
     public String pattern() {
-        StringBuilder pattern = new StringBuilder();
-        for (Part part : parts) {
-            pattern.append(part instanceof Fixed fixed ? fixed.text.replaceAll("[*?\\[\\]\\\\]", "\\\\$0") : "*");
-        }
-        return pattern.toString();
+        return written(text -> text.replaceAll("[*?\\[\\]\\\\]", "\\\\$0"), _ -> "*");
+    }
+
+    /** Writes the template in another syntax, by a function for its fixed texts and one for its columns' names. */
+    public String written(UnaryOperator<String> ofText, UnaryOperator<String> ofColumn) {
+        return parts.stream()
+                .map(part -> switch (part) {
+                    case Fixed fixed -> ofText.apply(fixed.text);
+                    case Column column -> ofColumn.apply(column.name);
+                })
+                .collect(Collectors.joining());
     }
 
     /**
@@ -115,14 +123,6 @@ public record Template(List<Part> parts) {
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder();
-        for (Part part : parts) {
-            text.append(
-                    switch (part) {
-                        case Fixed fixed -> fixed.text.replace("{", "{{").replace("}", "}}");
-                        case Column column -> "{" + column.name + "}";
-                    });
-        }
-        return text.toString();
+        return written(text -> text.replace("{", "{{").replace("}", "}}"), column -> "{" + column + "}");
     }
 }
