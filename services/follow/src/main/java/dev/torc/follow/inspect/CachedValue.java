@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.SortedMap;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
@@ -84,6 +83,6 @@ sealed interface CachedValue {
     }
 
     default Digest digest() {
-        return Digest.of(List.of(toString().getBytes(StandardCharsets.UTF_8)));
+        return Digest.of(toString());
     }
 }

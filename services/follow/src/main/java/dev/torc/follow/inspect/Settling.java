@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Gives invalidations that are on their way the time to arrive. */
-final class Settling {
+record Settling(ClusterClient client, @Nullable String source, Duration grace) {
     private static final long LOOK_MS = 20;
     private static final long LAG_NS_MAX = Duration.ofMinutes(1).toNanos();
 
@@ -39,19 +39,10 @@ final class Settling {
         STALLED_FIGURE
     }
 
-    private final ClusterClient client;
-    private final @Nullable String source;
-    private final long graceNs;
-
-    Settling(ClusterClient client, @Nullable String source, Duration grace) {
-        this.client = client;
-        this.source = source;
-        this.graceNs = grace.toNanos();
-    }
-
     /** Waits until all shards have the invalidations of all commits before this call, or else for the grace. */
     End await(Runnable progress) throws IOException {
         long beginNs = System.nanoTime();
+        long graceNs = grace.toNanos();
         boolean hasFigure = source != null && behindMs(source, EVER_MS) == 0;
         long movedNs = beginNs;
         long lastBehindMs = 0;
