@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Objects as files in a folder and the folders in it. Only its owner may read a file. */
 public final class FolderStore implements ObjectStore {
+    /** A folder at the top of a mounted volume, which only root may open. */
+    private static final String LOST_AND_FOUND = "lost+found";
 
     private final Path folder;
 
@@ -43,7 +45,7 @@ public final class FolderStore implements ObjectStore {
 
     private static List<Path> entries(Path of) throws IOException {
         try (Stream<Path> entries = Files.list(of)) {
-            return entries.toList();
+            return entries.filter(entry -> !entry.endsWith(LOST_AND_FOUND)).toList();
         }
     }
 

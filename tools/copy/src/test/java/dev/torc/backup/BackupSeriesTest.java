@@ -69,4 +69,12 @@ class BackupSeriesTest {
         assertThat(series.expire(NOW, WEEK)).containsExactly("20261215T110900Z");
         assertThat(series.list()).extracting(Item::isWhole).containsExactly(false);
     }
+
+    @Test
+    void theFolderThatOnlyRootMayOpenOnAVolumeIsNotListed() throws IOException {
+        save(0, "MANIFEST");
+        place.write("lost+found/12", _ -> {});
+
+        assertThat(place.list()).extracting(ObjectStore.Item::name).containsExactly("20261217T110900Z/MANIFEST");
+    }
 }
