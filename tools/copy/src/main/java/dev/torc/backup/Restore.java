@@ -6,6 +6,7 @@ import dev.torc.copy.Definitions;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
 import dev.torc.copy.Watch;
+import dev.torc.journal.EntryPieces;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
@@ -13,6 +14,7 @@ import dev.torc.nodes.RefusedException;
 import dev.torc.objects.ObjectStore;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.snapshot.HeldValue;
+import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.Change;
@@ -33,8 +35,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
 /** Copies a backup into a server or a cluster, which may have other shards than the original one. */
 public final class Restore {
@@ -83,12 +87,26 @@ public final class Restore {
                     file.entry(), _ -> new LaterChanges(manifest.files().size()));
             return file.check(changes::add, passed);
         });
-        String problem = Copier.missingDatabase(target, ShardNotes.databases(notes), false);
+        requireDatabases(notes, target);
+        List<String> remarks = new ArrayList<>();
+        return Watch.repeat(Watch.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
+    }
+
+    /** Reads the files once more only if the target lacks a database, whose keys may all have ended. */
+    private void requireDatabases(List<ShardNotes> notes, Cluster target) throws IOException {
+        Set<Integer> last = notes.stream().map(ShardNotes::lastDatabase).collect(Collectors.toSet());
+        if (Copier.missingDatabase(target, last, false).isEmpty()) {
+            return;
+        }
+        Set<Integer> used = new ConcurrentSkipListSet<>();
+        manifest.readAll(folder, progress, "checking", (file, passed) -> {
+            new Keys(file, notes).read(passed, reader -> used.add(reader.db()), piece -> used.add(piece.db()));
+            return true;
+        });
+        String problem = Copier.missingDatabase(target, used, false);
         if (!problem.isEmpty()) {
             throw new IOException(problem);
         }
-        List<String> remarks = new ArrayList<>();
-        return Watch.repeat(Watch.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
     }
 
     private Result write(List<ShardNotes> notes, Cluster target, RestoreOptions options, List<String> remarks)
@@ -105,8 +123,11 @@ public final class Restore {
                 changeMarks(client, remarks, "REGION FRESH may have vouched for old values", Restore::beginRestore);
             }
             List<Long> written = manifest.readAll(folder, progress, "writing", (file, passed) -> {
-                try (Copier copier = new Copier(target, true, losses)) {
-                    return copy(file, notes.get(manifest.files().indexOf(file.entry())), copier, passed);
+                try (Copier copier = new Copier(target, true, losses);
+                        HeldValue held = new HeldValue()) {
+                    new Keys(file, notes).read(passed, reader -> restore(reader, held, copier), copier::change);
+                    copier.finish();
+                    return copier.written();
                 }
             });
             carryPast(notes, client, remarks);
@@ -209,59 +230,56 @@ public final class Restore {
         }
     }
 
-    /** Returns how many keys were written. */
-    private long copy(ShardFile file, ShardNotes notes, Copier copier, LongConsumer passed) throws IOException {
-        Keys keys = new Keys(copier, file.entry(), notes);
-        if (file.entry().isDump()) {
-            try (HeldValue held = new HeldValue()) {
-                file.readDump(reader -> keys.restore(reader, held), passed);
-            }
+    private static void restore(RdbReader reader, HeldValue held, Copier copier) throws IOException {
+        DatabaseKey key = DatabaseKey.of(reader.db(), reader.key().toArray());
+        if (reader.extension() == 0) {
+            copier.restore(key, Math.max(0, reader.expireAtMs()), DumpPayload.ofEntry(reader));
         } else {
-            FinalEntries.read(
-                    file, Objects.requireNonNull(later.get(file.entry())), FinalEntries.PART_BYTES, passed, keys::take);
+            // RESTORE keeps the age of tags, so an earlier invalidation at the target would end the key.
+            held.read(reader).effects(key.database(), key.bytes(), copier::change);
         }
-        copier.finish();
-        return copier.written();
     }
 
-    /** Hands the living keys of one file to a copier. */
+    /** Finds the living keys of one file. */
     private final class Keys {
-        private final Copier copier;
-        private final Manifest.Entry file;
+        private final ShardFile file;
         private final ShardNotes notes;
         private boolean takesPieces;
 
-        Keys(Copier copier, Manifest.Entry file, ShardNotes notes) {
-            this.copier = copier;
+        Keys(ShardFile file, List<ShardNotes> all) {
             this.file = file;
-            this.notes = notes;
+            this.notes = all.get(manifest.files().indexOf(file.entry()));
         }
 
-        void restore(RdbReader reader, HeldValue held) throws IOException {
-            DatabaseKey key = DatabaseKey.of(reader.db(), reader.key().toArray());
-            if (!lives(key, reader.expireAtMs())) {
-                return;
-            }
-            if (reader.extension() == 0) {
-                copier.restore(key, Math.max(0, reader.expireAtMs()), DumpPayload.ofEntry(reader));
+        /** Hands the keys of a dump to {@code dumped}, and those of a file of entries to {@code pieces}. */
+        void read(LongConsumer passed, RdbWalk.Visitor dumped, EntryPieces.Taker<IOException> pieces)
+                throws IOException {
+            if (file.entry().isDump()) {
+                file.readDump(reader -> take(reader, dumped), passed);
             } else {
-                // RESTORE keeps the age of tags, so an earlier invalidation at the target would end the key.
-                held.read(reader).effects(key.database(), key.bytes(), copier::change);
+                LaterChanges changes = Objects.requireNonNull(later.get(file.entry()));
+                FinalEntries.read(file, changes, FinalEntries.PART_BYTES, passed, piece -> take(piece, pieces));
             }
         }
 
-        void take(Change piece) throws IOException {
+        private void take(RdbReader reader, RdbWalk.Visitor to) throws IOException {
+            if (lives(DatabaseKey.of(reader.db(), reader.key().toArray()), reader.expireAtMs())) {
+                to.entry(reader);
+            }
+        }
+
+        private void take(Change piece, EntryPieces.Taker<IOException> to) throws IOException {
             if (piece.effect() == Change.Effect.SET) {
                 takesPieces = lives(DatabaseKey.of(piece.db(), piece.keyToArray()), piece.expireAtMs());
             }
             if (takesPieces) {
-                copier.change(piece);
+                to.take(piece);
             }
         }
 
         /** @param expireAtMs Unix milliseconds; negative for never */
         private boolean lives(DatabaseKey key, long expireAtMs) {
-            if (!manifest.counts(key, file)) {
+            if (!manifest.counts(key, file.entry())) {
                 return false;
             }
             if (expireAtMs >= 0 && expireAtMs <= System.currentTimeMillis()) {

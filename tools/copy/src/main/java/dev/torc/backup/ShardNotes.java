@@ -14,20 +14,16 @@ import dev.torc.store.SlotSet;
 import dev.torc.store.SparedKeys;
 import dev.torc.store.SparedNotes;
 import java.nio.charset.StandardCharsets;
-import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * Gathers the {@link Notes} that a shard had at the end of its file: functions, users and unfinished work. It also
- * finds the databases in use.
- */
+/** Gathers the {@link Notes} that a shard had at the end of its file: functions, users and unfinished work. */
 final class ShardNotes implements RdbWalk.Visitor {
     /** A note in a dump: database, number and text. */
     private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) ([0-9]{1,18}) (.*)");
@@ -35,27 +31,15 @@ final class ShardNotes implements RdbWalk.Visitor {
     private final Set<Notes.Note> notes = new LinkedHashSet<>();
     private final Map<String, Long> past = new TreeMap<>();
     private final SparedNotes patterns = new SparedNotes();
-    private final BitSet databases = new BitSet();
-    private final long nowMs = System.currentTimeMillis();
+    private int lastDatabase;
     private long dumpedKeys;
 
     void add(Change effect) {
         switch (effect.effect()) {
             case NOTE -> add(effect.db(), latin1(effect.valueToArray()), effect.number());
-            case SET -> addKey(effect.db(), effect.expireAtMs());
-            case FLUSH -> databases.clear(effect.db());
-            case SWAP -> {
-                boolean wasUsed = databases.get(effect.db());
-                databases.set(effect.db(), databases.get(effect.offset()));
-                databases.set(effect.offset(), wasUsed);
-            }
+            case SET -> lastDatabase = Math.max(lastDatabase, effect.db());
+            case SWAP -> lastDatabase = Math.max(lastDatabase, Math.max(effect.db(), effect.offset()));
             default -> {}
-        }
-    }
-
-    private void addKey(int db, long expireAtMs) {
-        if (expireAtMs < 0 || expireAtMs > nowMs) {
-            databases.set(db);
         }
     }
 
@@ -74,7 +58,7 @@ final class ShardNotes implements RdbWalk.Visitor {
     @Override
     public void entry(RdbReader reader) {
         dumpedKeys++;
-        addKey(reader.db(), reader.expireAtMs());
+        lastDatabase = Math.max(lastDatabase, reader.db());
     }
 
     @Override
@@ -112,11 +96,11 @@ final class ShardNotes implements RdbWalk.Visitor {
     }
 
     /** Returns the notes that begin with a word, each without it. */
-    private List<Notes.Note> after(String word) {
+    private Stream<String> after(String word) {
         return notes.stream()
-                .filter(note -> note.text().startsWith(word))
-                .map(note -> new Notes.Note(note.db(), note.text().substring(word.length()), note.number()))
-                .toList();
+                .map(Notes.Note::text)
+                .filter(text -> text.startsWith(word))
+                .map(text -> text.substring(word.length()));
     }
 
     /** Returns how far the data of some of the shard's slots had heard other regions, by source. */
@@ -136,7 +120,7 @@ final class ShardNotes implements RdbWalk.Visitor {
         Map<String, String> texts = new TreeMap<>();
         for (ShardNotes shard : shards) {
             shard.after(Notes.FUNCTION)
-                    .forEach(note -> texts.put(note.text().replaceFirst("(?si).*?name=(\\S+).*", "$1"), note.text()));
+                    .forEach(text -> texts.put(text.replaceFirst("(?si).*?name=(\\S+).*", "$1"), text));
         }
         return texts;
     }
@@ -145,8 +129,8 @@ final class ShardNotes implements RdbWalk.Visitor {
     static Map<String, String> users(List<ShardNotes> shards) {
         Map<String, String> lines = new TreeMap<>();
         shards.stream()
-                .flatMap(shard -> shard.after(Notes.USER).stream())
-                .map(note -> new String(note.text().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
+                .flatMap(shard -> shard.after(Notes.USER))
+                .map(text -> new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
                 .filter(user -> user.matches("(?s)[^ ]+ (?!deleted$).*"))
                 .forEach(user -> lines.put(user.split(" ", 2)[0], Notes.USER + user));
         return lines;
@@ -157,10 +141,8 @@ final class ShardNotes implements RdbWalk.Visitor {
         return dumpedKeys;
     }
 
-    /** Returns the databases with keys that have not expired. A key that was deleted during the backup counts too. */
-    static Set<Integer> databases(List<ShardNotes> shards) {
-        Set<Integer> all = new TreeSet<>();
-        shards.forEach(shard -> shard.databases.stream().forEach(all::add));
-        return all;
+    /** Returns the highest database that has had a key. The key may have ended since. */
+    int lastDatabase() {
+        return lastDatabase;
     }
 }

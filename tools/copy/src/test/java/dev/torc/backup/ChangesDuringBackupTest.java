@@ -215,9 +215,13 @@ class ChangesDuringBackupTest {
     }
 
     private void add(Change.Effect effect, String name, long expireAtMs) throws IOException {
+        add(effect, 0, name, expireAtMs);
+    }
+
+    private void add(Change.Effect effect, int db, String name, long expireAtMs) throws IOException {
         try (NativeBuffer key = NativeBuffer.copyOf(name)) {
             writer.add(new Change()
-                    .begin(effect, Change.Cause.COMMAND, 0, Slots.of(key.toArray()))
+                    .begin(effect, Change.Cause.COMMAND, db, Slots.of(key.toArray()))
                     .key(key.address(), name.length())
                     .value(Record.STRING, Record.RAW, key.address(), name.length())
                     .expireAtMs(expireAtMs));
@@ -275,5 +279,19 @@ class ChangesDuringBackupTest {
         }
         assertThat(LocalServers.ask(target, "EXISTS", "prolonged", "cart:1", "page:later"))
                 .isEqualTo("3");
+    }
+
+    @Test
+    void theTargetNeedsNoDatabaseWhoseKeysWereDeleted() throws IOException {
+        add(Change.Effect.SET, "kept", Record.NEVER);
+        add(Change.Effect.SET, 5, "deleted", Record.NEVER);
+        add(Change.Effect.DELETE, 5, "deleted", 0);
+        save();
+        Node target = servers.start("databases 4");
+
+        Restore.Result result = new Restore(folder, new ProgressLine(new PrintWriter(Writer.nullWriter()), false))
+                .into(LocalServers.cluster(_ -> target), new RestoreOptions());
+
+        assertThat(result).isEqualTo(new Restore.Result(1, 0, List.of(), true));
     }
 }
