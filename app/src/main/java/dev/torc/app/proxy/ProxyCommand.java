@@ -68,6 +68,7 @@ public final class ProxyCommand extends TerminalCommand {
     private ProxyOptions options = new ProxyOptions();
 
     private String @Nullable [] typed;
+    private volatile List<Object> backends = List.of();
 
     /** Takes the command line as it was typed, with the names of its files of arguments. */
     public void typedAs(String... arguments) {
@@ -96,6 +97,7 @@ public final class ProxyCommand extends TerminalCommand {
         try {
             options = ProxyFile.read(config, arguments());
             ProxySettings settings = options.settings();
+            backends = options.backends();
             try (ProxyServer proxy = new ProxyServer(Version.current(), settings, options.source(settings))) {
                 Signals.on("HUP", () -> reload(proxy, config));
                 LOG.info(
@@ -121,9 +123,9 @@ public final class ProxyCommand extends TerminalCommand {
             ProxyOptions now = ProxyFile.read(config, arguments());
             ProxySettings settings = now.settings();
             Function<Consumer<Placement>, TopologySource> source = now.source(settings);
-            boolean moved = !now.backends().equals(options.backends());
-            proxy.reload(settings, moved ? source : null);
-            options = now;
+            List<Object> next = now.backends();
+            proxy.reload(settings, next.equals(backends) ? null : source);
+            backends = next;
             LOG.info("The configuration was read again");
         } catch (IOException | IllegalArgumentException e) {
             LOG.error("The configuration stays as it was: {}", ServerAddress.withoutLogins(Problem.of(e)));

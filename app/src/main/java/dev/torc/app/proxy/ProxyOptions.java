@@ -457,14 +457,18 @@ final class ProxyOptions {
     }
 
     /**
-     * Returns the options that decide where keys are. If they are the same after a reload, the proxy keeps its source
-     * of the topology.
+     * Returns the options that decide where keys are, and the login by which nodes are asked for that. If they are the
+     * same after a reload, the proxy keeps its source of the topology.
      */
-    List<Object> backends() {
+    List<Object> backends() throws IOException {
         List<Object> all = new ArrayList<>(Stream.of(nodes, managers, cluster, zone, hash, hashTag, poolProtocol)
                 .map(String::valueOf)
                 .toList());
         all.addAll(List.of(pools, routes, failovers, warmUps, nextRegions, regionTimeoutMs));
+        if (nodes != null || !nextRegions.isEmpty()) {
+            LinkSettings links = links();
+            all.add(new NodeLogin(links.user(), links.password(), null));
+        }
         return all;
     }
 

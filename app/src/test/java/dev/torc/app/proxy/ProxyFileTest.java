@@ -215,4 +215,16 @@ class ProxyFileTest {
         assertThatThrownBy(() -> read("memcached-item-size-max big").settings())
                 .isInstanceOf(IllegalArgumentException.class);
     }
+
+    @Test
+    void aNewPasswordOfTheNodesNeedsANewSourceOfTheTopology() throws IOException {
+        Path password = Files.writeString(directory.resolve("password"), "old");
+        String text = "server a:1\nnode-password-file " + password;
+        List<Object> before = read(text).backends();
+        assertThat(read(text).backends()).isEqualTo(before);
+
+        Files.writeString(password, "new");
+
+        assertThat(read(text).backends()).isNotEqualTo(before);
+    }
 }
