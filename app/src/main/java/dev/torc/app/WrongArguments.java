@@ -44,7 +44,7 @@ final class WrongArguments implements IParameterExceptionHandler {
         }
         err.println("All about it: " + name + " --help");
         err.flush();
-        return CommandLine.ExitCode.USAGE;
+        return command.getCommandSpec().exitCodeOnInvalidInput();
     }
 
     /** Finds a subcommand of this name at any level, such as {@code torc cluster status} for {@code torc status}. */

@@ -175,4 +175,9 @@ class AllCommandsTest {
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err()).startsWith("torc: " + file + ":2: bytes of another encoding");
     }
+
+    @Test
+    void aWrongOptionOfCheckDoesNotLookLikeDamagedFiles() {
+        assertThat(run(LINE, "check", "--unknown").exitCode()).isEqualTo(CheckCommand.NOT_CHECKED);
+    }
 }
