@@ -189,4 +189,22 @@ class TroubleTest {
             }
         }
     }
+
+    @Test
+    void aWriteThatMayHaveBeenMadeIsNotCalledRefused() throws IOException {
+        Function<String, String> replies = command -> switch (command) {
+            case "DEL c:1" -> "-UNCERTAIN the write was made here\r\n";
+            case "INVALIDATE TAG t" -> "-PARTIAL 1 of 3 shards did not confirm it in time\r\n";
+            default -> "+cluster_enabled:0\r\n";
+        };
+        try (FakeNode node = new FakeNode(replies);
+                Torc torc = Torc.builder("redis://127.0.0.1:" + node.port())
+                        .timeout(ofSeconds(30))
+                        .connect()) {
+            Cache<String, String> cache = torc.cache("c", String.class).build();
+
+            assertThatThrownBy(() -> cache.invalidate("1")).isInstanceOf(UnknownOutcomeException.class);
+            assertThatThrownBy(() -> cache.invalidateTag("t")).isInstanceOf(UnknownOutcomeException.class);
+        }
+    }
 }

@@ -38,7 +38,9 @@ record Sent(
             return new Result(answer, null);
         } catch (ServerException e) {
             node.answered();
-            return new Result(List.of(), e);
+            String error = String.valueOf(e.getMessage());
+            boolean mayBeDone = error.startsWith("UNCERTAIN") || error.startsWith("PARTIAL");
+            return new Result(List.of(), mayBeDone ? new UnknownOutcomeException(error, e) : e);
         } catch (TorcException e) {
             reply.thenAccept(late);
             return new Result(List.of(), e);
