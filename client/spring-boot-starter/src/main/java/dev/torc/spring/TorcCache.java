@@ -118,12 +118,13 @@ final class TorcCache extends AbstractValueAdaptingCache {
 
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-        while (!cache.replace(key, null, toStoreValue(value), options(value))) {
-            Stored<Object> there = cache.find(key);
-            if (there != null) {
+        Stored<Object> there = null;
+        while (!cache.replace(key, there, toStoreValue(value), options(value))) {
+            there = cache.find(key);
+            if (there != null && there.value() != null) {
                 return toValueWrapper(there.value());
             }
-            // It has gone in the meantime.
+            // It has gone in the meantime, or is of another version and so counts as missing.
         }
         return null;
     }

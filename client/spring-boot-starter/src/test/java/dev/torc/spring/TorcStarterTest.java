@@ -305,4 +305,18 @@ class TorcStarterTest {
         // The bean is a proxy, whose own field stays at zero.
         return ((Shop) AopTestUtils.getTargetObject(context.getBean(Shop.class))).asked.get();
     }
+
+    @Test
+    void putIfAbsentReplacesAValueOfAnotherVersion() {
+        one.getBean(Torc.class)
+                .cache("versions", String.class)
+                .version(7)
+                .build()
+                .put("1", "old");
+        var cache = one.getBean(CacheManager.class).getCache("versions");
+
+        assertThat(cache.putIfAbsent(1, "new")).isNull();
+
+        assertThat(cache.get(1, String.class)).isEqualTo("new");
+    }
 }
