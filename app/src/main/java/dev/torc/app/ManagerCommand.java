@@ -126,8 +126,6 @@ final class ManagerCommand extends TerminalCommand {
             stopped.await();
             LOG.info("Manager {} stops", id);
             return ExitCode.OK;
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
         }
     }
 

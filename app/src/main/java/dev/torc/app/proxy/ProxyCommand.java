@@ -94,27 +94,23 @@ public final class ProxyCommand extends TerminalCommand {
             throw terminal.wrongOption("--config " + config + " and " + file + " (expected: one file)");
         }
         Path config = file == null ? this.config : file;
-        try {
-            options = ProxyFile.read(config, arguments());
-            ProxySettings settings = options.settings();
-            backends = options.backends();
-            try (ProxyServer proxy = new ProxyServer(Version.current(), settings, options.source(settings))) {
-                Signals.on("HUP", () -> reload(proxy, config));
-                LOG.info(
-                        "The proxy accepts connections on port {}, pid {}",
-                        IntStream.of(proxy.port(), proxy.tlsPort(), proxy.memcachedPort())
-                                .filter(port -> port != 0)
-                                .findFirst()
-                                .orElse(0),
-                        ProcessHandle.current().pid());
-                stopped.await();
-                LOG.info("The proxy stops when its clients have their replies");
-                proxy.drain(DRAIN_MS);
-            }
-            return ExitCode.OK;
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        options = ProxyFile.read(config, arguments());
+        ProxySettings settings = options.settings();
+        backends = options.backends();
+        try (ProxyServer proxy = new ProxyServer(Version.current(), settings, options.source(settings))) {
+            Signals.on("HUP", () -> reload(proxy, config));
+            LOG.info(
+                    "The proxy accepts connections on port {}, pid {}",
+                    IntStream.of(proxy.port(), proxy.tlsPort(), proxy.memcachedPort())
+                            .filter(port -> port != 0)
+                            .findFirst()
+                            .orElse(0),
+                    ProcessHandle.current().pid());
+            stopped.await();
+            LOG.info("The proxy stops when its clients have their replies");
+            proxy.drain(DRAIN_MS);
         }
+        return ExitCode.OK;
     }
 
     /** Reads the configuration file and each {@code @FILE} again. If one has an error, nothing changes. */

@@ -5,7 +5,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 
-/** A command with a {@link Terminal}. If an {@link IOException} ends it, it prints the reason and exits with 1. */
+/**
+ * A command with a {@link Terminal}. If an {@link IOException} ends it, it prints the reason and exits with 1. An
+ * {@link IllegalArgumentException} counts as a wrong option.
+ */
 public abstract class TerminalCommand implements Callable<Integer> {
     @Mixin
     protected Terminal terminal = new Terminal();
@@ -19,6 +22,8 @@ public abstract class TerminalCommand implements Callable<Integer> {
         } catch (IOException e) {
             terminal.fail(e);
             return ExitCode.SOFTWARE;
+        } catch (IllegalArgumentException e) {
+            throw terminal.wrongOption(String.valueOf(e.getMessage()));
         }
     }
 
