@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.postgres.Database;
+import dev.torc.terminal.Terminal;
 import dev.torc.terminal.TextTable;
 import dev.torc.terminal.VisibleText;
 import dev.torc.text.TextStream;
 import java.io.BufferedReader;
-import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
@@ -18,7 +18,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -44,8 +43,7 @@ final class TryPrompt {
     private final PrintWriter out;
     private final CompletableFuture<?> end;
     private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(1);
-    private final boolean isTyped =
-            Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    private final boolean isTyped = Terminal.isInteractive();
     private volatile @Nullable IOException inputsFailure;
 
     /** @param end is completed by a signal */

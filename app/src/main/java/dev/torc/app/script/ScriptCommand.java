@@ -7,15 +7,14 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Slots;
+import dev.torc.terminal.Terminal;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.topology.Node;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -78,7 +77,8 @@ public final class ScriptCommand extends TerminalCommand {
             terminal.fail(script.explain(reply.text()));
             return ExitCode.SOFTWARE;
         }
-        terminal.println(isRaw() ? ReplyText.raw(reply) : ReplyText.formatted(reply));
+        boolean isRaw = raw == null ? !Terminal.isInteractive() : raw;
+        terminal.println(isRaw ? ReplyText.raw(reply) : ReplyText.formatted(reply));
         return ExitCode.OK;
     }
 
@@ -93,25 +93,15 @@ public final class ScriptCommand extends TerminalCommand {
         }
     }
 
-    private boolean isRaw() {
-        return raw == null
-                ? Optional.ofNullable(System.console())
-                        .filter(Console::isTerminal)
-                        .isEmpty()
-                : raw;
-    }
-
     private RespValue run(ScriptFile script, List<String> keys, List<String> arguments) throws IOException {
         List<Object> request = new ArrayList<>(List.of("EVAL", script.text(), keys.size()));
         request.addAll(keys);
         request.addAll(arguments);
         Cluster cluster = server.cluster();
+        int slot = keys.isEmpty() ? 0 : Slots.of(keys.getFirst().getBytes(UTF_8));
         Node node = keys.isEmpty() && cluster.address().group() == null && cluster.database() == null
                 ? cluster.nodes().getFirst()
-                : cluster.now()
-                        .primary(
-                                cluster.database(),
-                                keys.isEmpty() ? 0 : Slots.of(keys.getFirst().getBytes(UTF_8)));
+                : cluster.now().primary(cluster.database(), slot);
         try (ClusterClient client = new ClusterClient(cluster, Duration.ZERO)) {
             // Sent only once, since a script may do harm if it runs twice.
             return client.at(node, connection -> connection.attempt(request.toArray()));

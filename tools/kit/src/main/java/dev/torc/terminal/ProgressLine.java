@@ -1,6 +1,5 @@
 package dev.torc.terminal;
 
-import java.io.Console;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
 
@@ -14,7 +13,7 @@ public final class ProgressLine {
 
     private final PrintWriter out;
     private final boolean shown;
-    private final boolean terminal;
+    private final boolean terminal = Terminal.isInteractive();
     private final long startNanos = System.nanoTime();
     private long nextNanos = startNanos + QUIET_NANOS;
     private int lastWidth;
@@ -23,13 +22,6 @@ public final class ProgressLine {
     public ProgressLine(PrintWriter out, boolean shown) {
         this.out = out;
         this.shown = shown;
-        terminal = onTerminal();
-    }
-
-    @SuppressWarnings("SystemConsoleNull") // since JDK 25, console() is null again if input or output is no terminal
-    private static boolean onTerminal() {
-        Console console = System.console();
-        return console != null && console.isTerminal();
     }
 
     /** Whether the next line is due, a second after the last one. */

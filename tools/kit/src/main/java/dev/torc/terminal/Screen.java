@@ -1,9 +1,7 @@
 package dev.torc.terminal;
 
-import java.io.Console;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Prints lines that stay, and below them a picture that is redrawn in place. Without a terminal, the picture is printed
@@ -11,8 +9,7 @@ import java.util.Optional;
  */
 public final class Screen {
     private final PrintWriter out;
-    private final boolean canMove =
-            Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    private final boolean canMove = Terminal.isInteractive();
     private List<String> shown = List.of();
 
     public Screen(PrintWriter out) {

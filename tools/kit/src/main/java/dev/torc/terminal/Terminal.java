@@ -1,6 +1,8 @@
 package dev.torc.terminal;
 
+import java.io.Console;
 import java.io.PrintWriter;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,6 +37,11 @@ public final class Terminal {
     @Option(names = "--help", order = ORDER, usageHelp = true, description = "print this help")
     @SuppressWarnings("UnusedVariable") // picocli sets and reads it by reflection
     private boolean help;
+
+    /** Whether the input and the output of this process are a terminal. */
+    public static boolean isInteractive() {
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    }
 
     /** Returns the writer for the report. Callers must flush it. */
     public PrintWriter out() {
