@@ -85,7 +85,7 @@ public final class Backup {
         } finally {
             progress.end();
             if (!done) {
-                abandon();
+                folder.deleteAll();
             }
         }
     }
@@ -153,11 +153,5 @@ public final class Backup {
                     }
                 }));
         return new Manifest.Entry(name, bytes.get(), HexFormat.of().formatHex(digest.digest()), source.slots());
-    }
-
-    private void abandon() throws IOException {
-        for (ObjectStore.Item file : folder.list()) {
-            folder.delete(file.name());
-        }
     }
 }

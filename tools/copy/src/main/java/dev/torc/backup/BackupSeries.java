@@ -95,8 +95,6 @@ public final class BackupSeries {
     private void delete(Item item) throws IOException {
         ObjectStore folder = place.folder(item.name());
         folder.delete(Manifest.NAME);
-        for (ObjectStore.Item file : folder.list()) {
-            folder.delete(file.name());
-        }
+        folder.deleteAll();
     }
 }

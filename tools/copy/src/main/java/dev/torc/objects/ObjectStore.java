@@ -45,6 +45,12 @@ public interface ObjectStore extends AutoCloseable {
     /** Deletes an object, and its folder if nothing else is in it. */
     void delete(String name) throws IOException;
 
+    default void deleteAll() throws IOException {
+        for (Item item : list()) {
+            delete(item.name());
+        }
+    }
+
     /** Returns the objects of a folder as a store of their own. Only the store that was opened has to be closed. */
     ObjectStore folder(String name);
 

@@ -42,7 +42,7 @@ final class CheckCommand extends TerminalCommand {
     private int shown = 20;
 
     @Override
-    protected int work() {
+    protected int work() throws IOException {
         Filter filter = keys.filter(terminal);
         ProgressLine line = terminal.progress();
         try (Comparison comparison = new Comparison(
@@ -61,10 +61,8 @@ final class CheckCommand extends TerminalCommand {
             comparison.lines(Math.max(0, shown)).forEach(terminal::println);
             terminal.out().printf(Locale.ROOT, "%,d keys compared, %,d differ%n", comparison.keys(), count);
             return count == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
-        } catch (IOException e) {
+        } finally {
             line.end();
-            terminal.fail(e);
-            return ExitCode.SOFTWARE;
         }
     }
 }

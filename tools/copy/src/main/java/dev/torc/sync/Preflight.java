@@ -12,7 +12,7 @@ import dev.torc.terminal.Quantity;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -150,23 +150,15 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         Set<String> types = new TreeSet<>();
         for (int database : client.databases().keySet()) {
             client.select(database);
-            for (int i = 0; i < SAMPLE; i++) {
-                client.send(NodeClient.words("RANDOMKEY"));
-            }
-            Set<DatabaseKey> keys = new HashSet<>();
-            for (int i = 0; i < SAMPLE; i++) {
-                RespValue answer = client.receive();
+            List<byte[][]> questions = new ArrayList<>();
+            for (RespValue answer : client.attemptAll(Collections.nCopies(SAMPLE, NodeClient.words("RANDOMKEY")))) {
                 byte[] name = answer.isError() ? null : answer.bytes(); // a server may forbid RANDOMKEY
                 if (name != null && filter.has(DatabaseKey.of(database, name))) {
-                    keys.add(DatabaseKey.of(database, name));
+                    questions.add(NodeClient.words("TYPE", name));
                 }
             }
-            for (DatabaseKey key : keys) {
-                client.send(NodeClient.words("TYPE", key.bytes()));
-            }
-            for (int i = 0; i < keys.size(); i++) {
-                RespValue type = client.receive(); // an error if the key is moving
-                types.add(type.isError() ? "none" : type.text());
+            for (RespValue type : client.attemptAll(questions)) {
+                types.add(type.isError() ? "none" : type.text()); // an error if the key is moving
             }
         }
         types.removeAll(USUAL_TYPES);

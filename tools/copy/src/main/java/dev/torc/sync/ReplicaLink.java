@@ -4,6 +4,7 @@ import dev.torc.nodes.NoFeedException;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
+import dev.torc.nodes.Work;
 import dev.torc.topology.Node;
 import java.io.EOFException;
 import java.io.IOException;
@@ -178,12 +179,10 @@ final class ReplicaLink implements AutoCloseable {
             while (!isClosed) {
                 client.send(NodeClient.words("REPLCONF", "ACK", applied));
                 client.flush();
-                TimeUnit.SECONDS.sleep(1);
+                Work.pause(1, TimeUnit.SECONDS);
             }
         } catch (IOException e) {
             // The receiving thread also finds the connection broken, and reports that.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -31,8 +31,9 @@ final class MostUsed {
 
     void look(NodeClient from, List<DatabaseKey> keys) throws IOException {
         if (best.isEmpty() && !keys.isEmpty()) {
-            countsUses = !from.attempt("OBJECT", "FREQ", keys.getFirst().bytes())
-                    .isError(); // the reply is an error if the server's policy does not count uses
+            // The reply is an error if the server's policy does not count uses.
+            RespValue uses = from.attempt("OBJECT", "FREQ", keys.getFirst().bytes());
+            countsUses = !uses.isError();
         }
         for (DatabaseKey key : keys) {
             from.send(NodeClient.words("OBJECT", countsUses ? "FREQ" : "IDLETIME", key.bytes()));

@@ -154,9 +154,7 @@ public final class LoadMeter {
             }
             return new Measured(loads, bySlot);
         } finally {
-            for (NodeClient client : clients) {
-                client.close();
-            }
+            clients.forEach(NodeClient::close);
         }
     }
 

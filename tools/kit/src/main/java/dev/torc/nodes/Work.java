@@ -46,10 +46,8 @@ public final class Work {
             for (S source : sources) {
                 futures.add(threads.submit(() -> step.run(source)));
             }
-            while (!futures.stream().allMatch(Future::isDone)) {
-                if (futures.stream().anyMatch(future -> future.state() == Future.State.FAILED)) {
-                    break;
-                }
+            while (!futures.stream().allMatch(Future::isDone)
+                    && futures.stream().noneMatch(future -> future.state() == Future.State.FAILED)) {
                 look.run();
                 pause(LOOK_MS, TimeUnit.MILLISECONDS);
             }

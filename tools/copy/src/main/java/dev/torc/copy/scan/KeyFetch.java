@@ -170,8 +170,8 @@ public final class KeyFetch implements AutoCloseable {
             source.send(NodeClient.words("TIME"));
         }
         if (needsOffsets) {
-            source.send(
-                    NodeClient.words("ROLE")); // comes last, since a read may expire something and so move the offset
+            // ROLE comes last, since a read may expire something and so move the offset.
+            source.send(NodeClient.words("ROLE"));
         }
         source.send(NodeClient.words("EXEC"));
     }

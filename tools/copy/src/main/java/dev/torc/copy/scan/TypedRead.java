@@ -23,12 +23,10 @@ import org.jspecify.annotations.Nullable;
 record TypedRead(DatabaseKey key, String type, List<byte[]> fields) {
     /** Takes the first look at keys of the selected database. */
     static List<TypedRead> prepare(NodeClient source, List<DatabaseKey> keys, boolean fieldsExpire) throws IOException {
-        for (DatabaseKey key : keys) {
-            source.send(NodeClient.words("TYPE", key.bytes()));
-        }
         List<String> types = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) {
-            types.add(source.answer().text());
+        for (RespValue type : source.askAll(
+                keys.stream().map(key -> NodeClient.words("TYPE", key.bytes())).toList())) {
+            types.add(type.text());
         }
         for (int i = 0; i < keys.size(); i++) {
             if (fieldsExpire && types.get(i).equals("hash")) {
