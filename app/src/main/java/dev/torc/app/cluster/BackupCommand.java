@@ -5,12 +5,9 @@ import dev.torc.backup.Sources;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.objects.FolderStore;
-import dev.torc.store.SlotSet;
-import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -53,14 +50,8 @@ final class BackupCommand extends ClusterCommand.Looking {
             throw new IOException("slots move to other shards now: wait until torc cluster status shows no move");
         }
         return topology.shards().stream()
-                .map(shard ->
-                        new Sources.Source(shard.id(), report.members(shard).getFirst(), slots(topology, shard)))
+                .map(shard -> new Sources.Source(
+                        shard.id(), report.members(shard).getFirst(), ClusterText.slots(topology, shard.id())))
                 .toList();
-    }
-
-    private static SlotSet slots(Topology topology, Shard shard) {
-        BitSet slots = new BitSet();
-        topology.slots(shard.id()).forEach(range -> slots.set(range.first(), range.last() + 1));
-        return SlotSet.of(slots);
     }
 }

@@ -16,7 +16,6 @@ import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.operator.Resizing;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -96,12 +95,7 @@ public final class ClusterCommand extends CommandGroup {
 
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            PrintWriter out = terminal.out();
-            if (json) {
-                out.println(Json.indented(data(report)));
-            } else {
-                lines(report).forEach(out::println);
-            }
+            terminal.println(json ? Json.indented(data(report)) : String.join(System.lineSeparator(), lines(report)));
             return report.isServed() ? ExitCode.OK : ExitCode.SOFTWARE;
         }
 
@@ -161,10 +155,8 @@ public final class ClusterCommand extends CommandGroup {
         List<String> lines(ClusterReport report) {
             TextTable table = TextTable.ofWords().row("shard", "primary", "slots");
             for (Shard shard : report.topology().shards()) {
-                table.row(
-                        shard.id(),
-                        report.members(shard).getFirst().address(),
-                        ClusterText.slots(report.topology(), shard.id()));
+                String slots = ClusterText.slots(report.topology(), shard.id()).toString();
+                table.row(shard.id(), report.members(shard).getFirst().address(), slots.isEmpty() ? "none" : slots);
             }
             return table.lines();
         }

@@ -2,11 +2,13 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.store.SlotSet;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -53,19 +55,14 @@ final class ClusterText {
                         () -> new IOException(name + " is no replica in sync (expected: one of " + addresses + ")"));
     }
 
-    static String slots(Topology topology, String shard) {
-        List<SlotRange> ranges = topology.slots(shard);
-        return ranges.isEmpty()
-                ? "none"
-                : ranges.stream().map(ClusterText::range).collect(Collectors.joining(","));
+    static SlotSet slots(Topology topology, String shard) {
+        BitSet slots = new BitSet();
+        topology.slots(shard).forEach(range -> slots.set(range.first(), range.last() + 1));
+        return SlotSet.of(slots);
     }
 
     static int slotCount(Topology topology, String shard) {
         return SlotRange.count(topology.slots(shard));
-    }
-
-    private static String range(SlotRange range) {
-        return range.first() == range.last() ? "" + range.first() : range.first() + "-" + range.last();
     }
 
     /** Returns a node's state as text. A drained node is no spare, since no shard may use it. */

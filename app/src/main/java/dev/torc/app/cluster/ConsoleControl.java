@@ -179,20 +179,14 @@ public final class ConsoleControl implements ClusterControl {
         }
         return switch (action.kind()) {
             case REBALANCE -> new Growth(Resizing.rebalance(topology, 0));
-            case REBALANCE_BY_LOAD -> new Growth(byLoad(report).wanted(topology, 0));
+            case REBALANCE_BY_LOAD -> {
+                balance = LoadBalance.measure(balance, report, nodes, MEASURED_S);
+                yield new Growth(balance.wanted(topology, 0));
+            }
             case STOP -> new Growth(Resizing.stop(topology));
             case ADD_SHARD -> ResizeCommands.AddShard.growth(observer, report, 1, -1, 0);
             default -> throw new IOException(action.command() + " is not for the managers");
         };
-    }
-
-    private LoadBalance byLoad(ClusterReport report) throws IOException {
-        LoadBalance known = balance;
-        if (known == null || !known.isOf(report.topology())) {
-            known = LoadBalance.measure(report, nodes, MEASURED_S);
-            balance = known;
-        }
-        return known;
     }
 
     @Override

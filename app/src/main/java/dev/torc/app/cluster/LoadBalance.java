@@ -48,7 +48,12 @@ final class LoadBalance {
         return Arrays.equals(owners, topology.owners());
     }
 
-    static LoadBalance measure(ClusterReport report, NodeAccess nodes, int seconds) throws IOException {
+    /** @param known an earlier result, which is returned if the shards still have the same slots */
+    static LoadBalance measure(@Nullable LoadBalance known, ClusterReport report, NodeAccess nodes, int seconds)
+            throws IOException {
+        if (known != null && known.isOf(report.topology())) {
+            return known;
+        }
         LoadMeter meter = new LoadMeter(nodes);
         List<Source> sources = ShownLoad.sources(report);
         LoadBalance balance = new LoadBalance(report.topology(), sources, meter.measure(sources, seconds), seconds);

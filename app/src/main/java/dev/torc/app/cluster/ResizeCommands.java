@@ -223,15 +223,11 @@ final class ResizeCommands {
 
         /** Measures the load once, unless slots are already moving. */
         private LoadBalance byLoad(ClusterReport report) throws IOException {
-            LoadBalance known = balance;
-            if (known == null || !known.isOf(report.topology())) {
-                if (seconds < 1 || seconds > 600) {
-                    throw new IOException("--measure " + seconds + " (expected: 1 to 600 seconds)");
-                }
-                known = LoadBalance.measure(report, access.nodes(), seconds);
-                balance = known;
+            if (seconds < 1 || seconds > 600) {
+                throw new IOException("--measure " + seconds + " (expected: 1 to 600 seconds)");
             }
-            return known;
+            balance = LoadBalance.measure(balance, report, access.nodes(), seconds);
+            return balance;
         }
 
         @Override

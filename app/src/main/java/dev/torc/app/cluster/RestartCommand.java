@@ -111,14 +111,10 @@ final class RestartCommand extends ClusterCommand.Looking {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(patience);
         Waiting waiting = new Waiting(
                 observer, terminal, "Only nodes that were restarted already, and " + node.address() + ", are new.");
-        boolean[] late = new boolean[1];
-        waiting.until(
-                report -> {
-                    late[0] = System.nanoTime() - deadline >= 0;
-                    return late[0] || isBack(report, node, start);
-                },
-                report -> node.address() + " restarts");
-        if (late[0]) {
+        ClusterReport after = waiting.until(
+                report -> System.nanoTime() - deadline >= 0 || isBack(report, node, start),
+                _ -> node.address() + " restarts");
+        if (!isBack(after, node, start)) {
             throw new IOException("it is not in sync after " + patience
                     + " s. Is there a supervisor that starts it again? See its log, and torc cluster status");
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All parts of a {@link TryPlan}, in this process or each in its own. */
@@ -73,14 +74,11 @@ public final class TryCluster implements AutoCloseable {
 
     /** Returns why a part cannot start, or null if all can. */
     @Nullable String failure() {
-        for (List<TryPart> parts : List.of(managers, nodes)) {
-            for (TryPart part : parts) {
-                if (part instanceof Supervisor process && process.failure() != null) {
-                    return process.failure();
-                }
-            }
-        }
-        return null;
+        return Stream.concat(managers.stream(), nodes.stream())
+                .map(part -> part instanceof Supervisor process ? process.failure() : null)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Stops the nodes before the managers, so that none of them is replaced. */

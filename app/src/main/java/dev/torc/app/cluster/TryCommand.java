@@ -84,16 +84,11 @@ final class TryCommand extends TerminalCommand {
         long startNs = System.nanoTime();
         // HUP stops the cluster when the terminal is closed, since nobody could stop it later.
         CountDownLatch end = Signals.latch("INT", "TERM", "HUP");
+        requireWithin("--port", port, 1, PORT_MAX - TryPlan.PORTS_ABOVE);
         Path kept = directory;
         Path used = kept == null ? Files.createTempDirectory("torc-cluster-") : Files.createDirectories(kept);
         TryPlan plan = TryPlan.of(shards, replicas, spares, port, used.toAbsolutePath());
-        if (port < 1 || plan.lastPort() > PORT_MAX) {
-            if (kept == null) {
-                Files.delete(used);
-            }
-            throw terminal.wrongOption(
-                    "--port " + port + " (expected: 1 to " + (PORT_MAX - plan.lastPort() + port) + ")");
-        }
+
         Logging.toFile(used.resolve("torc.log"));
         terminal.println("Starting " + TryPlan.MANAGERS + " managers and " + ClusterText.count(plan.nodes(), "node")
                 + ". Data and logs: " + used);

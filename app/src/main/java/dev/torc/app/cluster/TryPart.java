@@ -14,8 +14,6 @@ import dev.torc.topology.manager.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /** One manager or node of a {@link TryPlan}, in this process. */
@@ -57,25 +55,17 @@ interface TryPart extends AutoCloseable {
         Path directory = Files.createDirectories(plan.directory("node-" + number));
         CommandRegistry commands = CommandFamilies.all();
         Settings settings = new Settings(directory.toString());
-        List<String> arguments = new ArrayList<>(List.of(
-                "--port",
-                Integer.toString(plan.port(number)),
-                "--bind",
-                "127.0.0.1",
-                "--cluster-managers",
-                plan.managers().connectString(),
-                "--cluster-name",
-                TryPlan.CLUSTER,
-                "--event-loops",
-                "1",
-                "--appendonly",
-                "yes",
-                "--save",
-                "",
-                "--repl-backlog-size",
-                "8mb"));
-        arguments.addAll(plan.settings());
-        settings.load("", CommandLine.parse(arguments).options(), path -> "", commands.table()::hasSpec);
+        String lines = """
+                port %s
+                bind 127.0.0.1
+                cluster-managers %s
+                cluster-name %s
+                event-loops 1
+                appendonly yes
+                save ""
+                repl-backlog-size 8mb
+                """.formatted(plan.port(number), plan.managers().connectString(), TryPlan.CLUSTER);
+        settings.load(lines, CommandLine.parse(plan.settings()).options(), path -> "", commands.table()::hasSpec);
         settings.memory.limitByDefault(MachineMemory.bytes() / 2 / plan.nodes());
         TorcServer server = new TorcServer(settings, commands, new ReplicatedServer());
         try {

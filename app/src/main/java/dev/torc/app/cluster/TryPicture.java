@@ -13,18 +13,11 @@ import java.util.function.LongUnaryOperator;
 /**
  * Draws a {@link TryPlan}'s cluster in a few lines: one for each node, and the ring of slots with a letter for each
  * shard.
+ *
+ * @param pids returns the process id for a node's number, or 0 if the node is not running
  */
-final class TryPicture {
+record TryPicture(TryPlan plan, LongUnaryOperator pids) {
     private static final int RING_WIDTH = 64;
-
-    private final TryPlan plan;
-    private final LongUnaryOperator pids;
-
-    /** @param pids returns the process id for a node's number, or 0 if the node is not running */
-    TryPicture(TryPlan plan, LongUnaryOperator pids) {
-        this.plan = plan;
-        this.pids = pids;
-    }
 
     List<String> lines(ClusterReport report) {
         Topology topology = report.topology();

@@ -27,6 +27,9 @@ public record TryPlan(int shards, int replicas, int nodes, int port, Path direct
     /** Distance between the managers' ports for clients, for the leader and for elections. */
     private static final int KINDS_DISTANCE = 10;
 
+    /** Distance from the first port to the highest one that the cluster needs. */
+    static final int PORTS_ABOVE = MANAGER_DISTANCE + 3 * KINDS_DISTANCE;
+
     /** @param spares number of nodes beyond those that shards and replicas need */
     public static TryPlan of(int shards, int replicas, int spares, int port, Path directory) throws IOException {
         int nodes = shards * (1 + replicas) + spares;
@@ -53,14 +56,9 @@ public record TryPlan(int shards, int replicas, int nodes, int port, Path direct
     }
 
     List<String> arguments() {
-        List<String> arguments = new ArrayList<>(List.of(
-                Integer.toString(shards),
-                Integer.toString(replicas),
-                Integer.toString(nodes),
-                Integer.toString(port),
-                directory.toString()));
-        arguments.addAll(settings);
-        return arguments;
+        return Stream.concat(Stream.of(shards, replicas, nodes, port, directory), settings.stream())
+                .map(Object::toString)
+                .toList();
     }
 
     int port(int node) {
@@ -69,11 +67,6 @@ public record TryPlan(int shards, int replicas, int nodes, int port, Path direct
 
     Path directory(String part) {
         return directory.resolve(part);
-    }
-
-    /** Returns the highest port that the cluster needs. */
-    int lastPort() {
-        return port + MANAGER_DISTANCE + 3 * KINDS_DISTANCE;
     }
 
     /**

@@ -19,15 +19,14 @@ final class TryProcess {
     private TryProcess() {}
 
     /** @param args the part's name, then the plan's arguments */
-    public static void main(String[] args) {
+    public static void main(String[] args) throws InterruptedException {
         LogProvider.choose();
         System.exit(run(args[0], TryPlan.parse(List.of(args).subList(1, args.length))));
     }
 
-    private static int run(String name, TryPlan plan) {
-        Signals.on(
-                // Ctrl-C reaches all processes of a terminal, and the first one stops the others in order
-                "INT", () -> {});
+    private static int run(String name, TryPlan plan) throws InterruptedException {
+        // Ctrl-C reaches all processes of a terminal, and the first one stops the others in order.
+        Signals.on("INT", () -> {});
         Signals.on("HUP", () -> {});
         CountDownLatch end = Signals.latch("TERM");
         Thread.ofPlatform().name("parent").daemon().start(() -> {
@@ -57,9 +56,6 @@ final class TryProcess {
         } catch (IOException e) {
             System.err.println(name + ": " + e.getMessage());
             return 1;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return 0;
         }
     }
 }

@@ -54,9 +54,7 @@ final class RegionsTryCommand extends TerminalCommand {
 
     @Override
     protected int work() throws IOException, InterruptedException {
-        if (port < 1 || port + BROKER_DISTANCE + 1 > PORT_MAX) {
-            throw terminal.wrongOption("--port " + port + " (expected: 1 to " + (PORT_MAX - BROKER_DISTANCE - 1) + ")");
-        }
+        requireWithin("--port", port, 1, PORT_MAX - BROKER_DISTANCE - 1);
         CountDownLatch end = Signals.latch("INT", "TERM", "HUP");
         Path used = Files.createTempDirectory("torc-regions-");
         Logging.toFile(used.resolve("torc.log"));
