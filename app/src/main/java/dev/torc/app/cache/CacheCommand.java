@@ -46,12 +46,7 @@ public final class CacheCommand extends CommandGroup {
 
         private static String json(Map<String, Policy> policies) {
             List<Object> list = new ArrayList<>();
-            policies.forEach((cache, policy) -> {
-                Map<String, Object> fields = new LinkedHashMap<>();
-                fields.put("cache", cache);
-                fields.putAll(policy.toMap());
-                list.add(fields);
-            });
+            policies.forEach((cache, policy) -> list.add(policy.json(cache)));
             return Json.indented(list);
         }
 

@@ -1,12 +1,11 @@
 package dev.torc.app.cache;
 
-import java.util.LinkedHashMap;
+import dev.torc.terminal.Json;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,29 +74,26 @@ record Policy(
     }
 
     /** Returns the policy's fields as JSON output shows them, with times in milliseconds. */
-    Map<String, Object> toMap() {
-        Map<String, Object> map = new LinkedHashMap<>();
+    Json json(String cache) {
+        Json json = new Json().put("cache", cache);
         if (expire != null) {
-            map.put("ttlMillis", millis(expire));
+            json.put("ttlMillis", millis(expire));
         }
         if (refresh != null) {
-            map.put("freshMillis", millis(refresh));
+            json.put("freshMillis", millis(refresh));
         }
         if (near != null) {
-            map.put("near", near);
+            json.put("near", near);
         }
-        return map;
+        return json;
     }
 
     @Override
     public String toString() {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("expire", expire == null ? "" : expire);
-        fields.put("refresh", refresh == null ? "" : refresh);
-        fields.put("near", near == null ? "" : near);
-        return fields.entrySet().stream()
-                .filter(field -> !field.getValue().equals(""))
-                .map(field -> field.getKey() + "=" + field.getValue())
-                .collect(Collectors.joining(" "));
+        return (field("expire", expire) + field("refresh", refresh) + field("near", near)).strip();
+    }
+
+    private static String field(String name, @Nullable Object value) {
+        return value == null ? "" : " " + name + "=" + value;
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.protocol.client.MalformedReplyException;
-import dev.torc.protocol.client.RespType;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.text.QuotedWords;
 import java.util.List;
@@ -17,41 +16,27 @@ final class ReplyText {
 
     /** Formats a reply for people, with types, quotes and numbered elements. */
     static String formatted(RespValue reply) throws MalformedReplyException {
-        StringBuilder text = new StringBuilder();
-        append(reply, "", text);
-        return text.toString();
+        if (reply.type().hasItems()) {
+            return numbered(reply.items());
+        }
+        if (reply.isNull()) {
+            return "(nil)";
+        }
+        return switch (reply.type()) {
+            case INTEGER -> "(integer) " + reply.text();
+            case STRING -> QuotedWords.quote(new String(Objects.requireNonNull(reply.bytes()), ISO_8859_1));
+            default -> (reply.isError() ? "(error) " : "") + reply.text();
+        };
     }
 
-    private static void append(RespValue value, String indent, StringBuilder to) throws MalformedReplyException {
-        if (value.type().hasItems()) {
-            appendItems(value.items(), indent, to);
-        } else if (value.isNull()) {
-            to.append("(nil)");
-        } else if (value.isError()) {
-            to.append("(error) ").append(value.text());
-        } else if (value.type() == RespType.INTEGER) {
-            to.append("(integer) ").append(value.text());
-        } else if (value.type() == RespType.STRING) {
-            to.append(QuotedWords.quote(new String(Objects.requireNonNull(value.bytes()), ISO_8859_1)));
-        } else {
-            to.append(value.text());
-        }
-    }
-
-    private static void appendItems(List<RespValue> items, String indent, StringBuilder to)
-            throws MalformedReplyException {
-        if (items.isEmpty()) {
-            to.append("(empty array)");
-            return;
-        }
+    private static String numbered(List<RespValue> items) throws MalformedReplyException {
         int width = Integer.toString(items.size()).length();
-        String deeper = indent + " ".repeat(width + 2);
+        StringJoiner text = new StringJoiner("\n").setEmptyValue("(empty array)");
         for (int i = 0; i < items.size(); i++) {
-            String number = Integer.toString(i + 1);
-            to.append(i == 0 ? "" : "\n" + indent);
-            to.append(" ".repeat(width - number.length())).append(number).append(") ");
-            append(items.get(i), deeper, to);
+            String item = formatted(items.get(i)).replace("\n", "\n" + " ".repeat(width + 2));
+            text.add(("%" + width + "s) %s").formatted(i + 1, item));
         }
+        return text.toString();
     }
 
     /** Formats a reply for programs: its bytes alone, one element on each line. */
