@@ -2,6 +2,7 @@ package dev.torc.app;
 
 import dev.torc.app.process.LocalPorts;
 import dev.torc.app.warmup.Rehearsal;
+import dev.torc.nodes.Work;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.transport.ClientSockets;
@@ -11,6 +12,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -72,10 +74,8 @@ public final class TrainingRun {
         TorcCommand.line().getUsageMessage(); // puts help and the tools into the cache too
         int port = LocalPorts.anyFree();
         Thread.ofPlatform().daemon().name("training-client").start(new TrainingRun(port)::visit);
-        Thread.ofPlatform().daemon().name("training-limit").start(() -> {
-            sleepMillis(TimeUnit.SECONDS.toMillis(TIME_LIMIT_SECONDS));
-            fail("not done within " + TIME_LIMIT_SECONDS + " s");
-        });
+        CompletableFuture.delayedExecutor(TIME_LIMIT_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                .execute(() -> fail("not done within " + TIME_LIMIT_SECONDS + " s"));
         String settings =
                 "--port " + port + " --bind 127.0.0.1 --rehearsal no --enable-debug-command local --dir " + DIRECTORY;
         Main.main((ServerCommand.NAME + " " + settings).split(" "));
@@ -124,7 +124,7 @@ public final class TrainingRun {
                 Socket socket = ClientSockets.connect("127.0.0.1", port, null, 0, 0);
                 return new RespClient(socket.getInputStream(), socket.getOutputStream(), socket);
             } catch (ConnectException notYet) {
-                sleepMillis(5);
+                Work.pause(5, TimeUnit.MILLISECONDS);
             }
         }
     }
@@ -144,15 +144,7 @@ public final class TrainingRun {
 
     private static void awaitSaves(RespClient client) throws IOException {
         while (SAVING.matcher(client.call("INFO", "persistence").text()).find()) {
-            sleepMillis(5);
-        }
-    }
-
-    private static void sleepMillis(long millis) {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Work.pause(5, TimeUnit.MILLISECONDS);
         }
     }
 

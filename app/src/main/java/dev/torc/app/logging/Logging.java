@@ -38,8 +38,7 @@ public final class Logging {
         context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
         context.getLogger("org.apache.zookeeper.server.quorum").setLevel(Level.OFF);
         context.getLogger("org.apache.zookeeper.ClientCnxnSocketNetty").setLevel(Level.OFF);
-        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
-        install(console, root);
+        install(new ConsoleAppender<>(), root);
     }
 
     /**
@@ -77,11 +76,6 @@ public final class Logging {
         };
         filter.start();
         context().addTurboFilter(filter);
-    }
-
-    /** Sends the log to standard output, as at the start. */
-    static synchronized void toStandardOutput() {
-        install(new ConsoleAppender<>(), root(context()));
     }
 
     private static Level levelOf(String name) {

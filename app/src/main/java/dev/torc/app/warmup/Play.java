@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +72,7 @@ record Play(
             case "round" -> round.add(line);
             case "greeting" -> greetings.add(line);
             case "listener" -> listeners.add(line);
-            default -> {
-                for (int weight = Integer.parseInt(when); weight > 0; weight--) {
-                    requests.add(line);
-                }
-            }
+            default -> requests.addAll(Collections.nCopies(Integer.parseInt(when), line));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import ch.qos.logback.classic.LoggerContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class LoggingTest {
     @AfterEach
     void backToTheDefault() {
         Logging.setLevel("notice");
-        Logging.toStandardOutput();
+        Logging.initialize((LoggerContext) LoggerFactory.getILoggerFactory());
     }
 
     @Test
@@ -59,7 +60,7 @@ class LoggingTest {
         Logging.toFile(file);
 
         LOG.info("into {}", "the file");
-        Logging.toStandardOutput();
+        Logging.initialize((LoggerContext) LoggerFactory.getILoggerFactory());
         LOG.info("to standard output again");
 
         assertThat(Files.readAllLines(file)).hasSize(2).first().isEqualTo("before");
