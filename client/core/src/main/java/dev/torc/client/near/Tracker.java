@@ -62,7 +62,7 @@ final class Tracker {
         this.timer = timer;
         this.boundNanos = boundNanos;
         bookmark = left;
-        connector = node.connect(List.of());
+        connector = node.connect();
         begin();
     }
 

@@ -75,18 +75,14 @@ public final class Node {
     /** A connection for reads of which this server is a replica. On the other one it would refuse them. */
     synchronized CompletableFuture<Link> replicaLink() {
         if (replica == null) {
-            replica = connect(List.of(Request.of("READONLY")));
+            replica = new Connector(context, uri, link -> link.send(List.of(Request.of("READONLY"))));
         }
         return replica.link();
     }
 
     /** One more connection to this server, which the caller closes. */
-    public Connector connect(List<Request> greeting) {
-        return new Connector(context, uri, link -> {
-            if (!greeting.isEmpty()) {
-                link.send(greeting);
-            }
-        });
+    public Connector connect() {
+        return new Connector(context, uri, link -> {});
     }
 
     /** Whether a request can go or fail now, without waiting for the connection. */

@@ -87,7 +87,7 @@ public final class Request {
     }
 
     public String command() {
-        return command.name;
+        return command.text;
     }
 
     public byte @Nullable [] key() {
@@ -101,23 +101,15 @@ public final class Request {
         return new AsyncCommand<>(new EncodedCommand(command, arguments));
     }
 
-    private static final class Keyword implements ProtocolKeyword {
-        final String name;
-        private final byte[] bytes;
-
-        Keyword(String name) {
-            this.name = name;
-            bytes = name.getBytes(UTF_8);
-        }
-
+    private record Keyword(String text) implements ProtocolKeyword {
         @Override
         public byte[] getBytes() {
-            return bytes;
+            return text.getBytes(UTF_8);
         }
 
         @Override
         public String toString() {
-            return name;
+            return text;
         }
     }
 }

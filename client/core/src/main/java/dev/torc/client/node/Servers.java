@@ -7,17 +7,18 @@ import dev.torc.client.error.TorcException;
 import dev.torc.client.error.UnavailableException;
 import dev.torc.client.error.UnknownOutcomeException;
 import dev.torc.client.node.Topology.Shard;
+import io.lettuce.core.cluster.SlotHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -124,7 +125,9 @@ public final class Servers implements AutoCloseable {
         Topology now = regions.current().now();
         return now != null && now.isAlone()
                 ? List.of(keys)
-                : keys.stream().collect(Collectors.groupingBy(Slots::of)).values();
+                : keys.stream()
+                        .collect(Collectors.groupingBy(SlotHash::getSlot))
+                        .values();
     }
 
     /** Returns whether the servers are Torc's, which have more commands than Redis. Waits until one has answered. */
@@ -176,7 +179,7 @@ public final class Servers implements AutoCloseable {
             }
             open = Arrays.copyOf(open, again);
             if (pause) {
-                pause(round);
+                sleep(ThreadLocalRandom.current().nextInt(5, 10 << Math.min(round, 3)));
             }
         }
         return Arrays.asList(results);
@@ -193,11 +196,8 @@ public final class Servers implements AutoCloseable {
         }
         if (open.length == 1) {
             Request request = requests.get(open[0]);
-            sendTo(
-                    target(discovery, request, to[open[0]], topology),
-                    List.of(request),
-                    deadline,
-                    (k, one) -> sent[0] = one);
+            sent[0] = sendTo(target(discovery, request, to[open[0]], topology), List.of(request), deadline)
+                    .get(0);
             return sent;
         }
         Map<Node, List<Integer>> byNode = new HashMap<>();
@@ -205,21 +205,16 @@ public final class Servers implements AutoCloseable {
             Node node = target(discovery, requests.get(open[k]), to[open[k]], topology);
             byNode.computeIfAbsent(node, n -> new ArrayList<>()).add(k);
         }
-        BiConsumer<Node, List<Integer>> send = (node, places) -> sendTo(
-                node,
-                places.stream().map(k -> requests.get(open[k])).toList(),
-                deadline,
-                (k, one) -> sent[places.get(k)] = one);
+
         // Nodes without an open connection come last, because waiting for it must not use up the time of others.
-        Map<Node, List<Integer>> late = new HashMap<>();
-        byNode.forEach((node, places) -> {
-            if (node.isReady()) {
-                send.accept(node, places);
-            } else {
-                late.put(node, places);
-            }
-        });
-        late.forEach(send);
+        List<Map.Entry<Node, List<Integer>>> groups = new ArrayList<>();
+        byNode.entrySet().forEach(group -> groups.add(group.getKey().isReady() ? 0 : groups.size(), group));
+        for (Map.Entry<Node, List<Integer>> group : groups) {
+            List<Integer> places = group.getValue();
+            List<Request> own = places.stream().map(k -> requests.get(open[k])).toList();
+            Iterator<Sent> each = sendTo(group.getKey(), own, deadline).iterator();
+            places.forEach(k -> sent[k] = each.next());
+        }
         return sent;
     }
 
@@ -237,7 +232,7 @@ public final class Servers implements AutoCloseable {
         return replica ? Nearest.of(replicas, Node::distanceNanos, ThreadLocalRandom.current()) : shard.primary();
     }
 
-    private void sendTo(Node node, List<Request> requests, long deadline, BiConsumer<Integer, Sent> each) {
+    private static List<Sent> sendTo(Node node, List<Request> requests, long deadline) {
         try {
             CompletableFuture<Link> link = requests.get(0).mayGoToReplica() ? node.replicaLink() : node.link();
             Link ready = Sent.await(link, node, deadline);
@@ -246,23 +241,18 @@ public final class Servers implements AutoCloseable {
                 // Other servers have used up the time, so this is not a time-out of this server.
                 throw new UnavailableException("no time was left to ask " + node);
             }
-            List<CompletableFuture<List<Object>>> replies = ready.send(requests);
-            if (requests.get(0).mayGoToReplica()) {
-                replies.get(0).thenRun(() -> node.tookNanos(System.nanoTime() - start));
+            List<Sent> sent = sendOver(new Route(node, ready), requests);
+            CompletableFuture<?> first = sent.get(0).reply();
+            if (first != null && requests.get(0).mayGoToReplica()) {
+                first.thenRun(() -> node.tookNanos(System.nanoTime() - start));
             }
-            for (int i = 0; i < replies.size(); i++) {
-                each.accept(i, new Sent(node, replies.get(i), requests.get(i).late(), null));
-            }
+            return sent;
         } catch (TorcException e) {
             // Nothing was sent, even if only the connection was not ready in time.
-            Sent failed = Sent.failed(
-                    node,
-                    e instanceof UnavailableException
-                            ? e
-                            : new UnavailableException(node + " cannot be reached: " + e.getMessage(), e));
-            for (int i = 0; i < requests.size(); i++) {
-                each.accept(i, failed);
-            }
+            TorcException why = e instanceof UnavailableException
+                    ? e
+                    : new UnavailableException(node + " cannot be reached: " + e.getMessage(), e);
+            return Collections.nCopies(requests.size(), Sent.failed(node, why));
         }
     }
 
@@ -299,9 +289,9 @@ public final class Servers implements AutoCloseable {
                         new UnavailableException("not now: " + String.valueOf(refused.failure()), refused.failure()));
     }
 
-    private static void pause(int round) {
+    static void sleep(long ms) {
         try {
-            Thread.sleep(ThreadLocalRandom.current().nextInt(5, 10 << Math.min(round, 3)));
+            Thread.sleep(ms);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnavailableException("interrupted", e);
@@ -312,7 +302,9 @@ public final class Servers implements AutoCloseable {
     public Stream<byte[]> scan(String pattern) {
         return primaries().stream()
                 .flatMap(node -> Stream.iterate(
-                                page(node, "0", pattern), page -> page != null, page -> page.next(node, pattern))
+                                page(node, "0", pattern),
+                                page -> page != null,
+                                page -> page.cursor.equals("0") ? null : page(node, page.cursor, pattern))
                         .flatMap(page -> page.keys.stream()));
     }
 
@@ -324,19 +316,7 @@ public final class Servers implements AutoCloseable {
         return new Page(new String((byte[]) reply.get(0), UTF_8), (List<byte[]>) reply.get(1));
     }
 
-    private final class Page {
-        private final String cursor;
-        private final List<byte[]> keys;
-
-        Page(String cursor, List<byte[]> keys) {
-            this.cursor = cursor;
-            this.keys = keys;
-        }
-
-        @Nullable Page next(Node node, String pattern) {
-            return cursor.equals("0") ? null : page(node, cursor, pattern);
-        }
-    }
+    private record Page(String cursor, List<byte[]> keys) {}
 
     @Override
     public void close() {

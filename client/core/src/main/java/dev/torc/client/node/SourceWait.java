@@ -44,7 +44,7 @@ public final class SourceWait {
      * @throws ServerException if one refuses the question
      */
     public void await(Duration timeout) {
-        sleep(SKEW_MS + 1);
+        Servers.sleep(SKEW_MS + 1);
         for (TorcException obstacle = ask(); obstacle != null; obstacle = ask()) {
             long elapsedMs = elapsedMs();
             if (Duration.ofMillis(elapsedMs).compareTo(timeout) >= 0) {
@@ -53,7 +53,7 @@ public final class SourceWait {
                                 + obstacle.getMessage(),
                         obstacle);
             }
-            sleep(Math.min(PAUSE_MS_MAX, Math.max(PAUSE_MS_MIN, elapsedMs / 10)));
+            Servers.sleep(Math.min(PAUSE_MS_MAX, Math.max(PAUSE_MS_MIN, elapsedMs / 10)));
         }
     }
 
@@ -97,14 +97,5 @@ public final class SourceWait {
 
     private long elapsedMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-    }
-
-    private static void sleep(long ms) {
-        try {
-            Thread.sleep(ms);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new UnavailableException("interrupted", e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.client.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.lettuce.core.cluster.SlotHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -36,7 +37,7 @@ record Topology(long epoch, @Nullable Shard[] owners) {
 
     /** The topology of a single server, which owns all slots. */
     static Topology alone(Node node) {
-        Shard[] owners = new Shard[Slots.COUNT];
+        Shard[] owners = new Shard[SlotHash.SLOT_COUNT];
         Arrays.fill(owners, new Shard(node, List.of()));
         return new Topology(ALONE, owners);
     }
@@ -55,7 +56,7 @@ record Topology(long epoch, @Nullable Shard[] owners) {
     }
 
     @Nullable Shard owner(byte[] key) {
-        return owners[isAlone() ? 0 : Slots.of(key)];
+        return owners[isAlone() ? 0 : SlotHash.getSlot(key)];
     }
 
     /** Returns whether each slot has a primary. */
@@ -90,7 +91,7 @@ record Topology(long epoch, @Nullable Shard[] owners) {
     static @Nullable Topology read(
             List<Object> info, List<Object> slots, String asked, BiFunction<String, Integer, Node> nodes) {
         Matcher epoch = EPOCH.matcher(new String((byte[]) info.get(0), UTF_8));
-        Shard[] owners = new Shard[Slots.COUNT];
+        Shard[] owners = new Shard[SlotHash.SLOT_COUNT];
         boolean any = false;
         for (Object range : slots) {
             if (!(range instanceof List<?> parts) || parts.size() < 3) {
