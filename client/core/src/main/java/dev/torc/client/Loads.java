@@ -254,7 +254,8 @@ final class Loads<K, V> {
         }
     }
 
-    private @Nullable Fetched<V> fetch(String text) {
+    /** Returns the server's answer about a key, or null if there is none. */
+    @Nullable Fetched<V> fetch(String text) {
         try {
             return store.fetch(text);
         } catch (TorcException e) {

@@ -3,7 +3,6 @@ package dev.torc.client;
 import static dev.torc.client.TorcBuilder.check;
 
 import dev.torc.client.error.LoadException;
-import dev.torc.client.error.TorcException;
 import dev.torc.client.near.NearCache;
 import dev.torc.client.node.Request;
 import dev.torc.client.node.Result;
@@ -39,7 +38,7 @@ final class RemoteCache<K, V> implements Cache<K, V> {
         Times times = new Times(options);
         store = new RemoteStore<>(torc, options, times, counters);
         usedKeys = options.recordKeys ? torc.record(name) : null;
-        torc.follow(name, policy -> {
+        torc.policies.follow(name, policy -> {
             times.set(
                     policy.expireAfterWrite() == null ? options.expireAfterWrite : policy.expireAfterWrite(),
                     policy.refreshAfterWrite() == null ? options.refreshAfterWrite : policy.refreshAfterWrite());
@@ -69,18 +68,13 @@ final class RemoteCache<K, V> implements Cache<K, V> {
             counters.nearHits.increment();
             return near.value();
         }
-        Fetched<V> found = null;
-        try {
-            found = store.fetch(text);
-            if (found.isUsable()) {
-                counters.hits.increment();
-                if (found.token() != null) {
-                    loads.refresh(key, text, loader, found);
-                }
-                return found.value();
+        Fetched<V> found = loads.fetch(text);
+        if (found != null && found.isUsable()) {
+            counters.hits.increment();
+            if (found.token() != null) {
+                loads.refresh(key, text, loader, found);
             }
-        } catch (TorcException e) {
-            counters.failures.increment();
+            return found.value();
         }
         counters.misses.increment();
         return loads.find(key, text, loader, found);

@@ -18,7 +18,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ final class TorcClient implements Torc {
     final Servers servers;
     final NearCaches nearCaches;
     private final CallObserver observer;
-    private final Policies policies;
+    final Policies policies;
     final List<UsedKeys> usedKeys = new CopyOnWriteArrayList<>();
     private final long timeoutNanos;
 
@@ -101,10 +100,6 @@ final class TorcClient implements Torc {
             readsFromReplicas = true;
         }
         return new RemoteCache<>(this, options, loader);
-    }
-
-    void follow(String cache, Consumer<CachePolicy> apply) {
-        policies.follow(cache, apply);
     }
 
     UsedKeys record(String cache) {

@@ -1,6 +1,7 @@
 package dev.torc.client.value;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
@@ -81,10 +82,9 @@ public final class Envelope {
         if (of != version) {
             throw new OtherVersionException(of);
         }
-        in.position(HEADER);
         return switch (kind) {
             case NULL -> null;
-            case PLAIN -> rest(in);
+            case PLAIN -> Arrays.copyOfRange(stored, HEADER, stored.length);
             case COMPRESSED -> decompress(stored);
             default -> throw new UnreadableException("kind " + kind);
         };
@@ -99,12 +99,10 @@ public final class Envelope {
 
     private byte[] compress(byte[] value) {
         LZ4Compressor compressor = LZ4Factory.fastestInstance().fastCompressor();
-        byte[] space = new byte[HEADER + 4 + compressor.maxCompressedLength(value.length)];
+        byte[] space = header(COMPRESSED, HEADER + 4 + compressor.maxCompressedLength(value.length));
+        ByteBuffer.wrap(space).putInt(HEADER, value.length);
         int length = compressor.compress(value, 0, value.length, space, HEADER + 4);
-        byte[] compressed = header(COMPRESSED, HEADER + 4 + length);
-        ByteBuffer.wrap(compressed).putInt(HEADER, value.length);
-        System.arraycopy(space, HEADER + 4, compressed, HEADER + 4, length);
-        return compressed;
+        return Arrays.copyOf(space, HEADER + 4 + length);
     }
 
     private static byte[] decompress(byte[] stored) throws UnreadableException {
@@ -127,12 +125,6 @@ public final class Envelope {
             throw new UnreadableException("damaged: " + e.getMessage());
         }
         throw new UnreadableException("damaged: shorter than it says");
-    }
-
-    private static byte[] rest(ByteBuffer in) {
-        byte[] value = new byte[in.remaining()];
-        in.get(value);
-        return value;
     }
 
     /** The value was written by another version of the program. */

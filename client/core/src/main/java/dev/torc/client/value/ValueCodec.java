@@ -83,37 +83,19 @@ public interface ValueCodec<V> {
 
     /** Returns a codec that stores byte arrays unchanged. */
     static ValueCodec<byte[]> bytes() {
-        return new ValueCodec<>() {
-            @Override
-            public byte[] encode(byte[] value) {
-                return value;
-            }
-
-            @Override
-            public byte[] decode(byte[] bytes) {
-                return bytes;
-            }
-        };
+        return of(value -> value, bytes -> bytes);
     }
 
     /** Returns a codec for text in UTF-8, like that of Redis clients in other languages. */
     static ValueCodec<String> strings() {
-        return new ValueCodec<>() {
-            @Override
-            public byte[] encode(String value) {
-                if (value.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
-                    throw new ValueException(
-                            "a text with half of a surrogate pair is not stored, as UTF-8 would change it."
-                                    + " Cut texts between characters, or give the cache a codec of your own (ValueCodec.of)",
-                            null);
-                }
-                return value.getBytes(UTF_8);
-            }
+        return of(ValueCodec::utf8, bytes -> new String(bytes, UTF_8));
+    }
 
-            @Override
-            public String decode(byte[] bytes) {
-                return new String(bytes, UTF_8);
-            }
-        };
+    private static byte[] utf8(String value) {
+        if (value.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+            throw new ValueException("a text with half of a surrogate pair is not stored, as UTF-8 would change it."
+                    + " Cut texts between characters, or give the cache a codec of your own (ValueCodec.of)");
+        }
+        return value.getBytes(UTF_8);
     }
 }
