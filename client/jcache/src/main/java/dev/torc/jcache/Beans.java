@@ -14,27 +14,18 @@ final class Beans {
 
     private Beans() {}
 
-    static void show(Cache<?, ?> cache, String type, Object bean) {
+    static void show(Cache<?, ?> cache, String type, Object bean, boolean isShown) {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         try {
             ObjectName name = name(cache, type);
-            if (!server.isRegistered(name)) {
+            if (isShown && !server.isRegistered(name)) {
                 server.registerMBean(bean, name);
-            }
-        } catch (JMException e) {
-            throw new CacheException("JMX does not take the cache " + cache.getName() + ": " + e.getMessage(), e);
-        }
-    }
-
-    static void hide(Cache<?, ?> cache, String type) {
-        MBeanServer server = ManagementFactory.getPlatformMBeanServer();
-        try {
-            ObjectName name = name(cache, type);
-            if (server.isRegistered(name)) {
+            } else if (!isShown && server.isRegistered(name)) {
                 server.unregisterMBean(name);
             }
         } catch (JMException e) {
-            throw new CacheException("JMX keeps the cache " + cache.getName() + ": " + e.getMessage(), e);
+            String problem = isShown ? "JMX does not take the cache " : "JMX keeps the cache ";
+            throw new CacheException(problem + cache.getName() + ": " + e.getMessage(), e);
         }
     }
 

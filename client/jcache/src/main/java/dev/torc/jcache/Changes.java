@@ -14,33 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Operations that depend on an entry's state. An operation finds the entry, decides, and writes it if it is still the
  * same; otherwise it begins again. Then the listeners hear of it.
+ *
+ * @param source whose entries they are, for the listeners
  */
-final class Changes<K, V> {
+record Changes<K, V>(
+        Cache<K, V> source,
+        Entries<K, V> entries,
+        Expiry expiry,
+        Customizations<K, V> customizations,
+        Listeners<K, V> listeners,
+        Counts counts) {
     /** How often an operation begins again because others have changed its entry. */
     private static final int ATTEMPTS_MAX = 1000;
-
-    private final Cache<K, V> source;
-    private final Entries<K, V> entries;
-    private final Expiry expiry;
-    private final Customizations<K, V> customizations;
-    private final Listeners<K, V> listeners;
-    private final Counts counts;
-
-    /** @param source whose entries they are, for the listeners */
-    Changes(
-            Cache<K, V> source,
-            Entries<K, V> entries,
-            Expiry expiry,
-            Customizations<K, V> customizations,
-            Listeners<K, V> listeners,
-            Counts counts) {
-        this.source = source;
-        this.entries = entries;
-        this.expiry = expiry;
-        this.customizations = customizations;
-        this.listeners = listeners;
-        this.counts = counts;
-    }
 
     /** What an operation has decided about an entry, and what it returns. */
     record Decision<V, R>(Fate fate, @Nullable V value, R result) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import javax.cache.Cache;
 import javax.cache.configuration.CompleteConfiguration;
+import javax.cache.configuration.Factory;
 import javax.cache.integration.CacheLoader;
 import javax.cache.integration.CacheLoaderException;
 import javax.cache.integration.CacheWriter;
@@ -22,17 +23,15 @@ final class Customizations<K, V> {
     private final boolean readThrough;
     private final boolean writeThrough;
 
-    @SuppressWarnings("unchecked") // A writer takes the cache's keys and values.
     Customizations(CompleteConfiguration<K, V> configuration) {
-        loader = configuration.getCacheLoaderFactory() == null
-                ? null
-                : configuration.getCacheLoaderFactory().create();
-        writer = configuration.getCacheWriterFactory() == null
-                ? null
-                : (CacheWriter<? super K, ? super V>)
-                        configuration.getCacheWriterFactory().create();
+        loader = create(configuration.getCacheLoaderFactory());
+        writer = create(configuration.getCacheWriterFactory());
         readThrough = configuration.isReadThrough();
         writeThrough = configuration.isWriteThrough();
+    }
+
+    static <T> @Nullable T create(@Nullable Factory<T> factory) {
+        return factory == null ? null : factory.create();
     }
 
     boolean loadsMisses() {

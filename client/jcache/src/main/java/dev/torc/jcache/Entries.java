@@ -14,15 +14,9 @@ import javax.cache.expiry.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The entries in the servers, with the specification's times and exceptions. */
-final class Entries<K, V> {
+record Entries<K, V>(Cache<K, V> cache) {
     /** A thousand years: an entry's time can be set to it, but not taken away. */
     private static final long ETERNITY_MS = 1000 * 365 * 86_400_000L;
-
-    private final Cache<K, V> cache;
-
-    Entries(Cache<K, V> cache) {
-        this.cache = cache;
-    }
 
     /** The value, perhaps from the near cache. */
     @Nullable V read(K key) {
@@ -39,17 +33,11 @@ final class Entries<K, V> {
     }
 
     void put(K key, V value, Duration expiry) {
-        call(() -> {
-            cache.put(key, value, options(expiry));
-            return true;
-        });
+        run(() -> cache.put(key, value, options(expiry)));
     }
 
     void putAll(Map<K, V> entries, Duration expiry) {
-        call(() -> {
-            cache.putAll(entries, options(expiry));
-            return true;
-        });
+        run(() -> cache.putAll(entries, options(expiry)));
     }
 
     /** Returns how many entries there were. */
@@ -78,10 +66,7 @@ final class Entries<K, V> {
 
     /** Removes all entries, in a time that does not depend on their number. */
     void clear() {
-        call(() -> {
-            cache.invalidateAll();
-            return true;
-        });
+        run(cache::invalidateAll);
     }
 
     /** The keys of all entries. The iterator holds no connection, so it need not be closed. */
@@ -101,6 +86,13 @@ final class Entries<K, V> {
 
     private static long millis(Duration expiry) {
         return expiry.isEternal() ? ETERNITY_MS : expiry.getTimeUnit().toMillis(expiry.getDurationAmount());
+    }
+
+    private static void run(Runnable call) {
+        call(() -> {
+            call.run();
+            return true;
+        });
     }
 
     private static <T extends @Nullable Object> T call(Supplier<T> call) {

@@ -5,7 +5,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
-import javax.cache.Cache;
 import javax.cache.Cache.Entry;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryIterator<K, V> implements Iterator<Entry<K, V>> {
     private static final int READ_AHEAD = 64;
 
-    private final Cache<K, V> cache;
+    private final TorcCache<K, V> cache;
     private final Entries<K, V> entries;
     private final Consumer<Entry<K, V>> returned;
     private final Iterator<K> keys;
@@ -21,7 +20,7 @@ final class EntryIterator<K, V> implements Iterator<Entry<K, V>> {
     private @Nullable K last;
 
     /** @param returned hears of each entry before the caller gets it */
-    EntryIterator(Cache<K, V> cache, Entries<K, V> entries, Consumer<Entry<K, V>> returned) {
+    EntryIterator(TorcCache<K, V> cache, Entries<K, V> entries, Consumer<Entry<K, V>> returned) {
         this.cache = cache;
         this.entries = entries;
         this.returned = returned;
@@ -44,9 +43,7 @@ final class EntryIterator<K, V> implements Iterator<Entry<K, V>> {
 
     @Override
     public Entry<K, V> next() {
-        if (cache.isClosed()) {
-            throw new IllegalStateException("The cache " + cache.getName() + " is closed");
-        }
+        cache.checkOpen();
         if (!hasNext()) {
             throw new NoSuchElementException();
         }

@@ -1,7 +1,5 @@
 package dev.torc.jcache;
 
-import static java.util.Objects.requireNonNull;
-
 import javax.cache.Cache;
 import javax.cache.event.CacheEntryEvent;
 import javax.cache.event.EventType;
@@ -49,9 +47,6 @@ final class Event<K, V> extends CacheEntryEvent<K, V> {
 
     @Override
     public <T> T unwrap(Class<T> type) {
-        if (type.isInstance(this)) {
-            return requireNonNull(type.cast(this));
-        }
-        throw new IllegalArgumentException("This is no " + type.getName());
+        return Pair.unwrap(this, type);
     }
 }

@@ -9,13 +9,7 @@ import javax.cache.expiry.ModifiedExpiryPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** The expiry policy of a cache. What a policy throws counts as its default, as the specification has it. */
-final class Expiry {
-    private final ExpiryPolicy policy;
-
-    Expiry(ExpiryPolicy policy) {
-        this.policy = policy;
-    }
-
+record Expiry(ExpiryPolicy policy) {
     /** Whether new and changed entries live for the same time, so that nobody has to know which an entry is. */
     boolean isSameForUpdate() {
         return policy.getClass() == ModifiedExpiryPolicy.class || policy.getClass() == EternalExpiryPolicy.class;

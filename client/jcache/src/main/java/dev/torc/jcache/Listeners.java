@@ -11,6 +11,7 @@ import javax.cache.event.CacheEntryListener;
 import javax.cache.event.CacheEntryListenerException;
 import javax.cache.event.CacheEntryRemovedListener;
 import javax.cache.event.CacheEntryUpdatedListener;
+import javax.cache.event.EventType;
 import org.jspecify.annotations.Nullable;
 
 /** The listeners of a cache in this process. */
@@ -35,9 +36,7 @@ final class Listeners<K, V> {
         registered.add(new Registered<>(
                 configuration,
                 configuration.getCacheEntryListenerFactory().create(),
-                configuration.getCacheEntryEventFilterFactory() == null
-                        ? null
-                        : configuration.getCacheEntryEventFilterFactory().create()));
+                Customizations.create(configuration.getCacheEntryEventFilterFactory())));
     }
 
     void remove(CacheEntryListenerConfiguration<K, V> configuration) {
@@ -93,27 +92,15 @@ final class Listeners<K, V> {
     @SuppressWarnings("unchecked") // A listener of the keys' and values' supertypes takes these events too.
     private static <K, V> void call(CacheEntryListener<? super K, ? super V> listener, Event<K, V> event) {
         List<CacheEntryEvent<? extends K, ? extends V>> events = List.of(event);
-        switch (event.getEventType()) {
-            case CREATED -> {
-                if (listener instanceof CacheEntryCreatedListener<?, ?> created) {
-                    ((CacheEntryCreatedListener<K, V>) created).onCreated(events);
-                }
-            }
-            case UPDATED -> {
-                if (listener instanceof CacheEntryUpdatedListener<?, ?> updated) {
-                    ((CacheEntryUpdatedListener<K, V>) updated).onUpdated(events);
-                }
-            }
-            case REMOVED -> {
-                if (listener instanceof CacheEntryRemovedListener<?, ?> removed) {
-                    ((CacheEntryRemovedListener<K, V>) removed).onRemoved(events);
-                }
-            }
-            case EXPIRED -> {
-                if (listener instanceof CacheEntryExpiredListener<?, ?> expired) {
-                    ((CacheEntryExpiredListener<K, V>) expired).onExpired(events);
-                }
-            }
+        EventType type = event.getEventType();
+        if (type == EventType.CREATED && listener instanceof CacheEntryCreatedListener<?, ?> created) {
+            ((CacheEntryCreatedListener<K, V>) created).onCreated(events);
+        } else if (type == EventType.UPDATED && listener instanceof CacheEntryUpdatedListener<?, ?> updated) {
+            ((CacheEntryUpdatedListener<K, V>) updated).onUpdated(events);
+        } else if (type == EventType.REMOVED && listener instanceof CacheEntryRemovedListener<?, ?> removed) {
+            ((CacheEntryRemovedListener<K, V>) removed).onRemoved(events);
+        } else if (type == EventType.EXPIRED && listener instanceof CacheEntryExpiredListener<?, ?> expired) {
+            ((CacheEntryExpiredListener<K, V>) expired).onExpired(events);
         }
     }
 }

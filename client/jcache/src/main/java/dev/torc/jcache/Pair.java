@@ -16,8 +16,13 @@ record Pair<K, V>(K key, V value) implements Cache.Entry<K, V> {
 
     @Override
     public <T> T unwrap(Class<T> type) {
-        if (type.isInstance(this)) {
-            return type.cast(this);
+        return unwrap(this, type);
+    }
+
+    /** Does the work of each {@code unwrap} in the specification. */
+    static <T> T unwrap(Object object, Class<T> type) {
+        if (type.isInstance(object)) {
+            return type.cast(object);
         }
         throw new IllegalArgumentException("This is no " + type.getName());
     }

@@ -80,9 +80,6 @@ final class ProcessedEntry<K, V> implements MutableEntry<K, V> {
 
     @Override
     public <T> T unwrap(Class<T> type) {
-        if (type.isInstance(this)) {
-            return requireNonNull(type.cast(this));
-        }
-        throw new IllegalArgumentException("This is no " + type.getName());
+        return Pair.unwrap(this, type);
     }
 }

@@ -413,21 +413,13 @@ final class TorcCache<K, V> implements Cache<K, V> {
 
     void showManagement(boolean show) {
         configuration.setManagementEnabled(show);
-        if (show) {
-            Beans.show(this, Beans.CONFIGURATION, new ConfigurationBean(configuration));
-        } else {
-            Beans.hide(this, Beans.CONFIGURATION);
-        }
+        Beans.show(this, Beans.CONFIGURATION, new ConfigurationBean(configuration), show);
     }
 
     void showStatistics(boolean show) {
         configuration.setStatisticsEnabled(show);
         counts.enable(show);
-        if (show) {
-            Beans.show(this, Beans.STATISTICS, counts);
-        } else {
-            Beans.hide(this, Beans.STATISTICS);
-        }
+        Beans.show(this, Beans.STATISTICS, counts, show);
     }
 
     @Override
@@ -451,15 +443,12 @@ final class TorcCache<K, V> implements Cache<K, V> {
 
     @Override
     public <T> T unwrap(Class<T> type) {
-        if (type.isInstance(this)) {
-            return requireNonNull(type.cast(this));
-        }
-        throw new IllegalArgumentException("This is no " + type.getName());
+        return Pair.unwrap(this, type);
     }
 
     // ---- checks
 
-    private void checkOpen() {
+    void checkOpen() {
         if (closed) {
             throw new IllegalStateException("The cache " + name + " is closed");
         }

@@ -102,13 +102,12 @@ final class TorcCacheManager implements CacheManager {
         checkOpen();
         requireNonNull(keyType, "keyType");
         requireNonNull(valueType, "valueType");
-        TorcCache<?, ?> cache = caches.get(requireNonNull(name, "name"));
-        if (cache == null) {
-            return null;
+        TorcCache<K, V> cache = getCache(name);
+        if (cache != null) {
+            checkType("keys", keyType, cache.configuration().getKeyType());
+            checkType("values", valueType, cache.configuration().getValueType());
         }
-        checkType("keys", keyType, cache.configuration().getKeyType());
-        checkType("values", valueType, cache.configuration().getValueType());
-        return cast(cache);
+        return cache;
     }
 
     private static void checkType(String what, Class<?> asked, Class<?> configured) {
@@ -119,15 +118,10 @@ final class TorcCacheManager implements CacheManager {
     }
 
     @Override
-    public <K, V> @Nullable Cache<K, V> getCache(String name) {
-        checkOpen();
-        TorcCache<?, ?> cache = caches.get(requireNonNull(name, "name"));
-        return cache == null ? null : cast(cache);
-    }
-
     @SuppressWarnings("unchecked") // The specification leaves the types to the caller.
-    private static <K, V> Cache<K, V> cast(TorcCache<?, ?> cache) {
-        return (Cache<K, V>) cache;
+    public <K, V> @Nullable TorcCache<K, V> getCache(String name) {
+        checkOpen();
+        return (TorcCache<K, V>) caches.get(requireNonNull(name, "name"));
     }
 
     @Override
@@ -139,8 +133,7 @@ final class TorcCacheManager implements CacheManager {
     /** Closes the cache and removes its entries for all processes, as the specification says. */
     @Override
     public synchronized void destroyCache(String name) {
-        checkOpen();
-        TorcCache<?, ?> cache = caches.get(requireNonNull(name, "name"));
+        TorcCache<?, ?> cache = getCache(name);
         if (cache != null) {
             cache.clear();
             cache.close();
@@ -153,8 +146,7 @@ final class TorcCacheManager implements CacheManager {
 
     @Override
     public void enableManagement(String name, boolean enabled) {
-        checkOpen();
-        TorcCache<?, ?> cache = caches.get(requireNonNull(name, "name"));
+        TorcCache<?, ?> cache = getCache(name);
         if (cache != null) {
             cache.showManagement(enabled);
         }
@@ -162,8 +154,7 @@ final class TorcCacheManager implements CacheManager {
 
     @Override
     public void enableStatistics(String name, boolean enabled) {
-        checkOpen();
-        TorcCache<?, ?> cache = caches.get(requireNonNull(name, "name"));
+        TorcCache<?, ?> cache = getCache(name);
         if (cache != null) {
             cache.showStatistics(enabled);
         }
@@ -192,14 +183,8 @@ final class TorcCacheManager implements CacheManager {
 
     @Override
     public <T> T unwrap(Class<T> type) {
-        if (type.isInstance(this)) {
-            return type.cast(this);
-        }
         Torc connection = torc;
-        if (type.isInstance(connection)) {
-            return type.cast(connection);
-        }
-        throw new IllegalArgumentException("This is no " + type.getName());
+        return Pair.unwrap(connection == null || type.isInstance(this) ? this : connection, type);
     }
 
     private void checkOpen() {
