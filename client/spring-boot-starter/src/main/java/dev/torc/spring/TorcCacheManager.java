@@ -9,6 +9,7 @@ import dev.torc.spring.TorcProperties.CacheSettings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -92,15 +93,9 @@ public final class TorcCacheManager implements CacheManager {
     }
 
     private <T> void set(String cache, Function<CacheSettings, @Nullable T> setting, Consumer<T> to) {
-        T value = setting(cache, setting);
-        if (value != null) {
-            to.accept(value);
-        }
-    }
-
-    private <T> @Nullable T setting(String cache, Function<CacheSettings, @Nullable T> setting) {
-        CacheSettings own = properties.getCaches().get(cache);
-        T value = own == null ? null : setting.apply(own);
-        return value == null ? setting.apply(properties.getDefaults()) : value;
+        Optional.ofNullable(properties.getCaches().get(cache))
+                .map(setting)
+                .or(() -> Optional.of(properties.getDefaults()).map(setting))
+                .ifPresent(to);
     }
 }
