@@ -68,6 +68,7 @@ public final class ProxyCommand extends TerminalCommand {
     private ProxyOptions options = new ProxyOptions();
 
     private String @Nullable [] typed;
+    private volatile List<Object> backends = List.of();
 
     /** Takes the command line as it was typed, with the names of its files of arguments. */
     public void typedAs(String... arguments) {
@@ -93,26 +94,23 @@ public final class ProxyCommand extends TerminalCommand {
             throw terminal.wrongOption("--config " + config + " and " + file + " (expected: one file)");
         }
         Path config = file == null ? this.config : file;
-        try {
-            options = ProxyFile.read(config, arguments());
-            ProxySettings settings = options.settings();
-            try (ProxyServer proxy = new ProxyServer(Version.current(), settings, options.source(settings))) {
-                Signals.on("HUP", () -> reload(proxy, config));
-                LOG.info(
-                        "The proxy accepts connections on port {}, pid {}",
-                        IntStream.of(proxy.port(), proxy.tlsPort(), proxy.memcachedPort())
-                                .filter(port -> port != 0)
-                                .findFirst()
-                                .orElse(0),
-                        ProcessHandle.current().pid());
-                stopped.await();
-                LOG.info("The proxy stops when its clients have their replies");
-                proxy.drain(DRAIN_MS);
-            }
-            return ExitCode.OK;
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        options = ProxyFile.read(config, arguments());
+        ProxySettings settings = options.settings();
+        backends = options.backends();
+        try (ProxyServer proxy = new ProxyServer(Version.current(), settings, options.source(settings))) {
+            Signals.on("HUP", () -> reload(proxy, config));
+            LOG.info(
+                    "The proxy accepts connections on port {}, pid {}",
+                    IntStream.of(proxy.port(), proxy.tlsPort(), proxy.memcachedPort())
+                            .filter(port -> port != 0)
+                            .findFirst()
+                            .orElse(0),
+                    ProcessHandle.current().pid());
+            stopped.await();
+            LOG.info("The proxy stops when its clients have their replies");
+            proxy.drain(DRAIN_MS);
         }
+        return ExitCode.OK;
     }
 
     /** Reads the configuration file and each {@code @FILE} again. If one has an error, nothing changes. */
@@ -121,9 +119,9 @@ public final class ProxyCommand extends TerminalCommand {
             ProxyOptions now = ProxyFile.read(config, arguments());
             ProxySettings settings = now.settings();
             Function<Consumer<Placement>, TopologySource> source = now.source(settings);
-            boolean moved = !now.backends().equals(options.backends());
-            proxy.reload(settings, moved ? source : null);
-            options = now;
+            List<Object> next = now.backends();
+            proxy.reload(settings, next.equals(backends) ? null : source);
+            backends = next;
             LOG.info("The configuration was read again");
         } catch (IOException | IllegalArgumentException e) {
             LOG.error("The configuration stays as it was: {}", ServerAddress.withoutLogins(Problem.of(e)));
