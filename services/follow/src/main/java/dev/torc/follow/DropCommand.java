@@ -40,8 +40,6 @@ final class DropCommand extends TerminalCommand {
             client.atAll(node -> node.ask("REGION", "MARKS", source, "DROP"));
             terminal.println("The cache has no figure for " + source + " any more.");
             return ExitCode.OK;
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
         }
     }
 }

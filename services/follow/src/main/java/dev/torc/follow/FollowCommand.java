@@ -97,22 +97,18 @@ public final class FollowCommand extends TerminalCommand {
         }
         requireWithin("--replay-seconds", replaySeconds, 0, REPLAY_SECONDS_MAX);
         requireOneSource();
-        try {
-            Cluster cluster = server.cluster();
-            if (kafka.isGiven()) {
-                DebeziumSource.Options options = kafka.options(database);
-                List<Rule> rules = RulesFile.read(rulesFile);
-                FollowStatus status = new FollowStatus(options.name());
-                return follow(new DebeziumSource(options, rules, status), rules, cluster, status);
-            }
-            Database postgres = database.database();
+        Cluster cluster = server.cluster();
+        if (kafka.isGiven()) {
+            DebeziumSource.Options options = kafka.options(database);
             List<Rule> rules = RulesFile.read(rulesFile);
-            String name = database.name(postgres.name());
-            FollowStatus status = new FollowStatus(name);
-            return follow(postgres(postgres, name, rules, status), rules, cluster, status);
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+            FollowStatus status = new FollowStatus(options.name());
+            return follow(new DebeziumSource(options, rules, status), rules, cluster, status);
         }
+        Database postgres = database.database();
+        List<Rule> rules = RulesFile.read(rulesFile);
+        String name = database.name(postgres.name());
+        FollowStatus status = new FollowStatus(name);
+        return follow(postgres(postgres, name, rules, status), rules, cluster, status);
     }
 
     private void requireOneSource() {

@@ -40,23 +40,19 @@ final class InitCommand extends TerminalCommand {
                 .filter(each -> each.name().equalsIgnoreCase(form))
                 .findFirst()
                 .orElseThrow(() -> terminal.wrongOption("--as " + form + " (expected: keys, caches or spring)"));
-        try {
-            Database postgres = database.database();
-            Proposal proposal = new Proposal(tables(postgres), chosen);
-            if (!proposal.hasRules()) {
-                List<String> reasons = proposal.yaml()
-                        .lines()
-                        .dropWhile(line -> !line.isEmpty())
-                        .filter(line -> !line.isEmpty())
-                        .map(line -> "\n  " + line.substring("# ".length()))
-                        .toList();
-                throw new IOException(postgres + " has no table for a rule" + String.join("", reasons));
-            }
-            terminal.out().print(proposal.yaml());
-            return ExitCode.OK;
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        Database postgres = database.database();
+        Proposal proposal = new Proposal(tables(postgres), chosen);
+        if (!proposal.hasRules()) {
+            List<String> reasons = proposal.yaml()
+                    .lines()
+                    .dropWhile(line -> !line.isEmpty())
+                    .filter(line -> !line.isEmpty())
+                    .map(line -> "\n  " + line.substring("# ".length()))
+                    .toList();
+            throw new IOException(postgres + " has no table for a rule" + String.join("", reasons));
         }
+        terminal.out().print(proposal.yaml());
+        return ExitCode.OK;
     }
 
     private List<Table> tables(Database postgres) throws IOException {

@@ -78,16 +78,12 @@ final class InspectCommand extends TerminalCommand {
         if (grace.compareTo(GRACE_MAX) > 0) {
             throw terminal.wrongOption("--grace is too long (expected: at most 1h)");
         }
-        try {
-            List<Rule> rules = RulesFile.read(rulesFile);
-            if (rules.stream().noneMatch(InspectCommand::canBeInspected)) {
-                throw new IOException(rulesFile + " has no rule with keys and a query (expected: a field like query:"
-                        + " \"SELECT name, price FROM products WHERE id = {id}\")");
-            }
-            return conclude(rules, inspect(rules, server.cluster()));
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        List<Rule> rules = RulesFile.read(rulesFile);
+        if (rules.stream().noneMatch(InspectCommand::canBeInspected)) {
+            throw new IOException(rulesFile + " has no rule with keys and a query (expected: a field like query:"
+                    + " \"SELECT name, price FROM products WHERE id = {id}\")");
         }
+        return conclude(rules, inspect(rules, server.cluster()));
     }
 
     private static boolean canBeInspected(Rule rule) {

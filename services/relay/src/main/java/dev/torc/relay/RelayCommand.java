@@ -98,8 +98,6 @@ public final class RelayCommand extends TerminalCommand {
                 terminal.println("Stopped: " + relay.traffic().line());
             }
             return ExitCode.OK;
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -151,12 +151,7 @@ public final class BenchCommand extends TerminalCommand {
 
     @Override
     protected int work() throws IOException {
-        LoadPlan plan;
-        try {
-            plan = plan();
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
-        }
+        LoadPlan plan = plan();
         try (LoadRun run = new LoadRun(plan, terminal.progress());
                 Interruption _ = new Interruption(run::stop)) {
             LoadReport report = new LoadReport(plan, run.run());

@@ -100,13 +100,9 @@ public final class ReplayCommand extends TerminalCommand {
 
     @Override
     protected int work() throws IOException {
-        try {
-            ReplayPlan plan = plan();
-            try (Workload workload = source.open()) {
-                return model.isWanted() ? predict(plan, workload) : play(plan, workload);
-            }
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption(String.valueOf(e.getMessage()));
+        ReplayPlan plan = plan();
+        try (Workload workload = source.open()) {
+            return model.isWanted() ? predict(plan, workload) : play(plan, workload);
         }
     }
 
