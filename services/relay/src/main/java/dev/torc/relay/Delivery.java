@@ -64,8 +64,7 @@ final class Delivery {
     }
 
     /** Has all shards forget slots. Returns the error if they must be asked again. */
-    @Nullable
-    String forget(Event.Forget slots) throws IOException {
+    @Nullable String forget(Event.Forget slots) throws IOException {
         if (slots.reason() == Reason.FAMILY && !asksForOlderNode()) {
             return null; // the nodes end the family by its tags
         }

@@ -122,8 +122,7 @@ final class NodeWatch implements AutoCloseable {
                 figures != null && figures.at() >= unixMillis ? figures : null);
     }
 
-    @Nullable
-    Figures newest() {
+    @Nullable Figures newest() {
         return newest;
     }
 

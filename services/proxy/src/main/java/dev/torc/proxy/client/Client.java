@@ -125,8 +125,7 @@ class Client implements ConnectionHandler {
     }
 
     /** Returns the user of the nodes that the client has logged in as; null for a tenant of the proxy's own. */
-    @Nullable
-    User user() {
+    @Nullable User user() {
         Tenant tenant = state.tenant();
         return tenant == null ? null : tenant.user();
     }

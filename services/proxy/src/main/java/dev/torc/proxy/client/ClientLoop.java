@@ -206,8 +206,7 @@ public final class ClientLoop {
     }
 
     /** Returns the loop's hot keys, or null if the proxy keeps none. */
-    @Nullable
-    HotKeys hotKeys() {
+    @Nullable HotKeys hotKeys() {
         return hotKeys;
     }
 

@@ -308,8 +308,7 @@ final class Dispatcher {
     }
 
     /** Sends a request once more. Returns null, or the reason why it cannot be sent now. */
-    @Nullable
-    String sendAgain(Client client, ClientRequest request) {
+    @Nullable String sendAgain(Client client, ClientRequest request) {
         BlockingCommand blocking = request.blocking;
         if (request.asking || blocking != null) {
             int asking = request.asking ? 1 : 0;
@@ -341,8 +340,7 @@ final class Dispatcher {
     }
 
     /** Returns the server that answers while a request's own server cannot be reached; null if there is none. */
-    @Nullable
-    NodeAddress standIn(ClientRequest request) {
+    @Nullable NodeAddress standIn(ClientRequest request) {
         return request.address() == 0 ? null : standIn(request, request.address());
     }
 

@@ -33,8 +33,7 @@ final class TrackedLink {
     }
 
     /** Returns the open connection, or null if there is none at the moment. */
-    @Nullable
-    NodeLink get(long nowNs) {
+    @Nullable NodeLink get(long nowNs) {
         NodeLink open = link;
         if (open != null && open.isUsable()) {
             return open;

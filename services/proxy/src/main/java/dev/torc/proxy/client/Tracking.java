@@ -195,8 +195,7 @@ final class Tracking {
     // ---- connections
 
     /** Returns the client's connection to a node, or null if it cannot be opened now. */
-    @Nullable
-    NodeLink link(NodeAddress node) {
+    @Nullable NodeLink link(NodeAddress node) {
         NodeLink known = links.get(node);
         if (known != null && known.isUsable()) {
             return known;

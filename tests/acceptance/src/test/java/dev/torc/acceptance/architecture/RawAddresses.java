@@ -47,7 +47,7 @@ final class RawAddresses {
             # The JDK's CRC32C takes a buffer.
             journal.Checksum tier.Entry
             # The load generator passes its sockets' buffers to the protocol's code.
-            load.traffic.Routes load.wire.RespCounter
+            load.traffic.Routes load.wire.ReplyCounter
             """);
 
     static final Pattern MEMORY = Pattern.compile("dev.torc.memory.Memory\\.\\w+");

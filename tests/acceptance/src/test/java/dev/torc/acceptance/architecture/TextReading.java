@@ -26,6 +26,7 @@ final class TextReading {
             entry("dev.torc.replay.trace.TraceLines", "unpacks gzip, and hands the text to TextStream"),
             entry("dev.torc.relay.KafkaProperties", "parses the lines of a TextFile"),
             entry("dev.torc.server.FileRewrite", "bytes that it puts back if the disk is full"),
+            entry("dev.torc.console.http.JsonReader", "the body of an HTTP message"),
             entry("dev.torc.objects.FolderStore", OWN),
             entry("dev.torc.coordination.EmbeddedZooKeeper", OWN),
             entry("dev.torc.member.NodeId", OWN),

@@ -43,8 +43,7 @@ public final class MetaFlags {
     }
 
     /** Reads the words from the first flag on. Returns the error to reply, or null. */
-    @Nullable
-    String read(int from) {
+    @Nullable String read(int from) {
         clear();
         first = from;
         for (int i = from; i < words.count(); i++) {

@@ -162,8 +162,7 @@ final class NettyLoop extends AbstractLoop {
     }
 
     /** Returns who answers this loop's clients in place of their handlers; null if the loop itself runs. */
-    @Nullable
-    AttendedInput attended() {
+    @Nullable AttendedInput attended() {
         return attended;
     }
 

@@ -33,20 +33,17 @@ public final class ChangedKeys {
     }
 
     /** Returns the client whose command this thread runs, or null. */
-    @Nullable
-    Client client() {
+    @Nullable Client client() {
         return client;
     }
 
     /** Returns the command that this thread runs, or null. */
-    @Nullable
-    CommandSpec command() {
+    @Nullable CommandSpec command() {
         return command;
     }
 
     /** Begins a command, perhaps one of a transaction. Returns the client of the outer command, for {@link #end}. */
-    @Nullable
-    Client begin(Client of, CommandSpec spec) {
+    @Nullable Client begin(Client of, CommandSpec spec) {
         Client outer = client;
         client = of;
         command = spec;

@@ -26,8 +26,7 @@ public final class KeyInterest {
     final byte[] name;
 
     /** The next key with the same hash. */
-    @Nullable
-    KeyInterest next;
+    @Nullable KeyInterest next;
 
     /** How many clients watch the key. */
     int watchers;
@@ -63,8 +62,7 @@ public final class KeyInterest {
     }
 
     /** Returns the observer of an owner, or null. */
-    @Nullable
-    KeyObserver observer(Object owner) {
+    @Nullable KeyObserver observer(Object owner) {
         return observers.get(owner);
     }
 

@@ -80,8 +80,7 @@ final class StampRecords {
      *
      * @param only names of the elements to read; null for all
      */
-    @Nullable
-    KeyState read(Partition partition, Key key, long nowMs, @Nullable Set<String> only) {
+    @Nullable KeyState read(Partition partition, Key key, long nowMs, @Nullable Set<String> only) {
         long record = partition.find(db, key, nowMs, Access.OBSERVE);
         if (record == 0) {
             return null;
@@ -105,8 +104,7 @@ final class StampRecords {
      *
      * @param record the key's record now, or 0
      */
-    @Nullable
-    KeyState current(Partition partition, Key key, long record, Set<String> only, long nowMs) {
+    @Nullable KeyState current(Partition partition, Key key, long record, Set<String> only, long nowMs) {
         KeyState known = read(partition, key, nowMs, only);
         if (known == null) {
             return null;

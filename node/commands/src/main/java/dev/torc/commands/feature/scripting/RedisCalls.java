@@ -54,8 +54,7 @@ final class RedisCalls {
     }
 
     /** {@code redis.call}: an error reply becomes an error, which ends the script unless it is caught. */
-    @Nullable
-    Object call(Arguments args) {
+    @Nullable Object call(Arguments args) {
         Object reply = run(args);
         if (reply instanceof LuaTable table && table.get(ReplyReader.ERROR) != null) {
             throw new CommandError(table);
@@ -64,8 +63,7 @@ final class RedisCalls {
     }
 
     /** {@code redis.pcall} */
-    @Nullable
-    Object protectedCall(Arguments args) {
+    @Nullable Object protectedCall(Arguments args) {
         try {
             return run(args);
         } catch (CommandError e) {

@@ -35,8 +35,7 @@ final class ReplyReader {
     }
 
     /** Reads the complete reply in the output. The output is empty afterwards, even if the script's memory ran out. */
-    @Nullable
-    Object read() {
+    @Nullable Object read() {
         at = 0;
         end = 0;
         pieceStart = 0;

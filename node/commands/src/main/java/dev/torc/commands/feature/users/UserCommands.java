@@ -298,8 +298,7 @@ public final class UserCommands {
             throw new CommandException(
                     "ERR wrong number of arguments for '" + spec.fullName().toLowerCase(Locale.ROOT) + "' command");
         }
-        @Nullable
-        String refusal = new RightsCheck(call.server(), unlogged -> "").dryRun(user, spec, command, call.db());
+        @Nullable String refusal = new RightsCheck(call.server(), unlogged -> "").dryRun(user, spec, command, call.db());
         if (refusal == null) {
             call.reply().ok();
         } else {
