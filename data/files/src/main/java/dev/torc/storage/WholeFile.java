@@ -54,7 +54,11 @@ public final class WholeFile {
             channel.force(true);
         }
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        // The new name must outlive a power failure too.
+        syncName(file);
+    }
+
+    /** Makes a file's new name outlive a power failure. */
+    public static void syncName(Path file) throws IOException {
         try (FileChannel names = FileChannel.open(file.resolveSibling("."))) {
             names.force(true);
         }
