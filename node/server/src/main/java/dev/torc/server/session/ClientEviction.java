@@ -116,7 +116,7 @@ public final class ClientEviction {
         }
     }
 
-    /** Notes that a client's buffers are free. */
+    /** Notes that a client's buffers are free. The client must have left the server's list before. */
     void closed(Client client) {
         Long bytes = leaving.remove(client);
         if (bytes != null) {
@@ -129,6 +129,9 @@ public final class ClientEviction {
         long bytes = connection.queryCapacity() + connection.outputCapacity() + connection.transportBytes();
         leaving.put(client, bytes);
         budget.leaves(bytes);
+        if (server.clients().get(client.id()) == null) {
+            closed(client); // its loop may have reported the end before the entry was there
+        }
         connection.kill();
     }
 

@@ -561,11 +561,11 @@ class Session implements ConnectionHandler, ClientConnection {
         context.sessions.remove(this);
         countTransport(0);
         context.budget.count(-Client.OBJECT_BYTES);
-        context.eviction.closed(client);
         context.server.forget(client);
         context.server.pause().forget(client);
         context.server.waitingForRoom().forget(client);
         context.server.clients().remove(client);
+        context.eviction.closed(client);
         context.server.replication().forget(client);
         Cluster cluster = context.server.cluster();
         if (cluster != null) {
