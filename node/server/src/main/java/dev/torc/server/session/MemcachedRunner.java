@@ -106,9 +106,10 @@ final class MemcachedRunner {
         state.flushIfDue(server, atMs);
     }
 
-    void end(int ran) {
+    void end(int ran, long arrivedNs) {
         long endNs = server.nanoTime();
         stats.endBatch(endNs - startNs);
+        stats.traffic().served(arrivedNs, startNs, endNs);
         if (stats.timesFlush()) {
             stats.flushBegins(endNs);
         }

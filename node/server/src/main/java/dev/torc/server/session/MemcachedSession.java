@@ -68,7 +68,7 @@ final class MemcachedSession extends Session {
                 break;
             }
         }
-        runner.end(ran);
+        runner.end(ran, arrivedNs);
         return done;
     }
 }

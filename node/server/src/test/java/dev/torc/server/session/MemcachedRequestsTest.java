@@ -89,4 +89,12 @@ class MemcachedRequestsTest {
         }
         assertThat(ask("stats cachedump 1 0").length()).isBetween(2_000_000, 2_100_000);
     }
+
+    @Test
+    void requestsCountAsWorkOfTheLoop() throws IOException {
+        ask("get a");
+        try (TestClient operator = server.connect()) {
+            assertThat(Long.parseLong(operator.info("eventloop_cycles"))).isPositive();
+        }
+    }
 }
