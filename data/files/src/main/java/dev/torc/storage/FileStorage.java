@@ -223,6 +223,7 @@ public final class FileStorage implements Storage {
             Path unfinished = directory.resolve(second + ".tmp");
             try {
                 Files.copy(directory.resolve(name), unfinished, StandardCopyOption.REPLACE_EXISTING);
+                sync(unfinished);
                 Files.move(unfinished, link, StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException failure) {
                 Files.deleteIfExists(unfinished);
@@ -238,7 +239,11 @@ public final class FileStorage implements Storage {
 
     @Override
     public void syncDirectory() throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        sync(directory);
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
