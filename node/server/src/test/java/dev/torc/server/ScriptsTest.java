@@ -324,4 +324,21 @@ class ScriptsTest extends PersistenceFixture {
                     .hasSize(2);
         }
     }
+
+    @Test
+    void aReplyThatIsTooLongBesideABusyScriptBecomesAnError() throws Exception {
+        try (RunningServer server = new RunningServer("busy-reply-threshold 10", "event-loops 1");
+                TestClient runner = server.connect();
+                TestClient killer = server.connect()) {
+            String name = "f".repeat(70_000);
+            String library = "#!lua name=l\nredis.register_function('" + name + "', function() while true do end end)";
+            runner.send("*3\r\n$8\r\nfunction\r\n$4\r\nload\r\n$" + library.length() + "\r\n" + library + "\r\n");
+            assertThat(runner.reply()).isEqualTo("l");
+            runner.send("*3\r\n$5\r\nfcall\r\n$70000\r\n" + name + "\r\n$1\r\n0\r\n");
+            awaitBusy(killer);
+            killer.send("function stats\r\nfunction kill\r\n");
+            assertThat(killer.reply()).startsWith("-BUSY");
+            assertThat(killer.reply()).isEqualTo("+OK");
+        }
+    }
 }

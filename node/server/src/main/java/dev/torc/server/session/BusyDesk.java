@@ -11,6 +11,7 @@ import dev.torc.commands.execution.Dispatcher;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.stats.LoopStats;
+import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
@@ -33,7 +34,11 @@ final class BusyDesk implements Attendant {
 
     private static final Set<String> ENDING_TRANSACTION = Set.of("exec", "discard");
 
+    /** Room for one reply. A transport must send the replies at once, so BUSY takes the place of a longer one. */
     private static final int REPLY_BYTES = 64 << 10;
+
+    /** Bytes of replies after which the rest of a pipeline waits for the next round. */
+    private static final int ROUND_BYTES = 32 << 10;
 
     private final ServerState server;
     private final Requests requests = new Requests(1);
@@ -41,12 +46,12 @@ final class BusyDesk implements Attendant {
     private final Call call;
     private final Reply reply;
     private final Dispatcher dispatcher;
-    private final NativeBuffer replies = NativeBuffer.permanent(REPLY_BYTES);
+    private final NativeBuffer oneReply = NativeBuffer.permanent(REPLY_BYTES);
+    private final NativeBuffer replies = NativeBuffer.permanent(ROUND_BYTES + REPLY_BYTES);
 
     /** Watches that clients have ended. Removing them from their keys needs locks that the script may hold. */
     private final Queue<WatchedKeys> endedWatches = new ConcurrentLinkedQueue<>();
 
-    private long replyAddress;
     private int replyLength;
 
     BusyDesk(ServerState server) {
@@ -63,26 +68,37 @@ final class BusyDesk implements Attendant {
             return 0;
         }
         Client client = session.client();
-        Output output = new Output(session.memory());
-        output.attach(replies.address(), REPLY_BYTES);
-        reply.begin(output, client.protocol());
+        replyLength = 0;
         int done = 0;
-        // Only replies that fit into the buffer are sent, so the rest of a long pipeline waits.
-        while (done < length && !client.closeAfterReply() && output.pendingBytes() < REPLY_BYTES / 2) {
+        while (done < length && !client.closeAfterReply() && replyLength < ROUND_BYTES) {
             RequestParser.Outcome outcome =
                     parser.parse(address + done, length - done, new PartialRequest(), RequestLimits.DEFAULT, 1);
             if (requests.commands() == 0 || outcome == RequestParser.Outcome.PROTOCOL_ERROR) {
                 break; // the loop goes on with it
             }
             call.arguments(requests.addresses(), requests.lengths(), requests.first(0), requests.count(0));
+            Output output = beginReply(session);
             answer(client);
+            if (output.overflowed()) {
+                output = beginReply(session);
+                reply.error(RunningScripts.of(server).busyError());
+            }
+            int bytes = output.pieceLength();
+            if (bytes > 0) {
+                Memory.copy(output.pieceAddress(), replies.address() + replyLength, bytes);
+                replyLength += bytes;
+            }
             done += requests.end(0);
         }
-        replyLength = output.pieceLength();
-        replyAddress = replyLength == 0 ? 0 : output.pieceAddress();
-        output.sent(replyLength);
-        output.detach();
         return done;
+    }
+
+    private Output beginReply(Session session) {
+        Output output = new Output(session.memory());
+        output.attach(oneReply.address(), REPLY_BYTES);
+        output.limitPending(0); // the output must not grow: the session's memory belongs to the loop's thread
+        reply.begin(output, session.client().protocol());
+        return output;
     }
 
     private void answer(Client client) {
@@ -132,7 +148,7 @@ final class BusyDesk implements Attendant {
 
     @Override
     public long replyAddress() {
-        return replyAddress;
+        return replies.address();
     }
 
     @Override
