@@ -77,6 +77,7 @@ final class SlotFetch implements Runnable {
     private final SourcePatterns patterns = new SourcePatterns();
 
     private volatile boolean stopped;
+    private volatile @Nullable Thread thread;
     private volatile @Nullable Socket socket;
     private String problem = "";
     private boolean isFull;
@@ -116,6 +117,7 @@ final class SlotFetch implements Runnable {
     void stop() {
         stopped = true;
         Connector.close(socket);
+        LockSupport.unpark(thread);
     }
 
     private SlotSet writable() {
@@ -124,6 +126,7 @@ final class SlotFetch implements Runnable {
 
     @Override
     public void run() {
+        thread = Thread.currentThread();
         long pauseMs = PAUSE_MIN_MS;
         try (SlotWriter mine = new SlotWriter(keyspace, log, this::writable)) {
             writer = mine;

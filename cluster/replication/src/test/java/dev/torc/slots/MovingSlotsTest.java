@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -391,5 +392,24 @@ class MovingSlotsTest {
         MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
         BigInteger number = new BigInteger(1, sha1.digest(sha1.digest(new byte[4])));
         return digest.signum() == 0 ? digest : digest.xor(number);
+    }
+
+    @Test
+    void aFetchThatWaitsForRoomEndsWithItsMove() throws Exception {
+        try (TwoShards shards = new TwoShards(directory)) {
+            ask(shards, 0, "set bar source");
+            ask(shards, 1, "config set maxmemory-policy noeviction maxmemory 1");
+            shards.begin(SLOT_OF_BAR, 1);
+            awaitTrue(() -> shards.copiesBegun(1) > 0 && aFetchPauses());
+
+            shards.withdraw(1);
+
+            await().atMost(Duration.ofSeconds(8)).until(() -> !aFetchPauses());
+        }
+    }
+
+    private static boolean aFetchPauses() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(thread -> LockSupport.getBlocker(thread) instanceof SlotFetch);
     }
 }
