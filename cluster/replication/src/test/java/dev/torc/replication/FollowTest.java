@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
 import dev.torc.server.TestClient;
+import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -427,5 +428,23 @@ class FollowTest {
         first.ask("set a 1");
 
         awaitTrue(() -> third.ask("get a").equals("1"));
+    }
+
+    @Test
+    void aForcedFailoverLosesNoWrite() throws IOException {
+        Node old = node();
+        Node next = replicaOf(old);
+        Keyspace lagging = next.server().state().keyspace();
+        lagging.lockAll();
+        try {
+            old.ask("set a 1");
+            old.ask("failover to 127.0.0.1 " + next.port + " force timeout 1");
+            awaitTrue(() -> old.info("role").equals("slave"));
+        } finally {
+            lagging.unlockAll();
+        }
+
+        awaitTrue(old::isLinked);
+        assertThat(next.ask("incr a")).isEqualTo(":2");
     }
 }
