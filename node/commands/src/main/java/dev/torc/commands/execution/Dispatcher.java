@@ -107,7 +107,7 @@ public final class Dispatcher {
                 }
             }
             admission.releaseRoom();
-            if (verdict == Admission.Verdict.POSTPONED) {
+            if (verdict == Admission.Verdict.POSTPONED || client.postponed()) {
                 reply.output().resume();
                 return;
             }
@@ -199,7 +199,7 @@ public final class Dispatcher {
         Client.ReplyMode now = client.replyMode();
         if (now == Client.ReplyMode.SKIP_NEXT) {
             client.replyMode(Client.ReplyMode.SKIP);
-        } else if (now == Client.ReplyMode.SKIP && before == Client.ReplyMode.SKIP && !client.postponed()) {
+        } else if (now == Client.ReplyMode.SKIP && before == Client.ReplyMode.SKIP) {
             client.replyMode(Client.ReplyMode.ON);
         }
         reply.output().resume();

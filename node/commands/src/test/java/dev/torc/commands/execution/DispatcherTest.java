@@ -26,4 +26,20 @@ class DispatcherTest {
             assertThat(commands.run("get", "next")).isEqualTo("+OK\r\n");
         }
     }
+
+    @Test
+    void aCommandStopsAwaitingAValueThatAlwaysLeavesAgain() {
+        CommandRegistry registry = CommandRegistry.builder()
+                .on("get", call -> {
+                    call.client().postponed(call.client().mayAwaitValues());
+                    call.reply().ok();
+                })
+                .build();
+        try (CommandFixture commands = new CommandFixture(registry)) {
+            for (int attempt = 1; attempt <= 8; attempt++) {
+                commands.client().postponed(false);
+                assertThat(commands.run("get", "k")).isEqualTo(attempt % 4 == 0 ? "+OK\r\n" : "");
+            }
+        }
+    }
 }
