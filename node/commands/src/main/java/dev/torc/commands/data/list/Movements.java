@@ -80,8 +80,9 @@ final class Movements {
         try (NativeBuffer large = length <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(length)) {
             long copy = large == null ? call.scratch() : large.address();
             Memory.copy(list.name(entry), copy, length);
-            list.cut(position, 1);
+            // Adding comes first, so that the element stays if memory runs out.
             list.insert(toLeft ? 0 : list.count(), copy, length);
+            list.cut(toLeft ? position + 1 : position, 1);
         }
     }
 }
