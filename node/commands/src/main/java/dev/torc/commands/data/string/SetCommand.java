@@ -75,12 +75,7 @@ final class SetCommand {
     /** @param kept the old extension, of which parts stay that the options do not replace; 0 if there is none */
     private static void storeExtended(
             Call call, long options, long kept, long freshUntilMs, long expireAtMs, long lastInvalidation) {
-        Extension extension = new Extension().read(kept).unique(0);
-        int flags = Options.has(options, Options.KEEP_FLAGS) ? extension.flags() : 0;
-        if (!Options.has(options, Options.KEEP_TTL)) {
-            extension.clear();
-        }
-        extension.flags(flags);
+        Extension extension = keptParts(kept, options);
         if (Options.has(options, Options.FRESH)) {
             extension.freshUntilMs(freshUntilMs);
         }
@@ -88,15 +83,30 @@ final class SetCommand {
             Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), extension);
             extension.retag(lastInvalidation);
         }
-        Key key = call.key();
+        store(call, call.key(), 2, expireAtMs, extension);
+    }
+
+    /** Returns what KEEPTTL and KEEPFLAGS leave of a key's old extension, which may be 0. */
+    static Extension keptParts(long old, long options) {
+        Extension extension = new Extension().read(old).unique(0);
+        int flags = Options.has(options, Options.KEEP_FLAGS) ? extension.flags() : 0;
+        if (!Options.has(options, Options.KEEP_TTL)) {
+            extension.clear();
+        }
+        extension.flags(flags);
+        return extension;
+    }
+
+    /** Stores argument {@code i} as the key's value, with an extension. */
+    static void store(Call call, Key key, int i, long expireAtMs, Extension extension) {
         call.partition(key)
                 .setExtended(
                         call.db(),
                         key,
                         Record.STRING,
                         0,
-                        call.address(2),
-                        call.length(2),
+                        call.address(i),
+                        call.length(i),
                         expireAtMs,
                         extension.write(call.scratch()),
                         call.nowMs());

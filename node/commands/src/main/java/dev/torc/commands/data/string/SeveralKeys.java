@@ -61,7 +61,13 @@ final class SeveralKeys {
         for (int i = 2; i < end && mayStore; i += 2) {
             Key key = call.key(i);
             long old = Options.has(options, Options.KEEP_TTL) ? call.findKey(key, Access.PEEK) : 0;
-            StringCommands.store(call, key, i + 1, old == 0 ? expireAtMs : Record.expireAtMs(old, Record.layout(old)));
+            long until = old == 0 ? expireAtMs : Record.expireAtMs(old, Record.layout(old));
+            long kept = old == 0 ? 0 : Record.extension(old, Record.layout(old));
+            if (kept == 0) {
+                StringCommands.store(call, key, i + 1, until);
+            } else {
+                SetCommand.store(call, key, i + 1, until, SetCommand.keptParts(kept, options));
+            }
         }
         call.reply().integer(mayStore ? 1 : 0);
     }
