@@ -122,6 +122,9 @@ final class Dumps {
         if (!call.isRepeated() && !DumpPayload.isIntact(call.address(3), call.length(3))) {
             throw new CommandException(KeyErrors.BAD_DUMP);
         }
+        if (!options.absoluteTtl && ttl > Long.MAX_VALUE - call.nowMs()) {
+            throw new CommandException(Errors.badExpireTime(call.spec().fullName()));
+        }
         long expireAtMs = ttl == 0 ? Record.NEVER : options.absoluteTtl ? ttl : ttl + call.nowMs();
         try {
             RdbReader reader = new RdbReader();
