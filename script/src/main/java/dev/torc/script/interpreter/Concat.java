@@ -4,7 +4,6 @@ import dev.torc.script.syntax.Expression;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.Values;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,56 +24,47 @@ final class Concat extends Node {
     @Override
     @Nullable Object eval(Frame frame) {
         @Nullable Object[] values = new Object[operands.length];
-        long length = 0;
-        boolean allTexts = true;
         for (int i = 0; i < values.length; i++) {
-            Object value = operands[i].eval(frame);
-            if (value instanceof Double number) {
-                value = Values.textOf(number);
-            }
-            values[i] = value;
-            if (value instanceof LuaString text) {
-                length += text.length();
-            } else {
-                allTexts = false;
-            }
+            values[i] = operands[i].eval(frame);
         }
-        return allTexts ? join(frame.lua, values, 0, length) : fromTheRight(frame, values);
+        return fromTheRight(frame, values);
     }
 
-    /** Joins values from the right, as Lua does. Neighbouring texts are joined in one step. */
+    /** Joins values from the right, as Lua does. Neighbouring texts and numbers are joined in one step. */
     private @Nullable Object fromTheRight(Frame frame, @Nullable Object[] values) {
         int last = values.length - 1;
         while (last > 0) {
-            if (values[last - 1] instanceof LuaString && values[last] instanceof LuaString text) {
-                int first = last;
-                long length = text.length();
-                while (first > 0 && values[first - 1] instanceof LuaString before) {
-                    length += before.length();
-                    first--;
-                }
-                values[first] = join(frame.lua, Arrays.copyOf(values, last + 1), first, length);
+            int first = last + 1;
+            while (first > 0 && (values[first - 1] instanceof LuaString || values[first - 1] instanceof Double)) {
+                first--;
+            }
+            if (first < last) {
+                values[first] = join(frame.lua, values, first, last);
                 last = first;
             } else {
                 values[last - 1] = Metamethods.concat(
                         frame.lua, values[last - 1], values[last], site, names.get(last - 1), names.get(last));
-                if (values[last - 1] instanceof Double number) {
-                    values[last - 1] = last == 1 ? number : Values.textOf(number);
-                }
                 last--;
             }
         }
         return values[0];
     }
 
-    private LuaString join(LuaState lua, @Nullable Object[] texts, int from, long length) {
+    private LuaString join(LuaState lua, @Nullable Object[] texts, int first, int last) {
+        long length = 0;
+        for (int i = first; i <= last; i++) {
+            if (texts[i] instanceof Double number) {
+                texts[i] = Values.textOf(number);
+            }
+            length += texts[i] instanceof LuaString text ? text.length() : 0;
+        }
         if (length > MAX_LENGTH) {
             throw site.error("string length overflow");
         }
         lua.allocate(length + 32);
         byte[] all = new byte[(int) length];
         int end = 0;
-        for (int i = from; i < texts.length; i++) {
+        for (int i = first; i <= last; i++) {
             if (texts[i] instanceof LuaString text) {
                 byte[] bytes = text.bytes();
                 System.arraycopy(bytes, 0, all, end, bytes.length);

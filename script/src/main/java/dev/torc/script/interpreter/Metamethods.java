@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class Metamethods {
     private static final LuaString INDEX = LuaString.of("__index");
     private static final LuaString NEW_INDEX = LuaString.of("__newindex");
-    private static final LuaString CALL = LuaString.of("__call");
     private static final LuaString CONCAT = LuaString.of("__concat");
     private static final LuaString LENGTH = LuaString.of("__len");
     private static final LuaString EQUAL = LuaString.of("__eq");
@@ -27,15 +26,8 @@ final class Metamethods {
 
     private Metamethods() {}
 
-    static @Nullable LuaTable metatable(LuaState lua, @Nullable Object value) {
-        if (value instanceof LuaTable table) {
-            return table.metatable();
-        }
-        return value instanceof LuaString ? lua.stringMetatable() : null;
-    }
-
     static @Nullable Object find(LuaState lua, @Nullable Object value, LuaString event) {
-        LuaTable metatable = metatable(lua, value);
+        LuaTable metatable = lua.metatable(value);
         return metatable == null ? null : metatable.get(event);
     }
 
@@ -116,7 +108,7 @@ final class Metamethods {
 
     /** Returns the function that runs when {@code value} is called. It gets {@code value} as its first argument. */
     static LuaFunction callable(LuaState lua, @Nullable Object value, Site site, @Nullable Expression call) {
-        if (find(lua, value, CALL) instanceof LuaFunction function) {
+        if (lua.callHandler(value) instanceof LuaFunction function) {
             return function;
         }
         throw site.callError(value, call);

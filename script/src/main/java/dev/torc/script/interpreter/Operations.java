@@ -3,7 +3,6 @@ package dev.torc.script.interpreter;
 import dev.torc.script.value.LuaFunction;
 import dev.torc.script.value.LuaState;
 import dev.torc.script.value.LuaString;
-import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.Values;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +27,6 @@ public final class Operations {
     /** {@code a ^ b} */
     public static double power(double a, double b) {
         return Arithmetic.power(a, b);
-    }
-
-    public static @Nullable LuaTable metatable(LuaState lua, @Nullable Object value) {
-        return Metamethods.metatable(lua, value);
     }
 
     /** Returns the result of Lua's {@code tostring}. */

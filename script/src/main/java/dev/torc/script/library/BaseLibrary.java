@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Lua's functions outside of libraries, as far as Redis has them. */
 final class BaseLibrary {
     private static final LuaString PROTECTED = LuaString.of("__metatable");
+    private static final LuaString HANDLER_FAILED = LuaString.of("error in error handling");
 
     private static final int LIBRARIES_KB = 32;
 
@@ -37,7 +38,7 @@ final class BaseLibrary {
             throw new LuaError(level > 0 && value instanceof Double number ? Values.textOf(number) : value, level);
         });
         globals.define("getmetatable", args -> {
-            LuaTable metatable = Operations.metatable(args.lua(), args.any(1));
+            LuaTable metatable = args.lua().metatable(args.any(1));
             Object shown = metatable == null ? null : metatable.get(PROTECTED);
             return shown == null ? metatable : shown;
         });
@@ -210,10 +211,13 @@ final class BaseLibrary {
         if (handler == null) {
             return LuaFunction.values(false, textOf(failure));
         }
+        if (!(handler instanceof LuaFunction)) { // Lua ignores a handler's __call
+            return LuaFunction.values(false, HANDLER_FAILED);
+        }
         try {
             return LuaFunction.values(false, LuaFunction.first(lua.call(handler, failure)));
         } catch (LuaError error) {
-            return LuaFunction.values(false, LuaString.of("error in error handling"));
+            return LuaFunction.values(false, HANDLER_FAILED);
         }
     }
 

@@ -32,6 +32,7 @@ public final class LuaState {
 
     private static final int MAX_COROUTINES = 500;
     private static final int VIEW_BYTES = 200;
+    private static final LuaString CALL = LuaString.of("__call");
     private static final Executor NO_THREADS = task -> {
         throw new LuaError("coroutines are not available here");
     };
@@ -191,6 +192,9 @@ public final class LuaState {
      */
     public @Nullable Object call(@Nullable Object function, @Nullable Object... args) {
         if (!(function instanceof LuaFunction callable)) {
+            if (callHandler(function) instanceof LuaFunction handler) {
+                return call(handler, LuaFunction.prepend(function, args));
+            }
             throw new LuaError("attempt to call a " + Values.typeName(function) + " value");
         }
         if (javaCalls >= MAX_JAVA_CALLS) {
@@ -206,6 +210,19 @@ public final class LuaState {
                 endScript();
             }
         }
+    }
+
+    /** Returns the {@code __call} field of a value's metatable, or null. */
+    public @Nullable Object callHandler(@Nullable Object value) {
+        LuaTable metatable = metatable(value);
+        return metatable == null ? null : metatable.get(CALL);
+    }
+
+    public @Nullable LuaTable metatable(@Nullable Object value) {
+        if (value instanceof LuaTable table) {
+            return table.metatable();
+        }
+        return value instanceof LuaString ? stringMetatable : null;
     }
 
     private void endScript() {
