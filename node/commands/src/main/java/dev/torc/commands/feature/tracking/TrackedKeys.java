@@ -74,8 +74,11 @@ public final class TrackedKeys {
      */
     int add(long hash, long key, int length, Extension extension, long client) {
         long entry = find(hash, key, length);
-        if (entry != 0 && hasReader(entry, client)) {
-            return 0;
+        if (entry != 0) {
+            tags.add(entry, entry + TAGS, extension); // the name may have other tags in another database
+            if (hasReader(entry, client)) {
+                return 0;
+            }
         }
         long reader = heap.allocate(READER, Heap.OTHER);
         if (entry == 0) {
@@ -102,9 +105,11 @@ public final class TrackedKeys {
 
     private long addKey(long hash, long key, int length, Extension extension) {
         long entry = heap.allocate(BYTES + (long) length, Heap.OTHER);
+        Memory.putLong(entry + TAGS, 0);
         try {
-            Memory.putLong(entry + TAGS, tags.add(entry, extension));
+            tags.add(entry, entry + TAGS, extension);
         } catch (MemoryExhaustedException e) {
+            tags.remove(Memory.getLong(entry + TAGS));
             heap.free(entry, Heap.OTHER);
             throw e;
         }

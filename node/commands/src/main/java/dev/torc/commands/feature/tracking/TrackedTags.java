@@ -38,36 +38,41 @@ final class TrackedTags {
     }
 
     /**
-     * Remembers a key's tags.
+     * Remembers those tags of a key that are new. If memory runs out, the list keeps the tags added so far.
      *
-     * @return the first of them, for {@link #remove}; 0 if it has none
+     * @param list address of the field with the key's first tag
      */
-    long add(long entry, Extension tags) {
-        long first = 0;
-        try {
-            for (int i = 0; i < tags.tagCount(); i++) {
-                long added = heap.allocate(BYTES, Heap.OTHER);
-                if (size == buckets.length) {
-                    grow();
-                }
-                Memory.putLong(added + OF_KEY, entry);
-                Memory.putLong(added + NEXT_OF_KEY, first);
-                Memory.putLong(added + TAG, tags.tagHash(i));
-                link(added);
-                size++;
-                first = added;
+    void add(long entry, long list, Extension tags) {
+        for (int i = 0; i < tags.tagCount(); i++) {
+            long first = Memory.getLong(list);
+            if (has(first, tags.tagHash(i))) {
+                continue;
             }
-        } catch (RuntimeException e) {
-            remove(first);
-            throw e;
+            long added = heap.allocate(BYTES, Heap.OTHER);
+            if (size == buckets.length) {
+                grow();
+            }
+            Memory.putLong(added + OF_KEY, entry);
+            Memory.putLong(added + NEXT_OF_KEY, first);
+            Memory.putLong(added + TAG, tags.tagHash(i));
+            link(added);
+            size++;
+            Memory.putLong(list, added);
         }
-        return first;
+    }
+
+    private static boolean has(long first, long tag) {
+        long at = first;
+        while (at != 0 && Memory.getLong(at + TAG) != tag) {
+            at = Memory.getLong(at + NEXT_OF_KEY);
+        }
+        return at != 0;
     }
 
     /**
      * Forgets the tags of a key.
      *
-     * @param first what {@link #add} returned
+     * @param first the key's first tag, or 0
      */
     void remove(long first) {
         for (long at = first; at != 0; ) {

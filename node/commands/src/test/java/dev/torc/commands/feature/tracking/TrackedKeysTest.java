@@ -2,6 +2,8 @@ package dev.torc.commands.feature.tracking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.FakeConnection;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Extension;
@@ -9,6 +11,7 @@ import dev.torc.store.TagHash;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -106,6 +109,31 @@ class TrackedKeysTest {
             tracked.remove(place(1), first, Long.BYTES, told::add);
             assertThat(told).containsExactly(0L, 1L, 2L);
             assertThat(tracked.keys()).isZero();
+        }
+    }
+
+    @Test
+    void aNameHasTheTagsOfAllDatabasesInWhichItWasRead() {
+        for (String tag : List.of("t0", "t1")) {
+            try (CommandFixture commands = new CommandFixture()) {
+                commands.client().protocol(3);
+                for (String command : List.of(
+                        "set k v tags 1 t0",
+                        "select 1",
+                        "set k v tags 1 t1",
+                        "client tracking on",
+                        "get k",
+                        "select 0",
+                        "get k")) {
+                    assertThat(commands.run(command.split(" ", -1))).doesNotStartWith("-");
+                }
+
+                commands.run(commands.newClient(), "invalidate", "tag", tag);
+
+                assertThat(((FakeConnection) commands.client().connection()).pushed())
+                        .as(tag)
+                        .contains("invalidate");
+            }
         }
     }
 }
