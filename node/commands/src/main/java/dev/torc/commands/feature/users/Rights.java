@@ -236,6 +236,10 @@ final class Rights {
         return keys.stream().anyMatch(pattern -> pattern.reads() && pattern.matchesAll());
     }
 
+    boolean allowsCommand(CommandSpec spec) {
+        return commands.allows(spec);
+    }
+
     boolean allowsOnAllKeys(CommandSpec spec) {
         return commands.allows(spec) && readsAllKeys() && databases.isEverything();
     }

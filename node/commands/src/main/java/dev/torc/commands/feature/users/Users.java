@@ -251,16 +251,23 @@ public final class Users {
         }
     }
 
-    private static boolean mayHearAll(Client client, User user) {
+    private boolean mayHearAll(Client client, User user) {
         Subscriptions subscriptions = Subscriptions.of(client);
         for (Kind kind : Kind.values()) {
             for (byte[] name : subscriptions.names(kind)) {
-                if (!user.mayHear(name, kind == Kind.PATTERN)) {
+                boolean allowed = kind == Kind.RELAY ? mayRelay(user) : user.mayHear(name, kind == Kind.PATTERN);
+                if (!allowed) {
                     return false;
                 }
             }
         }
         return true;
+    }
+
+    /** A link of TORC MESSAGES names no channel. It lasts while its user may open it. */
+    private boolean mayRelay(User user) {
+        CommandSpec spec = table.lookupFullName("torc|messages");
+        return spec != null && user.allRights().anyMatch(rights -> rights.allowsCommand(spec));
     }
 
     // ---- changes

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.users;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.commands.FakeConnection;
 import dev.torc.commands.call.client.Client;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,5 +161,18 @@ class LimitedUsersTest {
         assertThat(trySetUser("max-connections=-1")).contains("not a number (expected: ");
         setUser("reset");
         assertThat(commands.run("ACL", "LIST")).doesNotContain("max-");
+    }
+
+    @Test
+    void aLinkForMessagesLastsWhileItsUserMayOpenIt() {
+        FakeConnection link = (FakeConnection) shop.connection();
+        setUser("resetchannels");
+        assertThat(run("TORC MESSAGES SHARDS yes")).isEqualTo(OK);
+
+        setUser(">another");
+        assertThat(link.killed()).isFalse();
+
+        setUser("allchannels", "-torc|messages");
+        assertThat(link.killed()).isTrue();
     }
 }
