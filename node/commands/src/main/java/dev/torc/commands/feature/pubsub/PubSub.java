@@ -111,7 +111,10 @@ public final class PubSub {
 
     // ---- subscribing
 
-    /** Subscribes a client. Returns false if all subscriptions take too much memory. */
+    /**
+     * Subscribes a client. Returns false if all subscriptions take too much memory. A relay always gets its two small
+     * ones, so subscribers cannot cut servers off from each other.
+     */
     public boolean subscribe(Client client, Kind kind, byte[] channel) {
         Name name = new Name(channel);
         Subscriptions own = Subscriptions.open(client);
@@ -119,7 +122,7 @@ public final class PubSub {
             return true;
         }
         long more = Subscriptions.bytesOf(name);
-        if (bytes.addAndGet(more) > BYTES_MAX) {
+        if (bytes.addAndGet(more) > BYTES_MAX && kind != Kind.RELAY) {
             bytes.addAndGet(-more);
             return false;
         }

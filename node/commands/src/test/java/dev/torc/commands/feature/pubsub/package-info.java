@@ -1,0 +1,4 @@
+@NullMarked
+package dev.torc.commands.feature.pubsub;
+
+import org.jspecify.annotations.NullMarked;
