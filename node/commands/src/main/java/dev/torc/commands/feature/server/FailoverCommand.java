@@ -27,7 +27,7 @@ final class FailoverCommand {
                     throw new CommandException(ServerErrors.FAILOVER_TIMEOUT);
                 }
             } else if (call.is(i, "to") && more >= 2 && host.isEmpty()) {
-                port = (int) call.requireInteger(i + 2);
+                port = call.requireInt(i + 2);
                 host = call.text(i + 1);
                 i += 2;
             } else if (call.is(i, "abort")) {

@@ -173,4 +173,10 @@ class ServerCommandsTest {
         commands.run("SLOWLOG", "RESET");
         assertThat(commands.run("SLOWLOG", "GET", "-2")).startsWith("-ERR count should be greater than or equal to -1");
     }
+
+    @Test
+    void thePortOfAFailoverDoesNotWrapAround() {
+        assertThat(commands.run("FAILOVER", "TO", "localhost", Long.toString((1L << 32) + 6379)))
+                .startsWith("-ERR value is out of range");
+    }
 }
