@@ -101,6 +101,7 @@ public final class MemcachedState {
         long at = flushAtMs.get();
         Cluster cluster = server.cluster();
         boolean later = nowMs < at
+                || server.pause().isOn(nowMs)
                 || server.persistence().loading() != null
                 || cluster != null && cluster.view().hasFrozen(); // slots are between two owners
         if (later
