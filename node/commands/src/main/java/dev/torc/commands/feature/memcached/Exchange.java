@@ -270,7 +270,10 @@ final class Exchange {
         return deleted;
     }
 
-    /** Marks the value as old, so that the next client that reads it loads it anew. It gets another number. */
+    /**
+     * Marks the value as old, so that the next client that reads it loads it anew. It gets another number. The entry is
+     * gone afterwards if another thread is invalidating one of its tags.
+     */
     void markStale() {
         extension.read(extension()).freshUntilMs(nowMs() - 1).unique(0);
         partition().extensions().set(call().db(), key(), record, extension.write(extensionBytes.address()));

@@ -207,7 +207,7 @@ final class MetaRequests {
             x.delete();
         } else {
             x.markStale();
-            if (flags.has('T')) {
+            if (x.record != 0 && flags.has('T')) {
                 x.touch(flags.exptime());
             }
         }
