@@ -115,6 +115,10 @@ final class ScriptedCluster {
         return new Peer(loop.accept("client", socket -> proxy.open(socket, false)), 0);
     }
 
+    Peer memcachedClient() {
+        return new Peer(loop.accept("client", socket -> proxy.open(socket, true)), 0);
+    }
+
     /** Tells the proxy that the nodes of these ports share the slots. */
     void place(int... ports) {
         int each = Slots.COUNT / ports.length;

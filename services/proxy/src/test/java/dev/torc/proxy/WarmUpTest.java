@@ -45,4 +45,25 @@ class WarmUpTest {
                 .map(Peer::port)
                 .containsExactlyInAnyOrder(1, 2);
     }
+
+    @Test
+    void aScriptThatMayWriteDeletesItsKeysAtTheFormerServer() {
+        client.say("EVAL_RO script 1 a");
+        cluster.asked("EVAL_RO .*").send(":1\r\n");
+        client.say("EVAL script 1 a b");
+        assertThat(cluster.allAsked("UNLINK a|EVAL .*")).map(Peer::port).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
+    void onlyWritesOfMemcachedClientsDeleteTheirKeysAtTheFormerServer() {
+        Peer memcached = cluster.memcachedClient();
+        for (String read : List.of("get a", "gets a", "mg a v c")) {
+            memcached.send(read + "\r\n");
+            cluster.asked("(?s)MEMCACHED.*").send("$5\r\nEND\r\n\r\n");
+        }
+        memcached.send("delete a\r\n");
+        assertThat(cluster.allAsked("(?s)UNLINK a|MEMCACHED a .*"))
+                .map(Peer::port)
+                .containsExactlyInAnyOrder(1, 2);
+    }
 }

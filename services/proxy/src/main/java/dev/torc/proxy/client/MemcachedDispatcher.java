@@ -118,6 +118,7 @@ final class MemcachedDispatcher {
     }
 
     private void send(Client client, Merge reply, boolean readOnly) {
+        loop.warmUp().forget(client, request);
         int group = group();
         NodeAddress standIn = loop.placement().standIn(group, request.keyAddress(), request.keyLength());
         send(client, reply, readOnly, new MultiGet.Owner(group, standIn));

@@ -4,6 +4,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.memory.Memory;
+import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.topology.NodeAddress;
@@ -67,22 +68,39 @@ final class WarmUp {
         encoder.clear();
     }
 
-    /** Deletes the keys of a write from their former servers. */
+    /** Deletes the keys of a write or a script from their former servers. */
     void forget(Client client, CommandSpec spec, CommandWords words) {
-        Placement placement = loop.placement();
-        if (!placement.hasFormer() || !spec.isWrite()) {
+        if (!loop.placement().hasFormer() || spec.isReadonly()) {
             return;
         }
         KeyFinder.find(spec, words, keys);
         for (int i = 0; i < keys.count(); i++) {
-            long key = words.address(keys.position(i));
-            int length = words.length(keys.position(i));
-            NodeAddress former = placement.former(placement.group(key, length), key, length);
-            if (former != null) {
-                encoder.command(2).word("UNLINK").word(key, length);
-                sendAside(client, former);
-            }
+            forget(client, words.address(keys.position(i)), words.length(keys.position(i)));
         }
+    }
+
+    /** Deletes the current key of a request from its former server, unless the value and its time to live stay. */
+    void forget(Client client, MemcachedRequest request) {
+        if (loop.placement().hasFormer() && mayChange(request)) {
+            forget(client, request.keyAddress(), request.keyLength());
+        }
+    }
+
+    private void forget(Client client, long key, int length) {
+        Placement placement = loop.placement();
+        NodeAddress former = placement.former(placement.group(key, length), key, length);
+        if (former != null) {
+            encoder.command(2).word("UNLINK").word(key, length);
+            sendAside(client, former);
+        }
+    }
+
+    private static boolean mayChange(MemcachedRequest request) {
+        return switch (request.verb()) {
+            case GET, GETS, META_DEBUG -> false;
+            case META_GET -> request.flags().has('N') || request.flags().has('T');
+            default -> true;
+        };
     }
 
     /** Sends the encoder's content, and ignores the reply. */
