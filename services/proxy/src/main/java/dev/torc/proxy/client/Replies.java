@@ -25,6 +25,9 @@ final class Replies implements Merge {
 
     private int here;
 
+    /** Whether a reply has found no memory. The later ones are then not kept. */
+    private boolean failed;
+
     /** @param parts number of replies to come, at least 1 */
     Replies(BufferPool pool, int parts, Rule rule) {
         this.rule = rule;
@@ -35,7 +38,9 @@ final class Replies implements Merge {
 
     @Override
     public boolean add(long address, int length, Bytes output) {
-        if (!bytes.append(address, length)) {
+        if (failed || !bytes.append(address, length)) {
+            failed = true;
+            release();
             return false;
         }
         here++;
