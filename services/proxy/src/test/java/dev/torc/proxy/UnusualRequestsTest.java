@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.proxy.ScriptedCluster.Peer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that are malformed or rare, and a proxy whose memory is short. */
 class UnusualRequestsTest {
@@ -32,6 +34,18 @@ class UnusualRequestsTest {
         cluster.budget.limit(8 << 10);
         client.say("MONITOR");
         assertThat(client.replies()).startsWith("-OOM ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET a", "BLPOP a 0", "WATCH a", "SELECT 1", "CLIENT TRACKING ON"})
+    void aCommandSaysThatItsConnectionLacksMemory(String command) {
+        client.say("HELLO 3");
+        client.replies();
+        cluster.budget.limit(8 << 10);
+        client.say(command);
+        assertThat(cluster.allAsked("")).isEmpty();
+        cluster.pass(ScriptedCluster.PATIENCE_MS);
+        assertThat(client.replies()).startsWith("-ERR ").endsWith("the proxy has no memory left ");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.UserCheck;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.topology.NodeAddress;
@@ -329,7 +330,7 @@ final class Dispatcher {
             encoder.clear();
             if (!kept) {
                 request.once = true;
-                return asError("no memory");
+                return asError(LinkTable.NO_MEMORY);
             }
         }
         return asError(trySend(client, request, request.address(), request.length()));
@@ -378,9 +379,12 @@ final class Dispatcher {
             link = request.alone ? client.links().take(node, kind) : link(client, node, kind);
         }
         if (link == null) {
-            return node + " cannot be reached";
+            return client.links().problem(node);
         }
         request.own = request.alone ? link : request.own;
-        return link.send(request, address, length, request.repliesBefore) ? null : node + " takes no request";
+        if (link.send(request, address, length, request.repliesBefore)) {
+            return null;
+        }
+        return link.isUsable() ? LinkTable.NO_MEMORY : node + " takes no request";
     }
 }

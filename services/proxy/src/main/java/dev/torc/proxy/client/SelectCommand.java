@@ -3,6 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.LinkKind;
+import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.topology.Shard;
@@ -69,7 +70,12 @@ final class SelectCommand {
         if (link != null && encoder.sendTo(link, new Question(client, database, link), mayBeWhole ? 1 : 0)) {
             client.waitForNode();
         } else {
-            client.refuse(Errors.CLUSTER_DOWN);
+            if (link != null) {
+                link.close();
+            }
+            boolean lacksMemory = !shards.isEmpty()
+                    && loop.links().lacksMemoryFor(shards.getFirst().primary());
+            client.refuse(lacksMemory ? "ERR " + LinkTable.NO_MEMORY : Errors.CLUSTER_DOWN.text());
         }
         encoder.clear();
     }

@@ -113,7 +113,7 @@ final class Tracking {
                             command,
                             reply -> answered.accept(Replies.error(reply)),
                             why -> answered.accept("ERR " + why))) {
-                answered.accept("ERR " + node + " cannot be reached");
+                answered.accept("ERR " + client.links().problem(node));
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
@@ -205,6 +206,9 @@ final class Transaction {
         if (link == null) {
             Shard shard = loop.placement().shard(keys);
             link = shard == null ? null : client.links().take(shard.primary(), client.linkKind());
+            if (link == null && shard != null && client.links().lacksMemoryFor(shard.primary())) {
+                return client.refuse("ERR " + LinkTable.NO_MEMORY);
+            }
         }
         if (link == null) {
             return client.refuse(Errors.SLOT_NOT_SERVED);

@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
 public final class LinkTable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkTable.class);
 
+    /** What clients are told if a connection or a request finds no memory. */
+    public static final String NO_MEMORY = "the proxy has no memory left";
+
     /** Pause between two attempts to reach a node. */
     private static final long RETRY_NS = 20_000_000;
 
@@ -146,6 +149,16 @@ public final class LinkTable {
             return null;
         }
         return link;
+    }
+
+    /** Whether memory is the reason why this table has just given no connection to a node. */
+    public boolean lacksMemoryFor(NodeAddress node) {
+        return node.resolved() != null && !stats(node).hasFailedWithin(RETRY_NS, nowNs());
+    }
+
+    /** Returns why this table has just given no connection to a node. */
+    public String problem(NodeAddress node) {
+        return lacksMemoryFor(node) ? NO_MEMORY : node + " cannot be reached";
     }
 
     /** Returns how often connections to a node were lost, see {@link NodeLink#breaks}. */
