@@ -29,6 +29,7 @@ import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -457,8 +458,8 @@ final class ProxyOptions {
     }
 
     /**
-     * Returns the options that decide where keys are, and the login by which nodes are asked for that. If they are the
-     * same after a reload, the proxy keeps its source of the topology.
+     * Returns the options that decide where keys are, and the logins and TLS files by which nodes and managers are
+     * asked for that. If they are the same after a reload, the proxy keeps its source of the topology.
      */
     List<Object> backends() throws IOException {
         List<Object> all = new ArrayList<>(Stream.of(nodes, managers, cluster, zone, hash, hashTag, poolProtocol)
@@ -467,7 +468,10 @@ final class ProxyOptions {
         all.addAll(List.of(pools, routes, failovers, warmUps, nextRegions, regionTimeoutMs));
         if (nodes != null || !nextRegions.isEmpty()) {
             LinkSettings links = links();
-            all.add(new NodeLogin(links.user(), links.password(), null));
+            all.add(Arrays.asList(links.user(), links.password(), isEncrypted() ? tlsToNodes() : null));
+        }
+        if (managers != null) {
+            all.add(Arrays.asList(firstLine(clusterPasswordFile), clusterTlsKeys, clusterTlsTrusted, isEncrypted()));
         }
         return all;
     }

@@ -216,15 +216,29 @@ class ProxyFileTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    @Test
-    void aNewPasswordOfTheNodesNeedsANewSourceOfTheTopology() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"server a:1\nnode-password-file ", "cluster-managers a:1\ncluster-password-file "})
+    void aNewPasswordNeedsANewSourceOfTheTopology(String options) throws IOException {
         Path password = Files.writeString(directory.resolve("password"), "old");
-        String text = "server a:1\nnode-password-file " + password;
+        String text = options + password;
         List<Object> before = read(text).backends();
         assertThat(read(text).backends()).isEqualTo(before);
 
         Files.writeString(password, "new");
 
         assertThat(read(text).backends()).isNotEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "server a:1\nnode-tls-trusted ",
+                "cluster-managers a:1\ncluster-tls-trusted ca\ncluster-tls-keys ",
+                "cluster-managers a:1\ncluster-tls-keys own\ncluster-tls-trusted "
+            })
+    void anotherTlsFileNeedsANewSourceOfTheTopology(String options) throws IOException {
+        assertThat(read(options + "old").backends())
+                .isEqualTo(read(options + "old").backends())
+                .isNotEqualTo(read(options + "new").backends());
     }
 }
