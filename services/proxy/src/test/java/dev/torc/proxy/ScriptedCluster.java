@@ -70,6 +70,10 @@ final class ScriptedCluster {
             return port;
         }
 
+        void disconnect() {
+            socket.end();
+        }
+
         void say(String command) {
             socket.send(TestClient.encoded(command.split(" ", -1)));
         }

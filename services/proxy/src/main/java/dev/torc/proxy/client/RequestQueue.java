@@ -5,7 +5,6 @@ import dev.torc.proxy.client.ClientRequest.State;
 import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request.Fate;
-import dev.torc.proxy.topology.OneServer;
 import dev.torc.proxy.topology.Placement;
 import java.util.ArrayList;
 import java.util.List;
@@ -273,10 +272,13 @@ final class RequestQueue {
                 return;
             }
         }
-        if (request.mayWarmUp && isNull(address, length) && loop.warmUp().ask(client, request)) {
+        if (request.mayWarmUp
+                && isNull(address, length)
+                && groupsHold()
+                && loop.warmUp().ask(client, request)) {
             return;
         }
-        if (request.warmsUp) {
+        if (request.warmsUp && groupsHold()) {
             loop.warmUp().keep(client, request, address, length);
         }
         NodeLink by = request.answeredBy();
@@ -338,7 +340,7 @@ final class RequestQueue {
         if (fate == Fate.UNKNOWN) {
             noteWait(request);
         }
-        request.redirect = loop.dispatcher().standIn(request);
+        request.redirect = groupsHold() ? loop.dispatcher().standIn(request) : null;
         if (request.warmsUp) {
             finish(request, new Answer(client.state().resp3).nullValue().bytes());
             goOn();
@@ -501,14 +503,18 @@ final class RequestQueue {
         }
     }
 
+    /**
+     * Whether the groups of the unanswered requests still hold. In another pool the same group means another server,
+     * which may lack the keys or speak another protocol.
+     */
+    private boolean groupsHold() {
+        return loop.placement().hasGroupsOf(placement);
+    }
+
     private void sendAgain() {
         List<ClientRequest> all = those(request -> request.state == State.TO_REPEAT);
-        Placement before = placement;
+        boolean movedAway = !groupsHold();
         placement = loop.placement();
-        // In another pool the same group means another server, which may lack the keys or speak another protocol.
-        boolean hasSameGroups = placement.isCluster() && before.isCluster()
-                || placement instanceof OneServer && before instanceof OneServer;
-        boolean movedAway = !placement.equals(before) && !hasSameGroups;
         for (ClientRequest request : all) {
             if (movedAway || !wantsRepeat(request) || !request.readOnly && wasOvertaken(request)) {
                 loop.stats().notExecuted++;

@@ -50,9 +50,16 @@ final class Transaction {
     private int watchedGroup;
     private int watchedKeys;
 
+    /** The placement by which the latest group was found. */
+    private Placement placement;
+
+    /** Whether a reload has changed the groups since the first key was watched or queued. EXEC then runs nothing. */
+    private boolean regrouped;
+
     Transaction(ClientLoop loop, Client client) {
         this.loop = loop;
         this.client = client;
+        this.placement = loop.placement();
         this.commands = new Encoder(loop.memory().pool());
     }
 
@@ -105,7 +112,14 @@ final class Transaction {
         return client.answer(Answer.OK);
     }
 
+    private void notePlacement() {
+        boolean hasKeys = group != ClientRequest.ANY_GROUP || watch != null;
+        regrouped = hasKeys && (regrouped || !loop.placement().hasGroupsOf(placement));
+        placement = loop.placement();
+    }
+
     void add(CommandSpec spec, Route route, CommandWords words, int keys) {
+        notePlacement();
         String error = null;
         if (route == Route.REFUSED || route == Route.SUBSCRIBE || spec.has(CommandFlag.NO_MULTI)) {
             error = Errors.NOT_INSIDE_MULTI.text();
@@ -117,7 +131,7 @@ final class Transaction {
         } else if (isForOtherServers(spec)) {
             error = "ERR '" + spec.fullName().replace('|', ' ')
                     + "' inside MULTI (expected: outside of it, as the servers know nothing of each other)";
-        } else if (keys != ClientRequest.ANY_GROUP && group != ClientRequest.ANY_GROUP && keys != group
+        } else if (keys != ClientRequest.ANY_GROUP && group != ClientRequest.ANY_GROUP && keys != group && !regrouped
                 || keys == KeyGroups.SEVERAL) {
             error = KeyGroups.crossSlot(loop.placement());
         } else if (commands.length() + words.encodedLength() > BYTES_MAX) {
@@ -142,7 +156,6 @@ final class Transaction {
 
     /** Whether a command in the transaction concerns all servers, but would reach only the one that has the keys. */
     private boolean isForOtherServers(CommandSpec spec) {
-        Placement placement = loop.placement();
         return (spec.name().equals("publish") || Merges.isInvalidation(spec))
                 && placement.connected().size() < placement.shards().size();
     }
@@ -166,8 +179,13 @@ final class Transaction {
             discard();
             return client.refuse(Errors.execAborted(FOR_WHICH_SHARD));
         }
-        boolean otherGroup = own != null && group != ClientRequest.ANY_GROUP && group != watchedGroup;
-        if (own != null && (!own.isUsable() || otherGroup)) {
+        notePlacement();
+        if (regrouped && own == null) {
+            discard();
+            return client.refuse(Errors.execAborted("the proxy has changed to other pools or routes"));
+        }
+        boolean otherGroup = own != null && group != ClientRequest.ANY_GROUP && group != watchedGroup && !regrouped;
+        if (own != null && (!reachesWatchedKeys(own) || otherGroup)) {
             discard();
             // The null array says that a watched key may have changed.
             return otherGroup
@@ -191,6 +209,11 @@ final class Transaction {
         return true;
     }
 
+    private boolean reachesWatchedKeys(NodeLink link) {
+        Shard shard = regrouped ? null : placement.shard(watchedGroup);
+        return shard != null && shard.primary().equals(link.node()) && link.isUsable();
+    }
+
     /** Runs WATCH. Returns false if the command must first wait for earlier replies. */
     boolean watch(CommandWords words, int keys) {
         if (open) {
@@ -199,7 +222,8 @@ final class Transaction {
         if (client.mustWaitForAll()) {
             return false;
         }
-        if (keys == KeyGroups.SEVERAL || watch != null && keys != watchedGroup) {
+        notePlacement();
+        if (keys == KeyGroups.SEVERAL || watch != null && keys != watchedGroup && !regrouped) {
             return client.refuse(KeyGroups.crossSlot(loop.placement()));
         }
         NodeLink link = watch;

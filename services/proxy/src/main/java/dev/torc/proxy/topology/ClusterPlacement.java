@@ -55,6 +55,11 @@ public final class ClusterPlacement implements Placement {
     }
 
     @Override
+    public boolean hasGroupsOf(Placement before) {
+        return before instanceof ClusterPlacement;
+    }
+
+    @Override
     public List<Shard> shards() {
         return shards;
     }

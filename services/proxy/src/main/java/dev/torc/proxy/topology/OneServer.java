@@ -19,6 +19,11 @@ public record OneServer(Shard server) implements Placement {
     }
 
     @Override
+    public boolean hasGroupsOf(Placement before) {
+        return before instanceof OneServer;
+    }
+
+    @Override
     public List<Shard> shards() {
         return List.of(server);
     }

@@ -1,6 +1,7 @@
 package dev.torc.proxy.topology;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,14 @@ public interface Placement {
 
     /** Returns the shard that serves a group, or null if none does at the moment. */
     @Nullable Shard shard(int group);
+
+    /**
+     * Whether groups that were found with an earlier placement still hold. They outlast failovers and moves of slots,
+     * but not a reload to other pools or routes.
+     */
+    default boolean hasGroupsOf(Placement before) {
+        return Objects.equals(this, before);
+    }
 
     /** Returns all shards. Their order changes only when a shard comes or goes. */
     List<Shard> shards();

@@ -119,6 +119,21 @@ public final class RoutedPlacement implements Placement {
     }
 
     @Override
+    public boolean hasGroupsOf(Placement before) {
+        if (!(before instanceof RoutedPlacement that)
+                || !routes.equals(that.routes)
+                || targets.size() != that.targets.size()) {
+            return false;
+        }
+        for (int i = 0; i < targets.size(); i++) {
+            if (!targets.get(i).hasGroupsOf(that.targets.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
     public List<Shard> shards() {
         return shards;
     }
