@@ -70,6 +70,10 @@ final class ScriptedCluster {
             return port;
         }
 
+        void disconnect() {
+            socket.end();
+        }
+
         void say(String command) {
             socket.send(TestClient.encoded(command.split(" ", -1)));
         }
@@ -113,6 +117,10 @@ final class ScriptedCluster {
 
     Peer client() {
         return new Peer(loop.accept("client", socket -> proxy.open(socket, false)), 0);
+    }
+
+    Peer memcachedClient() {
+        return new Peer(loop.accept("client", socket -> proxy.open(socket, true)), 0);
     }
 
     /** Tells the proxy that the nodes of these ports share the slots. */
