@@ -3,6 +3,7 @@ package dev.torc.client.near;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.torc.client.node.Servers.Route;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -27,6 +28,7 @@ public final class NearCache<V> {
     private final Cache<String, Value<V>> values;
     private final LongAdder evictions = new LongAdder();
     private final AtomicIntegerArray forgotten = new AtomicIntegerArray(COUNTERS);
+    private final AtomicInteger generation = new AtomicInteger();
     private final AtomicIntegerArray reads = new AtomicIntegerArray(COUNTERS);
     private volatile long countedSince = System.nanoTime();
     private volatile int max;
@@ -48,8 +50,10 @@ public final class NearCache<V> {
      * @param value null if the cache remembers that there is none
      * @param expiresNanos time at which the value is too old, whether the server reports a change or not
      * @param count number of its confirmation's extensions when it came
+     * @param generation number of calls of {@link #forgetAll} before it came
      */
-    public record Value<V>(@Nullable V value, Confirmation confirmation, long expiresNanos, int count) {}
+    public record Value<V>(
+            @Nullable V value, Confirmation confirmation, long expiresNanos, int count, int generation) {}
 
     /** A read whose value may be kept. */
     public record Read(Route route, Confirmation confirmation, int forgotten) {}
@@ -57,7 +61,7 @@ public final class NearCache<V> {
     /** Returns a value if it exists and may be used. */
     public @Nullable Value<V> get(String key) {
         Value<V> value = max == 0 ? null : values.getIfPresent(key);
-        if (value == null) {
+        if (value == null || value.generation != generation.get()) {
             return null;
         }
         long now = System.nanoTime();
@@ -92,8 +96,8 @@ public final class NearCache<V> {
 
     /** Keeps a value that was read, unless it has changed since. */
     public void keep(String key, Read read, @Nullable V value, long lifeNanos) {
-        Value<V> entry =
-                new Value<>(value, read.confirmation, System.nanoTime() + lifeNanos, read.confirmation.count());
+        Value<V> entry = new Value<>(
+                value, read.confirmation, System.nanoTime() + lifeNanos, read.confirmation.count(), generation.get());
         // A thread that drops a key first counts and then removes it. So one of the two threads notices the other.
         values.asMap().compute(key, (k, old) -> forgotten.get(counter(key)) == read.forgotten ? entry : old);
     }
@@ -110,6 +114,8 @@ public final class NearCache<V> {
         for (int i = 0; i < COUNTERS; i++) {
             forgotten.incrementAndGet(i);
         }
+        // invalidateAll misses a new key that is just being kept. Its value then has an earlier generation.
+        generation.incrementAndGet();
         values.invalidateAll();
     }
 
@@ -138,7 +144,7 @@ public final class NearCache<V> {
                 .computeIfPresent(
                         key,
                         (name, value) -> value.confirmation == from
-                                ? new Value<>(value.value, to, value.expiresNanos, -1)
+                                ? new Value<>(value.value, to, value.expiresNanos, -1, value.generation)
                                 : value);
     }
 
