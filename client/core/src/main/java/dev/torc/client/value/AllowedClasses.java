@@ -61,7 +61,7 @@ final class AllowedClasses extends PolymorphicTypeValidator {
         if (element > 0 && name.charAt(element) != 'L') {
             return true; // an array of numbers
         }
-        String of = element > 0 ? name.substring(element + 1) : name;
+        String of = element > 0 ? name.substring(element + 1).replace(";", "") : name;
         return isPlain(of) || HARMLESS.contains(of) || beginnings.stream().anyMatch(of::startsWith);
     }
 

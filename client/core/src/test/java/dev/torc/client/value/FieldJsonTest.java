@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
+import java.net.URI;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -70,6 +71,7 @@ class FieldJsonTest {
                 1.5,
                 true,
                 new Date(5),
+                new URI[][] {{URI.create("urn:a")}},
                 List.of(1L, "two", new Square()),
                 Set.of(1),
                 Map.of("a", List.of(1, 2, 3)),
