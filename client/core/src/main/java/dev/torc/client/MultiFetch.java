@@ -3,7 +3,6 @@ package dev.torc.client;
 import dev.torc.client.RemoteStore.Outcome;
 import dev.torc.client.error.ServerException;
 import dev.torc.client.error.TorcException;
-import dev.torc.client.error.UnknownOutcomeException;
 import dev.torc.client.near.NearCache.Read;
 import dev.torc.client.node.Node;
 import dev.torc.client.node.Request;
@@ -84,7 +83,7 @@ final class MultiFetch<V> {
         torc.servers.callOver(requests).forEach((route, results) -> {
             Result result = results.get(0);
             // If only this connection is broken, another one may reach the server.
-            boolean lost = result.failure() instanceof UnknownOutcomeException;
+            boolean lost = RemoteStore.isUnanswered(result.failure());
             take(groups.getOrDefault(route, List.of()), result, lost);
         });
     }

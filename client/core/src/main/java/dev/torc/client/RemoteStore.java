@@ -166,7 +166,7 @@ final class RemoteStore<K, V> {
     private @Nullable Outcome<V> keep(String key, Read read, List<Result> results, int from) {
         TorcException failure = results.get(from + 1).failure();
         if (failure != null || results.get(from).failure() != null) {
-            return failure instanceof UnknownOutcomeException ? new Outcome<>(null, failure) : null;
+            return isUnanswered(failure) ? new Outcome<>(null, failure) : null;
         }
         Fetched<V> found = fetched(results, from);
         keep(key, read, found, (Long) results.get(from).reply().get(0));
@@ -434,7 +434,12 @@ final class RemoteStore<K, V> {
 
     /** Returns whether there is no server, so that more calls would wait in vain. */
     private static boolean isLost(@Nullable TorcException failure) {
-        return failure instanceof UnavailableException || failure instanceof UnknownOutcomeException;
+        return failure instanceof UnavailableException || isUnanswered(failure);
+    }
+
+    /** Returns whether a request got no reply. UNCERTAIN and PARTIAL are replies, so the server takes more calls. */
+    static boolean isUnanswered(@Nullable TorcException failure) {
+        return failure instanceof UnknownOutcomeException && !(failure.getCause() instanceof ServerException);
     }
 
     void invalidateAll() {

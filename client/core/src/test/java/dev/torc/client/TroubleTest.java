@@ -207,4 +207,25 @@ class TroubleTest {
             assertThatThrownBy(() -> cache.invalidateTag("t")).isInstanceOf(UnknownOutcomeException.class);
         }
     }
+
+    @Test
+    void aPartialDeleteDoesNotSpareTheRemainingKeys() throws IOException {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        Function<String, String> replies = command -> {
+            seen.add(command);
+            return command.startsWith("DEL") ? "-PARTIAL a shard is down\r\n" : "+cluster_enabled:0\r\n";
+        };
+        try (FakeNode node = new FakeNode(replies);
+                Torc torc = Torc.builder("redis://127.0.0.1:" + node.port())
+                        .timeout(ofSeconds(30))
+                        .connect()) {
+            Cache<String, String> cache = torc.cache("c", String.class).build();
+            List<String> keys =
+                    IntStream.rangeClosed(0, 1_000).mapToObj(Integer::toString).toList();
+
+            assertThatThrownBy(() -> cache.invalidateAll(keys)).isInstanceOf(UnknownOutcomeException.class);
+
+            assertThat(seen).contains("DEL c:1000");
+        }
+    }
 }
