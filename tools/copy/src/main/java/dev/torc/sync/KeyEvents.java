@@ -15,18 +15,19 @@ import org.jspecify.annotations.Nullable;
  * Collects the names of changed keys from a server's key-space events. The server sends them if its setting
  * {@code notify-keyspace-events} is on.
  */
-final class KeyEvents {
-    private static final int NAMES_MAX = 100_000;
+final class KeyEvents implements AutoCloseable {
+    static final int NAMES_MAX = 100_000;
     private static final Pattern CHANNEL = Pattern.compile("__keyevent@([0-9]{1,9})__:.*", Pattern.DOTALL);
 
     private final NodeClient subscriber;
     private final boolean areComplete;
     private Set<DatabaseKey> changed = new LinkedHashSet<>();
+    private boolean isClosed;
     private volatile @Nullable IOException problem;
 
     /**
      * @param asked connection for questions
-     * @param subscriber connection that only receives events; closing it ends this object's thread
+     * @param subscriber connection that only receives events; the thread ends when it and this object are closed
      */
     KeyEvents(NodeClient asked, NodeClient subscriber) throws IOException {
         this.subscriber = subscriber;
@@ -71,7 +72,7 @@ final class KeyEvents {
 
     /** Waits while there are too many keys. The server then closes the connection, and all keys are read again. */
     private synchronized void add(DatabaseKey key) throws InterruptedException {
-        while (changed.size() >= NAMES_MAX) {
+        while (changed.size() >= NAMES_MAX && !isClosed) {
             wait();
         }
         changed.add(key);
@@ -91,5 +92,12 @@ final class KeyEvents {
         changed = new LinkedHashSet<>();
         notifyAll();
         return taken;
+    }
+
+    /** Ends the thread's wait for {@link #take}, which nobody calls any more. */
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        notifyAll();
     }
 }

@@ -55,7 +55,9 @@ final class ScanSource {
         try (NodeClient subscriber = copy.job().from().access().connect(server.node(), Integer.MAX_VALUE);
                 KeyFetch fetch = new KeyFetch(source, false)) {
             copy.begin(source);
-            new ScanSource(server, source, fetch, copy).run(new KeyEvents(source, subscriber));
+            try (KeyEvents events = new KeyEvents(source, subscriber)) {
+                new ScanSource(server, source, fetch, copy).run(events);
+            }
         }
     }
 
