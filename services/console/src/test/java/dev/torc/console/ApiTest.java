@@ -245,4 +245,14 @@ class ApiTest {
                 console.json("POST", "/v1/command", "{\"command\": [\"ping\"], \"node\": \"192.0.2.1:80\"}");
         assertThat(elsewhere.statusCode()).isEqualTo(400);
     }
+
+    @Test
+    void aTagNamedRegionsIsNotTakenForTheOption() throws Exception {
+        map(console.json("PUT", "/v1/keys/k", "{\"type\": \"string\", \"tags\": [\"Regions\"], \"value\": \"v\"}"));
+
+        map(console.json("POST", "/v1/invalidate", "{\"tags\": [\"a\", \"b\", \"Regions\"]}"));
+
+        assertThat(console.ask("EXISTS", "k")).isEqualTo("0");
+        assertThat(console.ask("INFO", "commandstats")).contains("invalidate|tag:calls=2,");
+    }
 }

@@ -52,16 +52,18 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
     /** Invalidates at once by tag, and in the background by pattern. All shards take part. */
     Map<String, Object> run() throws IOException {
         Node node = commands.primaries().getFirst();
-        List<Object> words = new ArrayList<>();
-        words.add("INVALIDATE");
-        words.add(tags.isEmpty() ? "MATCH" : "TAG");
-        words.addAll(tags.isEmpty() ? List.of(pattern) : tags);
+        if (tags.isEmpty()) {
+            commands.runAt(node, words("INVALIDATE", "MATCH", pattern));
+            return Map.of("invalidated", Bytes.toJson(pattern));
+        }
+        List<Object> words = new ArrayList<>(List.of("INVALIDATE", "TAG"));
+        words.addAll(tags);
+        // As the last of several tags, "regions" would also be the option that waits for other regions.
+        for (int last = tags.size() - 1; last > 0 && "regions".equalsIgnoreCase(Bytes.text(tags.get(last))); last--) {
+            commands.runAt(node, words("INVALIDATE", "TAG", words.removeLast()));
+        }
         commands.runAt(node, words(words.toArray()));
-        return Map.of(
-                "invalidated",
-                tags.isEmpty()
-                        ? Bytes.toJson(pattern)
-                        : tags.stream().map(Bytes::toJson).toList());
+        return Map.of("invalidated", tags.stream().map(Bytes::toJson).toList());
     }
 
     /**
