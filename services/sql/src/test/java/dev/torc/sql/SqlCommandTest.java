@@ -83,6 +83,8 @@ class SqlCommandTest extends WithShop {
             assertThat(run(process, "select 1.5, date '2020-01-02', null", PATIENT)
                             .rows())
                     .hasToString("[[1.5, 2020-01-02, null]]");
+            Result none = run(process, "select key from keys where key like 'nobody:%'", PATIENT);
+            assertThat(none.rows()).isEmpty();
             assertThatThrownBy(() -> run(process, "select repeat(key, 50000000) from keys", PATIENT))
                     .hasMessageContaining("more than 64 MB");
         }
@@ -90,7 +92,11 @@ class SqlCommandTest extends WithShop {
 
     private static Result run(SqlProcess process, String sql, Limits limits) throws IOException {
         try (Shards shards = new Shards(Cluster.at(shop.address()), false, 0)) {
-            return process.run(sql, new ShardReader(shards, limits), limits, keys -> {});
+            return process.run(
+                    sql,
+                    new ShardReader(shards, limits),
+                    limits,
+                    keys -> assertThat(keys).isPositive());
         }
     }
 }

@@ -47,7 +47,7 @@ public final class SqlProcess implements AutoCloseable {
     /**
      * Runs a query to its end.
      *
-     * @param progress is told again and again how many keys have been read
+     * @param progress is told again and again how many keys have been read, from the first key on
      * @throws QueryException if the query is wrong, or takes too much time or memory
      * @throws IOException as {@code source} throws it
      */
@@ -150,7 +150,9 @@ public final class SqlProcess implements AutoCloseable {
                     cursors.remove(next.cursor());
                 } else {
                     keys += batch.size();
-                    progress.accept(keys);
+                    if (keys > 0) {
+                        progress.accept(keys);
+                    }
                 }
                 return new Pipe.Entries(batch);
             } catch (IOException e) {
