@@ -45,6 +45,7 @@ final class Index {
     private final int prefixBits;
     private final long prefix;
     private final Directory root;
+    private final SegmentList segments;
     private long entries;
 
     @SuppressWarnings("unused") // prevents the compiler from removing the loads
@@ -84,6 +85,11 @@ final class Index {
         this.prefix = prefix;
         this.clearedTo = prefix;
         this.root = new Directory(prefixBits, Directory.entry(0, prefixBits, 0));
+        this.segments = new SegmentList(prefixBits);
+    }
+
+    SegmentList segments() {
+        return segments;
     }
 
     long size() {
@@ -152,7 +158,7 @@ final class Index {
 
     /** Frees all segments but no records, as another index has taken them over. */
     void dispose() {
-        forEachSegment(segment -> heap.free(segment, Heap.INDEX));
+        forEachSegment(this::free);
     }
 
     @Nullable IndexCut cut() {
@@ -385,7 +391,7 @@ final class Index {
         int count = Segment.entries(segment);
         int n = Segment.buckets(segment);
         if (count == 0) {
-            freeSegment(hash, segment);
+            removeSegment(hash, segment);
         } else if (n > Segment.BUCKETS_MIN && count < Segment.capacity(n) / 2) {
             int fitting = Segment.bucketsFor(count);
             if (fitting < n) {
@@ -394,16 +400,22 @@ final class Index {
         }
     }
 
-    private void freeSegment(long hash, long segment) {
+    private void removeSegment(long hash, long segment) {
         int depth = Segment.depth(segment);
         root.put(hash, depth, Directory.entry(0, depth, 0));
-        heap.free(segment, Heap.INDEX);
+        free(segment);
     }
 
     private long newSegment(int buckets, int depth, long segmentPrefix) {
         long segment = heap.allocate(Segment.bytes(buckets), Heap.INDEX);
         Segment.initialise(segment, buckets, depth, segmentPrefix);
+        segments.add(segment);
         return segment;
+    }
+
+    private void free(long segment) {
+        segments.remove(segment);
+        heap.free(segment, Heap.INDEX);
     }
 
     /** Lets the directory lead to a segment. */
@@ -417,7 +429,7 @@ final class Index {
         long resized = newSegment(buckets, Segment.depth(segment), Segment.prefix(segment));
         Segment.copyInto(segment, resized);
         link(resized);
-        heap.free(segment, Heap.INDEX);
+        free(segment);
     }
 
     private void split(long segment) {
@@ -432,7 +444,7 @@ final class Index {
             one = newChild(ones, children, onePrefix);
         } catch (RuntimeException | Error e) {
             if (zero != 0) {
-                heap.free(zero, Heap.INDEX);
+                free(zero);
             }
             throw e;
         }
@@ -441,7 +453,7 @@ final class Index {
         long earliest = Segment.earliestExpiryMs(segment);
         root.put(zeroPrefix, children, childEntry(zero, children, earliest));
         root.put(onePrefix, children, childEntry(one, children, earliest));
-        heap.free(segment, Heap.INDEX);
+        free(segment);
     }
 
     /**
@@ -515,7 +527,7 @@ final class Index {
         readAhead(segment);
         Segment.forEachSlot(segment, slot -> each.accept(recordAt(slot)));
         entries -= Segment.entries(segment);
-        freeSegment(hash, segment);
+        removeSegment(hash, segment);
         return entries == 0;
     }
 
@@ -616,6 +628,7 @@ final class Index {
             return false;
         }
         link(to);
+        segments.moved(to);
         return true;
     }
 }

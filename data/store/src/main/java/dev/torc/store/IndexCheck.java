@@ -9,8 +9,13 @@ record IndexCheck(Index index, Heap heap) {
     /** Checks the whole index. Throws AssertionError at the first broken invariant. */
     void run() {
         long[] counted = new long[1];
-        index.forEachSegment(segment -> counted[0] += checkSegment(segment));
+        int[] segments = new int[1];
+        index.forEachSegment(segment -> {
+            counted[0] += checkSegment(segment);
+            segments[0]++;
+        });
         require(counted[0] == index.size(), "entries counted", counted[0]);
+        require(segments[0] == index.segments().size(), "segments counted", segments[0]);
     }
 
     private int checkSegment(long segment) {
@@ -20,6 +25,7 @@ record IndexCheck(Index index, Heap heap) {
                 "buckets",
                 n);
         require(index.segmentAt(Segment.prefix(segment)) == segment, "directory leads to segment", segment);
+        require(index.segments().contains(segment), "segment is listed", segment);
         int[] count = new int[1];
         Segment.forEachSlot(segment, slot -> {
             checkSlot(segment, slot);

@@ -11,6 +11,7 @@ import java.util.function.LongConsumer;
  * header   0 int   entries
  *          4 int   buckets (n)
  *          8 int   depth: number of top hash bits that all entries share
+ *         12 int   position in the index's SegmentList
  *         16 long  lower bound of the earliest expiry, Unix ms; Long.MAX_VALUE where nothing expires
  *         24 long  prefix: those shared bits, at the top of the number
  *         32 long  overflow marks: bit b is set when an entry of bucket b, or passing it, lives further on
@@ -40,6 +41,7 @@ final class Segment {
 
     private static final int BUCKETS = 4;
     private static final int DEPTH = 8;
+    private static final int POSITION = 12;
     private static final int EARLIEST_EXPIRY = 16;
     private static final int PREFIX = 24;
     private static final int OVERFLOW = 32;
@@ -85,6 +87,14 @@ final class Segment {
 
     static int depth(long segment) {
         return Memory.getInt(segment + DEPTH);
+    }
+
+    static int position(long segment) {
+        return Memory.getInt(segment + POSITION);
+    }
+
+    static void setPosition(long segment, int position) {
+        Memory.putInt(segment + POSITION, position);
     }
 
     static long prefix(long segment) {

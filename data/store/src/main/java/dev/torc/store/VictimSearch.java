@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Guarded by the partition's lock.
  */
 final class VictimSearch {
-    /** Most empty ranges that a sample passes over. Fewer than this surround a single slot. */
-    private static final int EMPTY_RANGES_MAX = 16;
-
     private final Keyspace keyspace;
     private final Partition partition;
     private final Databases databases;
@@ -113,7 +110,7 @@ final class VictimSearch {
             Index index = databases.index(db);
             if (index != null && db != keyspace.hidden()) { // null if the database was emptied meanwhile
                 long before = victim();
-                offerBucket(db, index, hash);
+                offerBucket(db, index, named < 0 ? index.segments().sample(hash) : hash);
                 victimDb = victim() == before ? victimDb : db;
             }
         }
@@ -128,26 +125,11 @@ final class VictimSearch {
         return victimDb;
     }
 
-    private void offerBucket(int db, Index index, long wanted) {
-        long hash = index.segmentAt(wanted) != 0 ? wanted : nearKeys(index, wanted);
+    private void offerBucket(int db, Index index, long hash) {
         long segment = index.segmentAt(hash);
         if (segment != 0) {
             offerBucket(db, index, segment, index.bucketOf(hash));
         }
-    }
-
-    /**
-     * Moves a random hash from an empty range to the next slot or range that has keys. Keys with one hash tag fill a
-     * single slot, which random hashes would seldom meet.
-     */
-    private static long nearKeys(Index index, long hash) {
-        long next = hash;
-        for (int i = 0; i < EMPTY_RANGES_MAX && index.segmentAt(next) == 0; i++) {
-            next = index.segmentEnd(next);
-            next = index.covers(next) ? next : index.firstHash();
-        }
-        int depth = Math.min(Directory.depth(index.entryOf(next)), Slots.BITS);
-        return Directory.prefixOf(next, depth) | hash & (-1L >>> depth);
     }
 
     private void offerBucket(int db, Index index, long segment, long bucket) {

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MaxmemoryTest {
@@ -158,5 +159,42 @@ class MaxmemoryTest {
             }
             assertThat(store.keyspace.size(0)).isBetween(1_500L, 2_500L);
         }
+    }
+
+    @Test
+    void oldKeysWithOneHashTagGoBeforeNewKeysOfTheirPartition() {
+        SplittableRandom random = new SplittableRandom(1);
+        try (StoreFixture store = new StoreFixture(1)) {
+            Keyspace keyspace = store.keyspace;
+            keyspace.memory().evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW_MS);
+            names("{app}:", 0, 3_000).forEach(name -> set(store, 0, name, NOW_MS));
+            Partition crowded = keyspace.partitionOf(store.key(StoreFixture.bytes("app")));
+            List<String> others = names("key:", 0, 3_000).stream()
+                    .filter(name -> keyspace.partitionOf(store.key(StoreFixture.bytes(name))) == crowded)
+                    .toList();
+            long laterMs = NOW_MS + 5_000;
+            others.forEach(name -> set(store, 0, name, laterMs));
+
+            keyspace.memory().maxmemory(keyspace.memory().usedBytesNow() * 3 / 4);
+            while (keyspace.memory().evictSome(100, laterMs, random::nextLong)) {}
+
+            assertThat(keyspace.size(0)).isLessThan(2_500);
+            assertThat(missing(store, 0, others).size()).isLessThan(others.size() / 20);
+            keyspace.check();
+        }
+    }
+
+    private static List<String> names(String prefix, int from, int to) {
+        return IntStream.range(from, to).mapToObj(i -> prefix + i).toList();
+    }
+
+    private static void set(StoreFixture store, int db, String name, long nowMs) {
+        store.set(db, StoreFixture.bytes(name), new byte[100], Record.NEVER, nowMs);
+    }
+
+    private static List<String> missing(StoreFixture store, int db, List<String> names) {
+        return names.stream()
+                .filter(name -> store.get(db, StoreFixture.bytes(name), NOW_MS) == null)
+                .toList();
     }
 }
