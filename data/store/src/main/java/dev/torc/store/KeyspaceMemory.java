@@ -105,6 +105,15 @@ public final class KeyspaceMemory {
         used.addAndGet(bytes);
     }
 
+    /**
+     * Returns how much a partition that uses so many bytes will hold at the limit, or 0 without a limit. That is at
+     * least an even share, and up to all memory if the keys have one hash tag.
+     */
+    long budgetFor(long partitionBytes) {
+        double share = (double) partitionBytes / Math.max(1, used.get());
+        return (long) (maxmemory * Math.clamp(share, 1.0 / partitions.length, 1));
+    }
+
     long tagBytes() {
         return tagBytes;
     }
@@ -128,10 +137,8 @@ public final class KeyspaceMemory {
                 ? PUBLISH_STEP_MAX
                 : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * partitions.length));
         maxmemory = bytes;
-        keyspace.forEachPartition(partition -> {
-            partition.memory().publishNow();
-            partition.evictor().budget(bytes / partitions.length);
-        });
+        keyspace.forEachPartition(partition -> partition.memory().publishNow());
+        keyspace.forEachPartition(partition -> partition.memory().updateBudget()); // the total is exact only now
         keyspace.curve().settingsChanged();
     }
 

@@ -87,6 +87,12 @@ public final class PartitionMemory {
         long used = usedBytes();
         total.addUsed(used - publishedBytes);
         publishedBytes = used;
+        updateBudget();
+    }
+
+    /** Tells eviction this partition's share of the limit, which sets the pace of its clocks. */
+    void updateBudget() {
+        evictor.budget(total.budgetFor(publishedBytes));
     }
 
     // ---- compaction

@@ -158,6 +158,7 @@ class MaxmemoryTest {
                 store.set(0, StoreFixture.bytes("{app}:" + i), new byte[100], Record.NEVER, NOW_MS);
             }
             assertThat(store.keyspace.size(0)).isBetween(1_500L, 2_500L);
+            assertThat(missing(store, 0, names("{app}:", 4_500, 5_000))).isEmpty();
         }
     }
 
