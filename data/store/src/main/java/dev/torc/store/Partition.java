@@ -100,7 +100,7 @@ public final class Partition extends PartitionLock {
         this.databases = new Databases(keyspace, heap, firstHash);
         this.discarded = new DiscardedDatabases(heap, collections);
         this.stats = new PartitionStats(keyspace.databases());
-        this.evictor = new Evictor(heap, firstHash, keyspace.partitionBits(), seed, nowMs);
+        this.evictor = new Evictor(heap, keyspace.databases(), firstHash, keyspace.partitionBits(), seed, nowMs);
         this.memory = new PartitionMemory(this, keyspace, heap, collections.nodes(), evictor);
         this.sampled = new SampledKeys(keyspace, this);
         this.reporter = new ChangeReporter(keyspace, this, stats, sampled);

@@ -185,6 +185,24 @@ class MaxmemoryTest {
         }
     }
 
+    @Test
+    void tinyLfuEvictsTheSameKeysInEveryDatabase() {
+        assertThat(evictedFrom(17)).isNotEmpty().isEqualTo(evictedFrom(0));
+    }
+
+    private static List<String> evictedFrom(int db) {
+        SplittableRandom random = new SplittableRandom(1);
+        try (StoreFixture store = new StoreFixture(1, 32)) {
+            evictAllkeys(store.keyspace, 128 << 10);
+            List<String> names = names("key:", 0, 1_500);
+            for (String name : names) {
+                store.keyspace.memory().makeRoom(100, NOW_MS, random::nextLong);
+                set(store, db, name, NOW_MS);
+            }
+            return missing(store, db, names);
+        }
+    }
+
     private static List<String> names(String prefix, int from, int to) {
         return IntStream.range(from, to).mapToObj(i -> prefix + i).toList();
     }

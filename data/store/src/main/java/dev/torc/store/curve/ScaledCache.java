@@ -36,7 +36,7 @@ final class ScaledCache {
     private boolean hasEvicted;
 
     ScaledCache(Heap heap, SampleRate rate, long seed, long nowMs) {
-        this.evictor = new Evictor(heap, 0, 0, seed, nowMs);
+        this.evictor = new Evictor(heap, 1, 0, 0, seed, nowMs);
         this.rate = rate;
     }
 

@@ -80,14 +80,15 @@ public final class Evictor {
 
     /**
      * @param heap the partition's heap; eviction uses its kind {@link Heap#OTHER}
+     * @param databases number of databases that entries are evicted from
      * @param firstHash lowest hash of the partition; all its hashes share the top {@code partitionBits}
      * @param seed seed for this partition's random choices
      */
-    public Evictor(Heap heap, long firstHash, int partitionBits, long seed, long nowMs) {
+    public Evictor(Heap heap, int databases, long firstHash, int partitionBits, long seed, long nowMs) {
         this.firstHash = firstHash;
         this.partitionBits = partitionBits;
         this.random = seed == 0 ? 1 : seed;
-        this.tinyLfu = new TinyLfu(heap);
+        this.tinyLfu = new TinyLfu(heap, databases);
         this.stamps = new RecencyStamps(nowMs);
         this.lastMs = nowMs;
     }

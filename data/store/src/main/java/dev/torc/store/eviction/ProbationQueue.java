@@ -8,29 +8,35 @@ import dev.torc.memory.MemoryExhaustedException;
  * The newest entries in the order of their arrival, four bytes each. It finds the oldest of them without pointers.
  *
  * <p>Each element of the ring buffer has {@value #HASH_BITS} bits of the hash, which follow the partition's bits, and
- * the low four bits of the database's number. These name a bucket, not an entry. An entry that was used or deleted
- * meanwhile is simply not found there. If the buffer is full, it forgets its oldest element, and only sampling can find
- * that entry.
+ * the low four bits of the database's number. With more than 16 databases, four more bytes hold the whole number. These
+ * name a bucket, not an entry. An entry that was used or deleted meanwhile is simply not found there. If the buffer is
+ * full, it forgets its oldest element, and only sampling can find that entry.
  */
 final class ProbationQueue {
     static final int HASH_BITS = 28;
     private static final int DB_MASK = 15;
 
     private final Heap heap;
+    private final boolean isWide;
     private long address;
     private int capacity;
     private int head;
     private int size;
 
-    ProbationQueue(Heap heap) {
+    ProbationQueue(Heap heap, int databases) {
         this.heap = heap;
+        this.isWide = databases > DB_MASK + 1;
+    }
+
+    private long bytes(int elements) {
+        return (isWide ? 8L : 4L) * elements;
     }
 
     /** Creates an empty queue of this capacity. If there is no memory for it, there is no queue. */
     void rebuild(int wanted) {
         release();
         try {
-            address = heap.allocate(4L * wanted, Heap.OTHER);
+            address = heap.allocate(bytes(wanted), Heap.OTHER);
         } catch (MemoryExhaustedException e) {
             return;
         }
@@ -72,7 +78,10 @@ final class ProbationQueue {
             at -= capacity;
         }
         size++;
-        Memory.putInt(address + 4L * at, (int) (hash >>> 32) & ~DB_MASK | db & DB_MASK);
+        Memory.putInt(address + bytes(at), (int) (hash >>> 32) & ~DB_MASK | db & DB_MASK);
+        if (isWide) {
+            Memory.putInt(address + bytes(at) + 4, db);
+        }
     }
 
     void remove() {
@@ -85,11 +94,12 @@ final class ProbationQueue {
      * of the number.
      */
     long headHash() {
-        return (long) (Memory.getInt(address + 4L * head) & ~DB_MASK) << 32;
+        return (long) (Memory.getInt(address + bytes(head)) & ~DB_MASK) << 32;
     }
 
-    /** Returns the low four bits of the oldest element's database number. */
+    /** Returns the oldest element's database. */
     int headDb() {
-        return Memory.getInt(address + 4L * head) & DB_MASK;
+        long element = address + bytes(head);
+        return isWide ? Memory.getInt(element + 4) : Memory.getInt(element) & DB_MASK;
     }
 }

@@ -137,9 +137,9 @@ final class TinyLfu {
     private double mainVictimAge;
     private double mainVictimTicks = MAIN_VICTIM_AGE;
 
-    TinyLfu(Heap heap) {
+    TinyLfu(Heap heap, int databases) {
         ghosts = new Ghosts(heap);
-        queue = new ProbationQueue(heap);
+        queue = new ProbationQueue(heap, databases);
         pressure(Math.log(PRESSURE_INITIAL));
     }
 

@@ -16,7 +16,7 @@ class EvictorTest {
 
     private final PageHeap pages = new PageHeap(64 << 20);
     private final Heap heap = new Heap(pages);
-    private final Evictor evictor = new Evictor(heap, 0, 4, 1, START);
+    private final Evictor evictor = new Evictor(heap, 16, 0, 4, 1, START);
 
     @AfterEach
     void close() {

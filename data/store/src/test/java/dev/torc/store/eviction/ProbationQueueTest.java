@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ProbationQueueTest {
     private final PageHeap pages = new PageHeap(64 << 20);
-    private final ProbationQueue queue = new ProbationQueue(new Heap(pages));
+    private final ProbationQueue queue = new ProbationQueue(new Heap(pages), 16);
 
     @AfterEach
     void close() {
