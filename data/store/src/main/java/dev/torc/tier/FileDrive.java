@@ -41,6 +41,13 @@ public final class FileDrive implements Drive {
 
     private final FileChannel file;
     private final int descriptor;
+
+    /**
+     * Descriptor for direct access, or -1. It stays open even if it does not work: closing any descriptor of a file
+     * drops the process's lock on it.
+     */
+    private final int directDescriptor;
+
     private final boolean direct;
     private final long bytes;
     private final long droppedBytes;
@@ -50,9 +57,9 @@ public final class FileDrive implements Drive {
         this.file = file;
         this.bytes = bytes;
         this.droppedBytes = droppedBytes;
-        int opened = DIRECT == 0 ? -1 : openDirect(path);
-        this.direct = opened >= 0;
-        this.descriptor = direct ? opened : open(path, READ_WRITE);
+        this.directDescriptor = DIRECT == 0 ? -1 : open(path, READ_WRITE | DIRECT);
+        this.direct = directDescriptor >= 0 && works(directDescriptor);
+        this.descriptor = direct ? directDescriptor : open(path, READ_WRITE);
         if (descriptor < 0) {
             throw new IOException("'" + path + "' cannot be opened");
         }
@@ -120,22 +127,16 @@ public final class FileDrive implements Drive {
         }
     }
 
-    /** Opens the file for direct access. Returns -1 where the file system refuses that. */
-    private static int openDirect(Path path) {
-        int opened = open(path, READ_WRITE | DIRECT);
-        if (opened < 0) {
-            return -1;
-        }
+    /** Tries a write and a read. Some file systems open a file for direct access and then refuse it. */
+    private static boolean works(int opened) {
         try (Arena arena = Arena.ofConfined()) {
-            // Some file systems open a file for direct access and then refuse it.
             long block = arena.allocate(BLOCK, BLOCK).address();
             Memory.fill(block, BLOCK, 0);
             move(PWRITE, opened, block, BLOCK, 0);
             move(PREAD, opened, block, BLOCK, 0);
-            return opened;
+            return true;
         } catch (IOException e) {
-            close(opened);
-            return -1;
+            return false;
         }
     }
 
@@ -212,6 +213,9 @@ public final class FileDrive implements Drive {
     @Override
     public void close() throws IOException {
         close(descriptor);
+        if (!direct && directDescriptor >= 0) {
+            close(directDescriptor);
+        }
         file.close();
     }
 }
