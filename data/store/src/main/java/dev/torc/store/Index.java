@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -395,7 +396,11 @@ final class Index {
         } else if (n > Segment.BUCKETS_MIN && count < Segment.capacity(n) / 2) {
             int fitting = Segment.bucketsFor(count);
             if (fitting < n) {
-                resize(segment, fitting);
+                try {
+                    resize(segment, fitting);
+                } catch (MemoryExhaustedException e) {
+                    // A removal must work without memory. The next one tries again.
+                }
             }
         }
     }

@@ -1,8 +1,11 @@
 package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;
@@ -200,6 +203,27 @@ class MaxmemoryTest {
                 set(store, db, name, NOW_MS);
             }
             return missing(store, db, names);
+        }
+    }
+
+    @Test
+    void deletesWithoutRoomForASmallerSegment() {
+        try (StoreFixture store = new StoreFixture(1, 1, 4 << 20)) {
+            List<String> names = names("{app}:", 0, 300);
+            names.forEach(name -> set(store, 0, name, NOW_MS));
+            Heap heap = store.keyspace.partitionOf(store.key(StoreFixture.bytes("app"))).heap;
+            for (String name : names) {
+                assertThatThrownBy(() -> {
+                            while (true) {
+                                heap.allocate(1_100, Heap.OTHER);
+                            }
+                        })
+                        .isInstanceOf(MemoryExhaustedException.class);
+                assertThat(store.delete(0, StoreFixture.bytes(name))).isTrue();
+            }
+
+            assertThat(store.keyspace.size(0)).isZero();
+            store.keyspace.check();
         }
     }
 

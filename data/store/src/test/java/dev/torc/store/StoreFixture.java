@@ -29,7 +29,11 @@ final class StoreFixture implements AutoCloseable {
     }
 
     StoreFixture(long seed, int databases) {
-        this.pages = new PageHeap(4L << 30);
+        this(seed, databases, 4L << 30);
+    }
+
+    StoreFixture(long seed, int databases, long limitBytes) {
+        this.pages = new PageHeap(limitBytes);
         SplittableRandom random = new SplittableRandom(seed);
         this.keyspace = new Keyspace(16, databases, pages, random::nextLong, 1_700_000_000_000L);
         this.editor = new CollectionEditor(keyspace);
