@@ -1,8 +1,11 @@
 package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MaxmemoryTest {
@@ -157,6 +161,83 @@ class MaxmemoryTest {
                 store.set(0, StoreFixture.bytes("{app}:" + i), new byte[100], Record.NEVER, NOW_MS);
             }
             assertThat(store.keyspace.size(0)).isBetween(1_500L, 2_500L);
+            assertThat(missing(store, 0, names("{app}:", 4_500, 5_000))).isEmpty();
         }
+    }
+
+    @Test
+    void oldKeysWithOneHashTagGoBeforeNewKeysOfTheirPartition() {
+        SplittableRandom random = new SplittableRandom(1);
+        try (StoreFixture store = new StoreFixture(1)) {
+            Keyspace keyspace = store.keyspace;
+            keyspace.memory().evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW_MS);
+            names("{app}:", 0, 3_000).forEach(name -> set(store, 0, name, NOW_MS));
+            Partition crowded = keyspace.partitionOf(store.key(StoreFixture.bytes("app")));
+            List<String> others = names("key:", 0, 3_000).stream()
+                    .filter(name -> keyspace.partitionOf(store.key(StoreFixture.bytes(name))) == crowded)
+                    .toList();
+            long laterMs = NOW_MS + 5_000;
+            others.forEach(name -> set(store, 0, name, laterMs));
+
+            keyspace.memory().maxmemory(keyspace.memory().usedBytesNow() * 3 / 4);
+            while (keyspace.memory().evictSome(100, laterMs, random::nextLong)) {}
+
+            assertThat(keyspace.size(0)).isLessThan(2_500);
+            assertThat(missing(store, 0, others).size()).isLessThan(others.size() / 20);
+            keyspace.check();
+        }
+    }
+
+    @Test
+    void tinyLfuEvictsTheSameKeysInEveryDatabase() {
+        assertThat(evictedFrom(17)).isNotEmpty().isEqualTo(evictedFrom(0));
+    }
+
+    private static List<String> evictedFrom(int db) {
+        SplittableRandom random = new SplittableRandom(1);
+        try (StoreFixture store = new StoreFixture(1, 32)) {
+            evictAllkeys(store.keyspace, 128 << 10);
+            List<String> names = names("key:", 0, 1_500);
+            for (String name : names) {
+                store.keyspace.memory().makeRoom(100, NOW_MS, random::nextLong);
+                set(store, db, name, NOW_MS);
+            }
+            return missing(store, db, names);
+        }
+    }
+
+    @Test
+    void deletesWithoutRoomForASmallerSegment() {
+        try (StoreFixture store = new StoreFixture(1, 1, 4 << 20)) {
+            List<String> names = names("{app}:", 0, 300);
+            names.forEach(name -> set(store, 0, name, NOW_MS));
+            Heap heap = store.keyspace.partitionOf(store.key(StoreFixture.bytes("app"))).heap;
+            for (String name : names) {
+                assertThatThrownBy(() -> {
+                            while (true) {
+                                heap.allocate(1_100, Heap.OTHER);
+                            }
+                        })
+                        .isInstanceOf(MemoryExhaustedException.class);
+                assertThat(store.delete(0, StoreFixture.bytes(name))).isTrue();
+            }
+
+            assertThat(store.keyspace.size(0)).isZero();
+            store.keyspace.check();
+        }
+    }
+
+    private static List<String> names(String prefix, int from, int to) {
+        return IntStream.range(from, to).mapToObj(i -> prefix + i).toList();
+    }
+
+    private static void set(StoreFixture store, int db, String name, long nowMs) {
+        store.set(db, StoreFixture.bytes(name), new byte[100], Record.NEVER, nowMs);
+    }
+
+    private static List<String> missing(StoreFixture store, int db, List<String> names) {
+        return names.stream()
+                .filter(name -> store.get(db, StoreFixture.bytes(name), NOW_MS) == null)
+                .toList();
     }
 }
