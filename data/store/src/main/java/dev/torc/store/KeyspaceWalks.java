@@ -219,7 +219,7 @@ public final class KeyspaceWalks {
                 Index index = partition.index(db);
                 for (int draw = 0; index != null && draw < 64; draw++) {
                     long drawn = random.getAsLong();
-                    long hash = partition.firstHash() | drawn >>> keyspace.partitionBits();
+                    long hash = index.segments().sample(partition.firstHash() | drawn >>> keyspace.partitionBits());
                     long slot = index.slotAt(hash, (int) drawn & Segment.SLOTS - 1);
                     if (slot != 0) {
                         long record = Index.recordAt(slot);

@@ -3,9 +3,11 @@ package dev.torc.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -160,6 +162,22 @@ class KeyspaceModelTest {
             }
             assertThat(drawn).hasSize(50);
             assertThat(drawn.values()).allMatch(n -> n > 100);
+        }
+    }
+
+    @Test
+    void randomRecordGivesKeysWithOneHashTagTheirShare() {
+        try (StoreFixture store = new StoreFixture(6)) {
+            SplittableRandom random = new SplittableRandom(6);
+            for (int i = 0; i < 2_000; i++) {
+                store.set(0, StoreFixture.bytes("key:" + i), new byte[20], Record.NEVER, 0);
+                store.set(0, StoreFixture.bytes("{app}:" + i), new byte[20], Record.NEVER, 0);
+            }
+            List<String> drawn = new ArrayList<>();
+            for (int i = 0; i < 1_000; i++) {
+                store.keyspace.walks().randomRecord(0, 0, random::nextLong, r -> drawn.add(StoreFixture.name(r)));
+            }
+            assertThat(drawn).filteredOn(name -> name.startsWith("{app}")).hasSizeBetween(420, 580);
         }
     }
 
