@@ -12,7 +12,10 @@ import dev.torc.server.TestClient;
 import dev.torc.store.Slots;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,15 +86,47 @@ class HandOverNoticesTest {
     }
 
     @Test
-    void theTopologyWaitsASecondForAConnectionThatDoesNotLeave() throws IOException {
+    void theTopologyWaitsTwoSecondsForAClientThatWasHeldUp() throws Exception {
         try (TestClient told = listening(named("node-redis", shards.connect(0)));
                 TestClient asking = named("node-redis", shards.connect(0))) {
             redirect(told);
 
+            Future<Duration> wait = askForTopology(asking);
+            Thread.sleep(300);
+            assertThat(told.ask("incr a")).startsWith("-MOVED");
+            shards.server(0).close();
+
+            assertThat(wait.get()).isGreaterThan(Duration.ofMillis(1_900));
+        }
+    }
+
+    @Test
+    void theTopologyDoesNotWaitForAClientThatGoesOnSending() throws Exception {
+        try (TestClient told = listening(named("node-redis", shards.connect(0)));
+                TestClient asking = named("node-redis", shards.connect(0))) {
+            redirect(told);
+
+            Future<Duration> wait = askForTopology(asking);
+            int rounds = 0;
+            for (; !wait.isDone(); rounds++) {
+                Thread.sleep(30);
+                assertThat(told.ask("incr a")).startsWith("-MOVED");
+            }
+
+            wait.get();
+            assertThat(rounds).isLessThan(45);
+        }
+    }
+
+    /** Sends CLUSTER SLOTS from another thread, and returns how long its reply takes. */
+    private static Future<Duration> askForTopology(TestClient asking) {
+        FutureTask<Duration> wait = new FutureTask<>(() -> {
             long beganNs = System.nanoTime();
             assertThat(asking.ask("cluster slots")).isEqualTo("*1");
-            assertThat(System.nanoTime() - beganNs).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
-        }
+            return Duration.ofNanos(System.nanoTime() - beganNs);
+        });
+        Thread.ofPlatform().start(wait);
+        return wait;
     }
 
     @Test

@@ -30,11 +30,20 @@ import org.jspecify.annotations.Nullable;
 public final class HandOverNotices {
     private static final StateKey<ServerState, HandOverNotices> KEY = new StateKey<>(HandOverNotices::new);
 
-    /** How long CLUSTER SLOTS waits at most. The client needs this time to connect to the new primary. */
-    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(1);
+    /**
+     * How long CLUSTER SLOTS waits at most. The client connects to the new primary meanwhile, even if it loses a
+     * packet.
+     */
+    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A client has dropped its notice if it still sends commands when CLUSTER SLOTS has waited for this long. */
-    private static final long LAST_COMMANDS_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /**
+     * A client has dropped its notice if it sends so many rounds of commands while CLUSTER SLOTS waits. One late round
+     * proves nothing: a client that was held up writes before it reads.
+     */
+    private static final int ROUNDS_MAX = 4;
+
+    /** Commands within this time count as one round. */
+    private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
     /** Clients are taken to know the new primary when nobody has been redirected for this long. */
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
@@ -43,10 +52,20 @@ public final class HandOverNotices {
     private static final class Departure {
         final String host;
         boolean isAwaited;
-        long awaitedSinceNs;
+        int rounds;
+        long roundBeganNs;
 
         Departure(Client client) {
             host = hostOf(client);
+        }
+
+        /** Counts a command, and returns whether the client has shown that it stays. */
+        boolean staysAfterCommand(long nowNs) {
+            if (isAwaited && nowNs - roundBeganNs >= ROUND_NS) {
+                roundBeganNs = nowNs;
+                rounds++;
+            }
+            return rounds >= ROUNDS_MAX;
         }
     }
 
@@ -140,14 +159,15 @@ public final class HandOverNotices {
      * Returns whether clients of any library still take this node for the primary that it was. It should not stop then:
      * Lettuce sends commands here until it has read the topology, and they would time out.
      */
-    public boolean areClientsLeaving() {
-        return hasLed && server.nanoTime() - redirectedNs < QUIET_NS;
+    public synchronized boolean areClientsLeaving() {
+        return hasLed && server.nanoTime() - redirectedNs < QUIET_NS
+                || departures.values().stream().anyMatch(departure -> departure.isAwaited);
     }
 
     private synchronized void tell(Client client, ClusterView view) {
         Departure departure = departures.get(client);
         if (departure != null) {
-            if (departure.isAwaited && server.nanoTime() - departure.awaitedSinceNs >= LAST_COMMANDS_NS) {
+            if (departure.staysAfterCommand(server.nanoTime())) {
                 stopAwaiting(client);
             }
             return;
@@ -194,13 +214,14 @@ public final class HandOverNotices {
     private void await(Client leaving, Departure departure, Client asking) {
         if (!departure.isAwaited) {
             departure.isAwaited = true;
-            departure.awaitedSinceNs = server.nanoTime();
+            departure.roundBeganNs = server.nanoTime();
             asking.connection().schedule(() -> stopAwaiting(leaving), WAIT_NS);
         }
     }
 
     private synchronized void stopAwaiting(Client leaving) {
         if (departures.remove(leaving) != null) {
+            redirectedNs = server.nanoTime(); // a node that stops must still answer those who waited
             waiting.release();
         }
     }
