@@ -4,7 +4,11 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-acceptance</artifactId>
   <name>Torc acceptance</name>
-  <properties><torc.test.jvms>2</torc.test.jvms></properties>
+  <properties>
+    <torc.test.jvms>2</torc.test.jvms>
+    <!-- The light tests of clients run first, beside other modules. The clusters of "failover" then find free cores. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-app</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
