@@ -1,6 +1,6 @@
 package dev.torc.commands.feature.server;
 
-import dev.torc.memory.Memory;
+import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Digests;
 import dev.torc.protocol.text.Numbers;
@@ -25,11 +25,16 @@ public final class DataDigest extends ValueVisitor {
     private static final byte[] EXPIRES = "!!expire!!".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(StandardCharsets.US_ASCII);
 
-    private final MessageDigest sha1 = Digests.named("SHA-1");
+    private final MessageDigest sha1;
     private final NativeBuffer text = NativeBuffer.automatic(Numbers.MAX_DOUBLE_LENGTH);
+    private final MemoryRange part = new MemoryRange();
 
     /** The digest of the value that is being visited. */
     private byte[] ofValue = new byte[BYTES];
+
+    public DataDigest() {
+        sha1 = Digests.named("SHA-1");
+    }
 
     /** Returns the digest of all databases in hexadecimal. All partitions are locked. */
     public String ofEverything(Keyspace keyspace, long nowMs) {
@@ -78,23 +83,23 @@ public final class DataDigest extends ValueVisitor {
 
     @Override
     protected void element(long bytes, int length) {
-        mix(ofValue, Memory.toArray(bytes, length));
+        mix(ofValue, array(bytes, length));
     }
 
     @Override
     protected void member(long name, int length) {
-        xorInto(ofValue, sha1.digest(Memory.toArray(name, length)));
+        xorInto(ofValue, sha1.digest(array(name, length)));
     }
 
     @Override
     protected void scored(long name, int length, double score) {
         int digits = Numbers.putShortDouble(text.address(), score);
-        pair(Memory.toArray(name, length), Memory.toArray(text.address(), digits), false);
+        pair(array(name, length), array(text.address(), digits), false);
     }
 
     @Override
     protected void field(long name, int length, long value, int valueLength, double expireAtMs) {
-        pair(Memory.toArray(name, length), Memory.toArray(value, valueLength), expireAtMs != Kind.NEVER);
+        pair(array(name, length), array(value, valueLength), expireAtMs != Kind.NEVER);
     }
 
     @Override
@@ -110,6 +115,10 @@ public final class DataDigest extends ValueVisitor {
             xorInto(pair, sha1.digest(FIELD_EXPIRES));
         }
         xorInto(ofValue, sha1.digest(pair));
+    }
+
+    private byte[] array(long bytes, int length) {
+        return part.set(bytes, length).toArray(bytes, length);
     }
 
     private void mix(byte[] digest, byte[] data) {
