@@ -32,6 +32,7 @@ import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.Slots;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -79,6 +80,7 @@ final class ThreeNodes implements AutoCloseable {
         }
         servers.get(2).state().replication().follow("127.0.0.1", port(1));
         primaries(0, 1);
+        await().atMost(Duration.ofMinutes(1)).until(() -> follows(2)); // until then the replica may reply LOADING
     }
 
     /** Tells all of them who is primary of the first half of the slots, and who of the second. */
