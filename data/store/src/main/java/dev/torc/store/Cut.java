@@ -73,7 +73,7 @@ public final class Cut {
     private final PartitionCut[] partitions;
     private final AtomicLong held = new AtomicLong();
     private final AtomicLong heldMax = new AtomicLong();
-    private volatile boolean saving = true;
+
     private volatile @Nullable RuntimeException failure;
 
     /**
@@ -122,7 +122,7 @@ public final class Cut {
      * another method.
      */
     public void abandon() {
-        saving = false;
+
         for (int p = 0; p < partitions.length; p++) {
             boolean done = false;
             while (!done) {
@@ -138,10 +138,6 @@ public final class Cut {
                 }
             }
         }
-    }
-
-    boolean isSaving() {
-        return saving;
     }
 
     void fail(RuntimeException cause) {

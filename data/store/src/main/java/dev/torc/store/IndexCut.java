@@ -44,7 +44,7 @@ final class IndexCut {
         long bytes = heap.footprint(record);
         if (partition.retiresInHand(record)) {
             partition.hold(bytes);
-        } else if (partition.isSaving()) {
+        } else {
             try {
                 long before = heap.usedBytes();
                 retired.add(slotValue);
@@ -53,8 +53,6 @@ final class IndexCut {
                 partition.fail(e); // a write is more important than the snapshot
                 heap.free(record, Heap.RECORDS);
             }
-        } else {
-            heap.free(record, Heap.RECORDS);
         }
     }
 

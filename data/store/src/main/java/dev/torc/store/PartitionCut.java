@@ -62,10 +62,6 @@ final class PartitionCut {
         return partition.tags().wasDeadAtCut(record);
     }
 
-    boolean isSaving() {
-        return cut.isSaving();
-    }
-
     void fail(RuntimeException cause) {
         cut.fail(cause);
     }

@@ -434,6 +434,16 @@ public final class Record {
         return true;
     }
 
+    /** Cuts off the end of a collection's value in place. If the header gets shorter, key and value move up. */
+    static void shortenValue(long record, int valueLength) {
+        long layout = layout(record);
+        long extension = extension(record, layout);
+        long lengthAt = record + 1 + Varints.size(keyLength(layout));
+        long rest = lengthAt + Varints.size(valueLength(layout));
+        Memory.copy(rest, Varints.put(lengthAt, valueLength), valueAddress(record, layout) + valueLength - rest);
+        extend(record, layout(record), extension);
+    }
+
     private static int expiryField(long bareSize, long expireAtMs) {
         if (bareSize >= ROOMY) {
             return expireAtMs == NEVER ? EXPIRY_ROOM : EXPIRY_LONG;

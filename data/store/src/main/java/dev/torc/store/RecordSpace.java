@@ -102,6 +102,16 @@ final class RecordSpace extends Space {
     }
 
     @Override
+    protected void shorten(int newLength) {
+        try {
+            super.shorten(newLength);
+        } catch (MemoryExhaustedException e) {
+            Record.shortenValue(record, newLength); // the record keeps a chunk that is larger than it needs
+            point();
+        }
+    }
+
+    @Override
     protected long renew(long newLength) {
         if (newLength > Record.VALUE_MAX) {
             throw new MemoryExhaustedException(

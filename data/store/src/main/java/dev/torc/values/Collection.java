@@ -449,6 +449,23 @@ public final class Collection extends CollectionShapes {
         note(Operations.PUT, 0, score, name, length, value, valueLength);
     }
 
+    /**
+     * Takes the memory that the removal of a set's member needs. A command can then add it elsewhere first. Returns
+     * false if there is no such member.
+     */
+    public boolean prepareRemoval(long member, int length) {
+        if (find(member, length) == 0) {
+            return false;
+        }
+        reserveLog(length);
+        space.own();
+        if (isLarge) {
+            tree.own();
+        }
+        forgetPositions();
+        return true;
+    }
+
     /** Removes an entry by its name. Returns false if there is none. */
     public boolean remove(long name, int length) {
         long entry = find(name, length);
@@ -464,11 +481,12 @@ public final class Collection extends CollectionShapes {
         if (isLarge) {
             ownMember(score, bytes, code);
         }
+        // The name may lie in the entry, and a packed collection may have moved.
+        long current = isLarge || entry == space.base() + offset ? name : name(space.base() + offset);
         changes++;
-        noteName(name, length);
+        noteName(current, length);
         if (log != null) {
-            // No failure is possible from here on. Log before removing, as the name may lie in the entry.
-            log.remove(name, length);
+            log.remove(current, length); // nothing fails from here on
         }
         if (isLarge) {
             removeFromTree(score, bytes, code);
@@ -485,13 +503,23 @@ public final class Collection extends CollectionShapes {
 
     /** Changes the score at a position from -0 to 0. The entry's place is the same, because both are equal in order. */
     public void clearSign(int position) {
+        own(position);
+        Memory.fill(entry(position), form.scoreBytes(), 0);
+    }
+
+    /** Takes the memory that the removal of a list's element needs. A command can then add it elsewhere first. */
+    public void prepareCut(int position) {
+        reserveLog(0);
+        own(position);
+    }
+
+    private void own(int position) {
         space.own();
         if (isLarge) {
             tree.seekPosition(position, count);
             tree.own();
         }
         forgetPositions();
-        Memory.fill(entry(position), form.scoreBytes(), 0);
     }
 
     /** Inserts an element into a list, before the one at {@code position}. {@link #count} is the end of the list. */

@@ -57,7 +57,7 @@ public abstract class CollectionShapes extends CollectionCursor {
             space.own();
             if (after < before) {
                 Memory.copy(space.base() + at + removed, space.base() + at + inserted, behind);
-                space.resize(after);
+                space.shorten(after);
             }
         }
         return space.base() + at;
@@ -150,7 +150,7 @@ public abstract class CollectionShapes extends CollectionCursor {
     }
 
     void clear() {
-        space.resize(CollectionHead.PACKED);
+        space.shorten(CollectionHead.PACKED);
         discardTrees();
         isLarge = false;
         count = 0;

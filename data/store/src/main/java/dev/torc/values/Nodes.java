@@ -3,7 +3,9 @@ package dev.torc.values;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Queue;
 
 /**
  * The nodes of all large collections in one heap, each of about 1 KB. Trees refer to a node by its number. So when a
@@ -53,6 +55,9 @@ public final class Nodes {
 
     /** Trees that were given up. Each number combines a root's number and the tree's height. */
     private final LongQueue discarded;
+
+    /** Trees that were given up while {@link #discarded} got no memory. */
+    private final Queue<Long> unqueued = new ArrayDeque<>(0);
 
     private int now;
     private int[] views = new int[2];
@@ -126,7 +131,7 @@ public final class Nodes {
      */
     int allocate(long content) {
         int capacity = capacityFor(content);
-        discarded.reserve(4); // makes sure that the new tree can be given up even without memory
+        discarded.reserve(4); // lets a tree be freed even without memory
         long node = newVersion(capacity);
         int number;
         try {
@@ -295,9 +300,14 @@ public final class Nodes {
         return bytes - held;
     }
 
-    /** Gives up a tree of nodes. {@link #freeSome} frees them later. */
+    /** Gives up a tree of nodes, even without free memory. {@link #freeSome} frees them later. */
     void discard(int root, int height, long bytes) {
-        discarded.add((long) root << 8 | height);
+        long tree = (long) root << 8 | height;
+        try {
+            discarded.add(tree);
+        } catch (MemoryExhaustedException e) {
+            unqueued.add(tree);
+        }
         held += bytes;
     }
 
@@ -320,6 +330,10 @@ public final class Nodes {
             left--;
         }
         try {
+            while (!unqueued.isEmpty()) {
+                discarded.add(unqueued.element());
+                unqueued.remove();
+            }
             while (left > 0 && discarded.size() > 0) {
                 reserve(Sizes.CHILDREN_MAX + 1);
                 discarded.reserve(Sizes.CHILDREN_MAX);
@@ -363,6 +377,7 @@ public final class Nodes {
         table.forget();
         ended.forget();
         discarded.forget();
+        unqueued.clear();
         held = 0;
         bytes = 0;
     }

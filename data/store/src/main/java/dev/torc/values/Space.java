@@ -45,6 +45,11 @@ public abstract class Space {
      */
     protected abstract void settle();
 
+    /** Cuts off the end. After {@link #own} it cannot fail, so the caller may have moved entries already. */
+    protected void shorten(int newLength) {
+        resize(newLength);
+    }
+
     /** Changes the length. The bytes within the new length are kept. */
     final void resize(long newLength) {
         if (newLength > Integer.MAX_VALUE || !resizeInPlace((int) newLength)) {

@@ -175,10 +175,10 @@ abstract class Tree extends TreeCursor {
         if (!nodes.hasViews()) {
             return;
         }
-        nodes.reserve(HEIGHT_MAX);
         for (int level = 0; level <= height; level++) {
             nodes.own(path[level]);
         }
+        nodes.reserve(HEIGHT_MAX); // comes last, so that a second call needs no memory
     }
 
     /**

@@ -207,7 +207,7 @@ final class Execution {
             }
         } catch (MemoryExhaustedException e) {
             reply.truncate(mark);
-            reply.error(Errors.OUT_OF_MEMORY);
+            reply.error(Errors.MEMORY_EXHAUSTED);
         } catch (TextTooLongException e) {
             reply.truncate(mark);
             reply.error(Errors.ARGUMENTS_TOO_LONG);

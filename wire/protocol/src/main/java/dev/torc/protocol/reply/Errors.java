@@ -46,6 +46,8 @@ public final class Errors {
 
     public static final ErrorReply OUT_OF_MEMORY =
             ErrorReply.of("OOM command not allowed when used memory > 'maxmemory'.");
+    public static final ErrorReply MEMORY_EXHAUSTED =
+            ErrorReply.of("OOM the system gives no more memory. A write may have stopped halfway");
     /** Torc's own limit. Names, patterns and settings are handled on the Java heap, which is small. */
     public static final ErrorReply ARGUMENTS_TOO_LONG =
             ErrorReply.of("ERR arguments too long (expected: at most 16 MB together)");

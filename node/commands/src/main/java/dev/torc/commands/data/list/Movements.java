@@ -64,6 +64,7 @@ final class Movements {
         int position = fromLeft ? 0 : from.count() - 1;
         ListCommands.reply(call, from, position);
         if (!same) {
+            from.prepareCut(position);
             long entry = from.entry(position);
             to.insert(toLeft ? 0 : to.count(), from.name(entry), from.nameLength(entry));
             from.cut(position, 1);
@@ -75,6 +76,7 @@ final class Movements {
 
     /** Moves an element within one list. It is copied first, because a list cannot take strings that lie in itself. */
     private static void rotate(Call call, Collection list, int position, boolean toLeft) {
+        list.prepareCut(position);
         long entry = list.entry(position);
         int length = list.nameLength(entry);
         try (NativeBuffer large = length <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(length)) {

@@ -71,7 +71,7 @@ public final class SetCommands {
             call.reply().integer(from.contains(call.address(3), call.length(3)) ? 1 : 0);
             return;
         }
-        boolean moved = from.contains(call.address(3), call.length(3));
+        boolean moved = from.prepareRemoval(call.address(3), call.length(3));
         if (moved) {
             // Adding comes first, so that the member stays if memory runs out.
             call.open(call.key(2), Record.SET, target).add(call.address(3), call.length(3));
