@@ -158,7 +158,8 @@ public final class ProxyServer implements AutoCloseable {
      * Applies new settings. All clients stay connected.
      *
      * @param source creates another source of the topology; null to keep the current one
-     * @throws IOException if a file of the TLS settings is invalid; nothing has changed then
+     * @throws IOException if a file of the TLS settings is invalid, or the cluster refuses the new settings; nothing
+     *     has changed then
      * @throws IllegalArgumentException if the new settings need a restart
      */
     public synchronized void reload(ProxySettings now, @Nullable Function<Consumer<Placement>, TopologySource> source)
@@ -168,6 +169,9 @@ public final class ProxyServer implements AutoCloseable {
                     "other ports, addresses, threads or hot-keys, or TLS for the first time, need a restart");
         }
         NodeLogin login = login(now);
+        if (topology.isKnown()) {
+            tryOut(now, source);
+        }
         ProxySettings before = settings;
         settings = now;
         try {
@@ -186,6 +190,24 @@ public final class ProxyServer implements AutoCloseable {
             state.forgetNodes();
             topology = source.apply(this::moveTo);
             moveTo(topology.first());
+        }
+    }
+
+    /** Throws if new settings would cut the proxy off from its nodes, as a mistyped address or password does. */
+    private void tryOut(ProxySettings now, @Nullable Function<Consumer<Placement>, TopologySource> source)
+            throws IOException {
+        Placement placement = state.placement();
+        if (source != null) {
+            try (TopologySource trial = source.apply(_ -> {})) {
+                placement = trial.first();
+                if (!trial.isKnown()) {
+                    throw new IOException(
+                            "no node or manager tells the topology with the new settings (expected: addresses, passwords and TLS files that they accept)");
+                }
+            }
+        }
+        if (placement.hasUsers() && !placement.shards().isEmpty()) {
+            login(now).tryAt(placement.shards().getFirst().primary());
         }
     }
 

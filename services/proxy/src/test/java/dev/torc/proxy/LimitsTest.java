@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.RedisServer;
+import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.client.Tenant;
 import dev.torc.proxy.client.Tenants;
+import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.topology.AskedNodes;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.NodeLogin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -276,6 +281,34 @@ class LimitsTest {
                     new ProxySettings("127.0.0.1", 1, 0, -1, -1, 2, 64 << 20, null, null, settings.clients());
             assertThatThrownBy(() -> proxy.reload(otherPort, null)).hasMessageContaining("need a restart");
             assertThat(client.say("AUTH new")).as("the password is as it was").isEqualTo("+OK ");
+        }
+    }
+
+    @Test
+    void newSettingsThatTheNodesRefuseChangeNothing() throws IOException {
+        ProxySettings settings = TestProxy.settings(64 << 20, Tenants.open(), 0);
+        LinkSettings links = new LinkSettings("proxy", "mistyped", false, 30_000, 30_000);
+        ProxySettings mistyped = new ProxySettings(
+                "127.0.0.1",
+                -1,
+                0,
+                -1,
+                -1,
+                2,
+                64 << 20,
+                null,
+                null,
+                new ClientSettings(Tenants.open(), 1_000, 0, 100, 0, links));
+        List<NodeAddress> nodes = List.of(NodeAddress.of("127.0.0.1", server.port()));
+        NodeLogin login = new NodeLogin(links.user(), links.password(), null);
+        try (ProxyServer proxy = TestProxy.start(settings, TestProxy.asking(server.port()));
+                TestClient client = new TestClient(proxy.port())) {
+            assertThatThrownBy(() -> proxy.reload(mistyped, listener -> new AskedNodes(nodes, login, listener)))
+                    .hasMessageContaining("no node or manager tells the topology");
+            assertThatThrownBy(() -> proxy.reload(mistyped, null)).hasMessageContaining("refuses the login: WRONGPASS");
+            assertThat(client.say("SET a 1")).isEqualTo("+OK ");
+            proxy.reload(settings, TestProxy.asking(server.port()));
+            assertThat(client.say("GET a")).isEqualTo("$1 1 ");
         }
     }
 

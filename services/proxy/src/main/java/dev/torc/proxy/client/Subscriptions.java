@@ -175,7 +175,9 @@ final class Subscriptions {
         if (unsettled.isEmpty()) {
             nodes.closeUnused();
         } else if (loop.nowNs() - unsettledSinceNs >= loop.settings().patienceMs() * 1_000_000) {
-            giveUp(unsettled.iterator().next(), "ERR not executed: no node takes the subscription");
+            giveUp(
+                    unsettled.iterator().next(),
+                    "ERR not executed: no node takes the subscription, or the proxy's --memory is full");
         } else if (!pausing) {
             pausing = true;
             loop.suspectTopology();

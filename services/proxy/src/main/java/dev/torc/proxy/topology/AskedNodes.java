@@ -48,6 +48,7 @@ public final class AskedNodes implements TopologySource {
     private Placement placement;
     private final BlockingQueue<Boolean> suspicions = new ArrayBlockingQueue<>(1);
     private String lastProblem = "";
+    private volatile boolean isKnown;
 
     /**
      * @param seeds nodes to ask first; their answers name the others
@@ -133,6 +134,7 @@ public final class AskedNodes implements TopologySource {
         }
         if (newest != null) {
             lastProblem = "";
+            isKnown = true;
             return newest.placement;
         }
         if (!problem.equals(lastProblem)) {
@@ -184,6 +186,11 @@ public final class AskedNodes implements TopologySource {
         NodeAddress address = NodeAddress.of(node.host(), node.port());
         address.lookUp();
         return address;
+    }
+
+    @Override
+    public boolean isKnown() {
+        return isKnown;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.torc.proxy.topology;
 
+import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.transport.ClientSockets;
 import java.io.IOException;
@@ -22,6 +24,17 @@ public record NodeLogin(
 
     /** Longest reply in bytes. CLUSTER SLOTS is the largest, in a cluster with hundreds of nodes. */
     private static final long REPLY_MAX = 64 << 20;
+
+    /** Throws if a node refuses this login. A node that does not answer refuses nothing. */
+    public void tryAt(NodeAddress node) throws IOException {
+        try (RespClient client = connect(node)) {
+            client.call("PING");
+        } catch (IOException e) {
+            if (e instanceof ErrorReplyException refusal && RefusedException.isWrongLogin(refusal.text())) {
+                throw new IOException(node + " refuses the login: " + refusal.text(), e);
+            }
+        }
+    }
 
     /** Opens a blocking connection. Each reply may take a second. */
     RespClient connect(NodeAddress node) throws IOException {

@@ -109,6 +109,11 @@ public final class RegionChoice implements TopologySource {
     }
 
     @Override
+    public boolean isKnown() {
+        return sources.stream().anyMatch(TopologySource::isKnown);
+    }
+
+    @Override
     public void close() {
         synchronized (this) {
             thread.interrupt();

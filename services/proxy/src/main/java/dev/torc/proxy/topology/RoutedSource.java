@@ -58,6 +58,11 @@ public final class RoutedSource implements TopologySource {
     }
 
     @Override
+    public boolean isKnown() {
+        return cluster == null || cluster.isKnown();
+    }
+
+    @Override
     public void close() {
         if (cluster != null) {
             cluster.close();

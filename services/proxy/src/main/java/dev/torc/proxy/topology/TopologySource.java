@@ -8,6 +8,9 @@ public interface TopologySource extends AutoCloseable {
     /** Returns the first placement. Waits a short time for it. */
     Placement first();
 
+    /** Whether nodes or managers have told a topology yet. Until then, {@link #first} is empty or a guess. */
+    boolean isKnown();
+
     @Override
     void close();
 }

@@ -136,6 +136,11 @@ public final class WatchedManagers implements TopologySource {
     }
 
     @Override
+    public boolean isKnown() {
+        return found.getCount() == 0;
+    }
+
+    @Override
     public void close() {
         coordination.close();
         answers.shutdownNow();
