@@ -168,9 +168,7 @@ public final class DirectoryCheck {
                         "refuses " + files.getFirst().name() + ": there is no base-*.rdb to go on from");
             }
             String foreign = directory.foreign(snapshots).orElse("");
-            return foreign.isEmpty()
-                    ? begun(snapshot)
-                    : new Start(Outcome.REFUSES, "refuses " + foreign + ": it is Redis's, and not for this version");
+            return foreign.isEmpty() ? begun(snapshot) : new Start(Outcome.REFUSES, "refuses the folder: " + foreign);
         }
         long position = base.getAsLong();
         for (LogSegment file : files) {

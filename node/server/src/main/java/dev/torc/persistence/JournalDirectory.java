@@ -33,6 +33,7 @@ final class JournalDirectory {
     private static final String APPEND_ONLY_FILE = "appendonly.aof";
 
     private static final Pattern BASE = Pattern.compile("base-(\\d{19})\\.rdb");
+    private static final Pattern BASE_IN_ANY_DIGITS = Pattern.compile("base-\\P{ASCII}+\\.rdb");
     private static final Pattern BEGIN = Pattern.compile("begin-(\\d{19})");
 
     private final Storage storage;
@@ -105,15 +106,25 @@ final class JournalDirectory {
     }
 
     /**
-     * Returns an append-only file of Redis, whose data would not be loaded: the manifest of Redis 7, or Redis 6's file
-     * beside the snapshot. Empty if there is none, or if there is a base too.
+     * Describes a file whose data would not be loaded, and what to do about it. That is the manifest of Redis 7, Redis
+     * 6's file beside the snapshot, or a base that an earlier release named with its locale's digits. Empty if there is
+     * none, or if there is a base too.
      */
     Optional<String> foreign(Storage snapshots) throws IOException {
         if (newestBase().isPresent()) {
             return Optional.empty();
         }
+        Optional<String> misnamed = path(storage, BASE_IN_ANY_DIGITS.asMatchPredicate());
+        if (misnamed.isPresent()) {
+            return misnamed.map(
+                    file -> "journal file '" + file
+                            + "' has another script's digits in its name (rename all files there with the digits 0 to 9, or move them away)");
+        }
         Optional<String> manifest = path(storage, name -> name.endsWith(MANIFEST));
-        return manifest.isPresent() ? manifest : path(snapshots, APPEND_ONLY_FILE::equals);
+        Optional<String> ofRedis = manifest.isPresent() ? manifest : path(snapshots, APPEND_ONLY_FILE::equals);
+        return ofRedis.map(
+                file -> "append-only file '" + file
+                        + "' is Redis's, which this version cannot load (have Redis SAVE, move the file away, and start with the dump)");
     }
 
     private static Optional<String> path(Storage in, Predicate<String> name) throws IOException {

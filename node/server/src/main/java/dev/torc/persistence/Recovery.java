@@ -63,9 +63,7 @@ final class Recovery {
         }
         String foreign = directory.foreign(snapshots).orElse("");
         if (!foreign.isEmpty()) {
-            throw new IOException(
-                    "append-only file '" + foreign
-                            + "' is Redis's, which this version cannot load (have Redis SAVE, move the file away, and start with the dump)");
+            throw new IOException(foreign);
         }
         OptionalLong base = directory.newestBase();
         if (base.isEmpty()) {

@@ -82,6 +82,15 @@ class JournalDirectoryTest {
     }
 
     @Test
+    void aBaseThatWasNamedWithOtherDigitsIsNotPassedOver() throws IOException {
+        MemoryStorage disk = new MemoryStorage();
+        String name = String.format(Locale.of("fa", "IR"), "base-%019d.rdb", 800);
+        disk.put(name, new byte[10]);
+        assertThat(new JournalDirectory(disk).foreign(new MemoryStorage()).orElseThrow())
+                .contains(name, "digits 0 to 9");
+    }
+
+    @Test
     void filesAreFoundAgainInALocaleWithOtherDigits() throws IOException {
         Locale usual = Locale.getDefault(Locale.Category.FORMAT);
         MemoryStorage disk = new MemoryStorage();
