@@ -122,7 +122,6 @@ public final class Cut {
      * another method.
      */
     public void abandon() {
-
         for (int p = 0; p < partitions.length; p++) {
             boolean done = false;
             while (!done) {

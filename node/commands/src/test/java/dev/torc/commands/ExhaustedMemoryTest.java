@@ -14,14 +14,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The system refuses memory in the middle of a command. A command for one element then changes nothing. Whatever any
- * other has changed, its replica has too. {@code -Dtorc.rounds} plays more rounds.
+ * The system refuses memory in the middle of a command. A command for one element then changes nothing. A command for
+ * several may stop halfway, and the replica gets the same changes. {@code -Dtorc.rounds} plays more rounds.
  */
 class ExhaustedMemoryTest {
     private static final int ROUNDS = Integer.getInteger("torc.rounds", 14);
@@ -55,7 +56,7 @@ class ExhaustedMemoryTest {
                 "zremrangebyrank A 1 N, zpopmin A N"),
         HASH(
                 "hset A E E",
-                "debug digest-value A",
+                "hgetall A",
                 "hdel A E, hincrby A N 1000, hgetdel A fields 1 E, hpexpire A 9999N fields 1 E, hpersist A fields 1 E, "
                         + "hsetex A px 9999N fields 1 E E",
                 "hdel A E E E, hset A E E E E"),
@@ -141,9 +142,25 @@ class ExhaustedMemoryTest {
 
     private static List<String> contents(Family family, CommandFixture commands) {
         return Stream.of("a", "b")
-                .map(key -> commands.run("pexpiretime", key)
-                        + commands.run(family.read.replace("A", key).split(" ")))
+                .map(key -> commands.run("pexpiretime", key) + value(family, commands, key))
                 .toList();
+    }
+
+    private static String value(Family family, CommandFixture commands, String key) {
+        String reply = commands.run(family.read.replace("A", key).split(" "));
+        if (reply.startsWith("-")) {
+            assertThat(reply).contains("no such key");
+        }
+        // Each copy of a hash has its own order. A field and its value take four lines.
+        return family != Family.HASH
+                ? reply
+                : reply.lines()
+                        .skip(1)
+                        .gather(Gatherers.windowFixed(4))
+                        .map(List::toString)
+                        .sorted()
+                        .toList()
+                        .toString();
     }
 
     /** Chooses one of some commands, and fills it in. */

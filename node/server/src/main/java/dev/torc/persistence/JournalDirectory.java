@@ -33,7 +33,7 @@ final class JournalDirectory {
     private static final String APPEND_ONLY_FILE = "appendonly.aof";
 
     private static final Pattern BASE = Pattern.compile("base-(\\d{19})\\.rdb");
-    private static final Pattern BASE_IN_ANY_DIGITS = Pattern.compile("base-\\P{ASCII}+\\.rdb");
+    private static final Pattern BASE_IN_OTHER_DIGITS = Pattern.compile("base-\\P{ASCII}+\\.rdb");
     private static final Pattern BEGIN = Pattern.compile("begin-(\\d{19})");
 
     private final Storage storage;
@@ -114,11 +114,11 @@ final class JournalDirectory {
         if (newestBase().isPresent()) {
             return Optional.empty();
         }
-        Optional<String> misnamed = path(storage, BASE_IN_ANY_DIGITS.asMatchPredicate());
+        Optional<String> misnamed = path(storage, BASE_IN_OTHER_DIGITS.asMatchPredicate());
         if (misnamed.isPresent()) {
             return misnamed.map(
                     file -> "journal file '" + file
-                            + "' has another script's digits in its name (rename all files there with the digits 0 to 9, or move them away)");
+                            + "' is named with the digits of another locale (rename all files there with the digits 0 to 9, or move them away)");
         }
         Optional<String> manifest = path(storage, name -> name.endsWith(MANIFEST));
         Optional<String> ofRedis = manifest.isPresent() ? manifest : path(snapshots, APPEND_ONLY_FILE::equals);

@@ -170,7 +170,7 @@ public final class ProxyServer implements AutoCloseable {
         }
         NodeLogin login = login(now);
         if (topology.isKnown()) {
-            tryOut(now, source);
+            tryOut(login, source);
         }
         ProxySettings before = settings;
         settings = now;
@@ -194,7 +194,7 @@ public final class ProxyServer implements AutoCloseable {
     }
 
     /** Throws if new settings would cut the proxy off from its nodes, as a mistyped address or password does. */
-    private void tryOut(ProxySettings now, @Nullable Function<Consumer<Placement>, TopologySource> source)
+    private void tryOut(NodeLogin login, @Nullable Function<Consumer<Placement>, TopologySource> source)
             throws IOException {
         Placement placement = state.placement();
         if (source != null) {
@@ -207,7 +207,7 @@ public final class ProxyServer implements AutoCloseable {
             }
         }
         if (placement.hasUsers() && !placement.shards().isEmpty()) {
-            login(now).tryAt(placement.shards().getFirst().primary());
+            login.tryAt(placement.shards().getFirst().primary());
         }
     }
 
