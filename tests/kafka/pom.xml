@@ -26,6 +26,8 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Maven finds "spotless:apply" for the whole project only if each module knows the plug-in. -->
+      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version></plugin>
     </plugins>
   </build>
 </project>
