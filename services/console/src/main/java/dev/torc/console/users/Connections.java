@@ -30,9 +30,6 @@ final class Connections implements AutoCloseable {
 
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** A connection that was idle for longer is tried before it is used, as the server may have closed it. */
-    private static final long TRUSTED_NS = TimeUnit.SECONDS.toNanos(1);
-
     /** Thrown if a node takes no connection, so that it has run nothing of a request. */
     static final class UnreachedException extends IOException {
         UnreachedException(IOException cause) {
@@ -51,10 +48,13 @@ final class Connections implements AutoCloseable {
 
     private boolean closed;
 
-    /** Returns a connection, which goes to {@link #giveBack} or is closed. */
+    /**
+     * Returns a connection, which goes to {@link #giveBack} or is closed. A kept one is tried first: its node may have
+     * crashed, and a command that was sent there must not be sent again.
+     */
     NodeClient take(NodeAccess access, Node node) throws IOException {
         if (newest(access, node) instanceof Idle found) {
-            if (System.nanoTime() - found.sinceNanos < TRUSTED_NS || answers(found.client)) {
+            if (answers(found.client)) {
                 return found.client;
             }
             closeAll(other -> other.isFor(access, node));

@@ -17,22 +17,44 @@ import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class CommandsTest {
     private static final byte[] KEY = "k".getBytes(UTF_8);
 
+    private final Connections connections = new Connections();
+
+    @AfterEach
+    void closeConnections() {
+        connections.close();
+    }
+
     /** Sets a key in a cluster that names one primary at first, and then another. */
-    private static void set(String firstPort, FakeServer next) throws IOException {
+    private void set(String firstPort, FakeServer next) throws IOException {
         Iterator<String> ports = List.of(firstPort, next.port()).iterator();
         Cluster cluster = new Cluster(
                 ServerAddress.parse("127.0.0.1:" + next.port()), new NodeAccess(null, null), (access, _) -> {
                     Node primary = access.node("127.0.0.1", Integer.parseInt(ports.next()));
                     return SlotMap.of(_ -> primary);
                 });
-        try (Connections connections = new Connections()) {
-            new Commands(new KnownNodes(cluster, List::of), connections, new Allowance(new AtomicLong()))
-                    .run(KEY, "SET", KEY, "v");
+        new Commands(new KnownNodes(cluster, List::of), connections, new Allowance(new AtomicLong()))
+                .run(KEY, "SET", KEY, "v");
+    }
+
+    @Test
+    void aRequestFindsTheNextPrimaryIfTheOldOneAnsweredAMomentAgo() throws IOException {
+        try (FakeServer next = new FakeServer()) {
+            String crashed;
+            try (FakeServer old = new FakeServer()) {
+                crashed = old.port();
+                set(crashed, next);
+                assertThat(old.entries()).containsKey("k");
+            }
+
+            set(crashed, next);
+
+            assertThat(next.entries()).containsKey("k");
         }
     }
 
