@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import dev.torc.filelock.LockedFile;
 import dev.torc.storage.WholeFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -7,8 +8,6 @@ import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +59,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
 
     private final int id;
     private final Path directory;
-    private final FileChannel lock;
+    private final LockedFile lock;
     private final Consumer<String> onFailure;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final OldSnapshots oldSnapshots;
@@ -69,7 +68,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private final Thread thread;
 
     private EmbeddedZooKeeper(
-            int id, Path directory, QuorumPeerConfig configuration, FileChannel lock, Consumer<String> onFailure) {
+            int id, Path directory, QuorumPeerConfig configuration, LockedFile lock, Consumer<String> onFailure) {
         this.id = id;
         this.directory = directory;
         this.lock = lock;
@@ -93,7 +92,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             throws IOException {
         Managers.Address address = managers.get(id);
         checkPorts(address);
-        FileChannel lock = take(directory, id);
+        LockedFile lock = take(directory, id);
         try {
             probeDisk(directory);
             ServiceUtils.setSystemExitProcedure(EmbeddedZooKeeper::failAll);
@@ -152,14 +151,14 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     }
 
     /** Locks the directory and stores the id of its server there. */
-    private static FileChannel take(Path directory, int id) throws IOException {
+    private static LockedFile take(Path directory, int id) throws IOException {
         Files.createDirectories(directory);
-        FileChannel lock =
-                FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        LockedFile lock = LockedFile.tryOpen(
+                directory.resolve("lock"), Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        if (lock == null) {
+            throw new IOException(directory + " is in use by another manager");
+        }
         try {
-            if (lock.tryLock() == null) {
-                throw new IOException(directory + " is in use by another manager");
-            }
             Path owner = directory.resolve("myid"); // ZooKeeper expects this name
             if (!Files.exists(owner)) {
                 WholeFile.write(owner, Integer.toString(id).getBytes(StandardCharsets.US_ASCII));
@@ -169,9 +168,6 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                 throw new IOException(directory + " belongs to manager " + found + ", not " + id);
             }
             return lock;
-        } catch (OverlappingFileLockException e) {
-            lock.close();
-            throw new IOException(directory + " is in use by another manager of this process", e);
         } catch (IOException e) {
             lock.close();
             throw e;

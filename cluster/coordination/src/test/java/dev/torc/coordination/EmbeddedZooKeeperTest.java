@@ -56,7 +56,7 @@ class EmbeddedZooKeeperTest {
                             () -> EmbeddedZooKeeper.start(1, managers, directory.resolve("other"), null, reason -> {}))
                     .hasMessageStartingWith("cannot listen on port " + port + " of manager 127.0.0.1: ");
             assertThatThrownBy(() -> EmbeddedZooKeeper.start(1, Ensemble.onFreePorts(1), taken, null, reason -> {}))
-                    .hasMessage(taken + " is in use by another manager of this process");
+                    .hasMessage(taken + " is in use by another manager");
         }
         assertThatThrownBy(() -> EmbeddedZooKeeper.start(
                         2, Ensemble.onFreePorts(2), directory.resolve("manager-1"), null, reason -> {}))

@@ -1,9 +1,8 @@
 package dev.torc.storage;
 
+import dev.torc.filelock.LockedFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -14,8 +13,8 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,15 +33,11 @@ public final class FileStorage implements Storage {
     private static final @Nullable OpenOption DIRECT = directOption();
 
     private final Path directory;
-    private final @Nullable FileChannel lockFile;
+    private final @Nullable LockedFile lockFile;
 
-    /** Identifies the lock file itself, even if its name leads to another file later. */
-    private final Object lockKey;
-
-    private FileStorage(Path directory, @Nullable FileChannel lockFile, Object lockKey) {
+    private FileStorage(Path directory, @Nullable LockedFile lockFile) {
         this.directory = directory;
         this.lockFile = lockFile;
-        this.lockKey = lockKey;
     }
 
     /**
@@ -55,10 +50,7 @@ public final class FileStorage implements Storage {
         if (!Files.isDirectory(directory)) {
             Files.createDirectory(directory);
         }
-        return locked(
-                directory,
-                FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                false);
+        return locked(directory, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     }
 
     /**
@@ -68,27 +60,18 @@ public final class FileStorage implements Storage {
      * @throws DirectoryInUseException if this process or another one has opened it for writing
      */
     public static FileStorage openForReading(Path directory) throws IOException {
-        Path lock = directory.resolve(LOCK);
         // Without a lock file, no storage has ever opened this directory.
-        return Files.exists(lock)
-                ? locked(directory, FileChannel.open(lock, StandardOpenOption.READ), true)
+        return Files.exists(directory.resolve(LOCK))
+                ? locked(directory, Set.of(StandardOpenOption.READ))
                 : openShared(directory);
     }
 
-    private static FileStorage locked(Path directory, FileChannel channel, boolean shared) throws IOException {
-        try {
-            FileLock lock = channel.tryLock(0, Long.MAX_VALUE, shared);
-            if (lock != null) {
-                return new FileStorage(directory, channel, key(directory.resolve(LOCK)));
-            }
-        } catch (OverlappingFileLockException e) {
-            // This process holds the lock itself: refuse, as for another process.
-        } catch (IOException e) {
-            channel.close();
-            throw e;
+    private static FileStorage locked(Path directory, Set<StandardOpenOption> options) throws IOException {
+        LockedFile lockFile = LockedFile.tryOpen(directory.resolve(LOCK), options);
+        if (lockFile == null) {
+            throw new DirectoryInUseException(directory.toString());
         }
-        channel.close();
-        throw new DirectoryInUseException(directory.toString());
+        return new FileStorage(directory, lockFile);
     }
 
     /** Opens an existing directory without a lock. Only for files whose names no other process uses. */
@@ -98,7 +81,7 @@ public final class FileStorage implements Storage {
                     ? new NotDirectoryException(directory.toString())
                     : new NoSuchFileException(directory.toString(), null, "no such directory");
         }
-        return new FileStorage(directory, null, "");
+        return new FileStorage(directory, null);
     }
 
     /** Adds the reason to the JDK's most frequent exceptions, whose message is only the file's name. */
@@ -110,21 +93,12 @@ public final class FileStorage implements Storage {
         };
     }
 
-    private static Object key(Path file) throws IOException {
-        try {
-            Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-            return key == null ? "" : key; // null: this file system has no file keys
-        } catch (NoSuchFileException e) {
-            return "none";
-        }
-    }
-
     /**
      * Fails if the directory's name now leads to another directory: new files there would be separated from the
      * existing ones.
      */
     private void requireSameDirectory() throws IOException {
-        if (lockFile != null && !lockKey.equals(key(directory.resolve(LOCK)))) {
+        if (lockFile != null && !lockFile.hasItsName()) {
             throw new IOException("directory '" + directory + "' was removed or replaced (its " + LOCK + " is gone)");
         }
     }

@@ -1,5 +1,6 @@
 package dev.torc.tier;
 
+import dev.torc.filelock.LockedFile;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeCall;
 import java.io.IOException;
@@ -7,9 +8,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -39,7 +37,7 @@ public final class FileDrive implements Drive {
     private static final MemorySegment PREAD = NativeCall.function("pread");
     private static final MemorySegment PWRITE = NativeCall.function("pwrite");
 
-    private final FileChannel file;
+    private final LockedFile file;
     private final int descriptor;
 
     /**
@@ -53,7 +51,7 @@ public final class FileDrive implements Drive {
     private final long droppedBytes;
     private final boolean reserved;
 
-    private FileDrive(FileChannel file, Path path, long bytes, long droppedBytes) throws IOException {
+    private FileDrive(LockedFile file, Path path, long bytes, long droppedBytes) throws IOException {
         this.file = file;
         this.bytes = bytes;
         this.droppedBytes = droppedBytes;
@@ -65,7 +63,7 @@ public final class FileDrive implements Drive {
         }
         this.reserved = reserve();
         if (!reserved) {
-            file.write(ByteBuffer.allocate(1), bytes - 1);
+            file.channel().write(ByteBuffer.allocate(1), bytes - 1);
         }
     }
 
@@ -88,14 +86,16 @@ public final class FileDrive implements Drive {
             throw new NotDirectoryException("'" + directory + "' (expected: an existing directory on an SSD)");
         }
         Path path = directory.resolve(NAME);
-        FileChannel file = FileChannel.open(
+        LockedFile file = LockedFile.tryOpen(
                 path,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        if (file == null) {
+            throw new IOException("'" + path + "' is in use by another server (expected: a directory for each server)");
+        }
         try {
-            lock(file, path);
-            long dropped = file.size();
-            file.truncate(0);
+            long dropped = file.channel().size();
+            file.channel().truncate(0);
             long free = Files.getFileStore(path).getUsableSpace();
             if (free < bytes) {
                 throw new IOException("'" + directory + "' has " + free + " free bytes (expected: at least " + bytes
@@ -105,18 +105,6 @@ public final class FileDrive implements Drive {
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
-        }
-    }
-
-    private static void lock(FileChannel file, Path path) throws IOException {
-        FileLock lock;
-        try {
-            lock = file.tryLock();
-        } catch (OverlappingFileLockException e) {
-            lock = null; // this process holds it
-        }
-        if (lock == null) {
-            throw new IOException("'" + path + "' is in use by another server (expected: a directory for each server)");
         }
     }
 

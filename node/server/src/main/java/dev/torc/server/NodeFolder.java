@@ -1,12 +1,11 @@
 package dev.torc.server;
 
+import dev.torc.filelock.LockedFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
 
 /**
  * The folder of a cluster's node, which belongs to one process at a time: another one would write its snapshot over the
@@ -16,9 +15,9 @@ public final class NodeFolder implements AutoCloseable {
     /** In every node's folder; the process that uses the folder has locked it. */
     public static final String ID_FILE = "cluster-node-id";
 
-    private final FileChannel locked;
+    private final LockedFile locked;
 
-    private NodeFolder(FileChannel locked) {
+    private NodeFolder(LockedFile locked) {
         this.locked = locked;
     }
 
@@ -29,19 +28,10 @@ public final class NodeFolder implements AutoCloseable {
      * @throws IOException if another process has the folder; the message says what to do
      */
     public static NodeFolder take(Path directory) throws IOException {
-        FileChannel file = FileChannel.open(directory.resolve(ID_FILE), StandardOpenOption.WRITE);
-        try {
-            FileLock lock = file.tryLock();
-            if (lock != null) {
-                return new NodeFolder(file);
-            }
-        } catch (OverlappingFileLockException e) {
-            // another server of this process has it
-        } catch (IOException e) {
-            file.close();
-            throw e;
+        LockedFile file = LockedFile.tryOpen(directory.resolve(ID_FILE), Set.of(StandardOpenOption.WRITE));
+        if (file != null) {
+            return new NodeFolder(file);
         }
-        file.close();
         throw new IOException("folder " + directory
                 + " is in use by a running node of a cluster (expected: a folder of its own for each server, --dir)");
     }

@@ -261,6 +261,7 @@ class ArchitectureTest {
                         "dev.torc.values..",
                         "dev.torc.storage..",
                         "dev.torc.tier..",
+                        "dev.torc.filelock..",
                         "dev.torc.text..",
                         "dev.torc.memory..")
                 .whereLayer("tests")
@@ -290,7 +291,7 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture data() {
-        return packages("snapshot", "journal", "store", "values", "storage", "tier", "text", "memory")
+        return packages("snapshot", "journal", "store", "values", "storage", "tier", "filelock", "text", "memory")
                 .whereLayer("text")
                 .mayNotAccessAnyLayer()
                 .whereLayer("snapshot")
@@ -302,9 +303,11 @@ class ArchitectureTest {
                 .whereLayer("values")
                 .mayOnlyAccessLayers("memory")
                 .whereLayer("storage")
-                .mayOnlyAccessLayers("memory")
+                .mayOnlyAccessLayers("filelock", "memory")
                 .whereLayer("tier")
-                .mayOnlyAccessLayers("memory")
+                .mayOnlyAccessLayers("filelock", "memory")
+                .whereLayer("filelock")
+                .mayNotAccessAnyLayer()
                 .whereLayer("memory")
                 .mayNotAccessAnyLayer();
     }
