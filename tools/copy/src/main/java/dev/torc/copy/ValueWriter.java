@@ -193,9 +193,12 @@ final class ValueWriter implements AutoCloseable {
     }
 
     private void lose(DatabaseKey key, String what) {
-        Loss reason = what.equals(ExpiringHashType.TIMES)
-                ? Loss.FIELD_TTLS
-                : what.equals(HeldValue.EXTENSION) ? Loss.ATTRIBUTES : Loss.TYPES;
+        Loss reason = switch (what) {
+            case ExpiringHashType.TIMES -> Loss.FIELD_TTLS;
+            case HeldValue.EXTENSION -> Loss.ATTRIBUTES;
+            case StreamType.IDEMPOTENT_IDS -> Loss.IDEMPOTENT_IDS;
+            default -> Loss.TYPES;
+        };
         losses.add(reason, key, reason == Loss.TYPES ? "without " + what : "");
     }
 

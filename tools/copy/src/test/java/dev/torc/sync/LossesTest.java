@@ -89,6 +89,20 @@ class LossesTest {
         soon().until(() -> lab.json().contains("\"not_copied\":0"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"torc", "redis8"})
+    void aStreamArrivesWithoutItsIdempotentIdsIfOnlyThatLossIsAccepted(String kind) throws IOException {
+        int source = lab.port(kind);
+        int target = lab.port("redis7");
+        ask(source, "XADD", "s", "IDMP", "producer", "first", "*", "f", "v");
+
+        assertThat(run(source, target, "--switch=600", "--accept-loss=idempotent-ids"))
+                .startsWith("0 ")
+                .contains("streams without their idempotent ids: 's'")
+                .doesNotContain("cannot store", "everything");
+        assertThat(ask(target, "XLEN", "s")).isEqualTo("1");
+    }
+
     @Test
     void aValueOfAnUnknownTypeTakesTheOldValueAway() throws IOException {
         RedisServer source = lab.start("redis8");

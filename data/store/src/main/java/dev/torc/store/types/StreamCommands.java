@@ -161,7 +161,7 @@ final class StreamCommands {
             return;
         }
         if (!hasExtras) {
-            to.leaveOut("the idempotent ids and settings of a stream");
+            to.leaveOut(StreamType.IDEMPOTENT_IDS);
             return;
         }
         Producers.Window window = producers.window(Producers.Window.DEFAULT);

@@ -17,6 +17,9 @@ public final class StreamType extends CollectionType {
     /** The words for a stream that {@linkplain dev.torc.values.stream.Rows#hasExtras needs format level 3}. */
     public static final String WITH_EXTRAS = "a stream that XADD IDMP, XCFGSET, XNACK or XREADGROUP CLAIM has used";
 
+    /** The words for what a server lacks if it has no XADD IDMP. */
+    public static final String IDEMPOTENT_IDS = "the idempotent ids and settings of a stream";
+
     private StreamType() {
         super(Kind.STREAM, "stream", "a stream", FormatLevel.STREAMS, 6, "stream", "stream");
     }
