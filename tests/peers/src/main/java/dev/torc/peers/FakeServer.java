@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FakeServer implements AutoCloseable {
     private final ServerSocket listener;
+    private final Thread acceptor;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> sizes = new LinkedHashMap<>();
     private final List<List<String>> seen = new ArrayList<>();
@@ -36,7 +37,7 @@ public final class FakeServer implements AutoCloseable {
 
     public FakeServer() throws IOException {
         listener = new ServerSocket(0, 1024, InetAddress.getLoopbackAddress());
-        Thread.ofVirtual().start(this::accept);
+        acceptor = Thread.ofVirtual().start(this::accept);
     }
 
     public String port() {
@@ -169,9 +170,15 @@ public final class FakeServer implements AutoCloseable {
         }
     }
 
+    /** Returns when the port refuses connections. A closed listener takes them until its waiting thread has woken. */
     @Override
     public void close() throws IOException {
         listener.close();
+        try {
+            acceptor.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         dropConnections();
     }
 }
