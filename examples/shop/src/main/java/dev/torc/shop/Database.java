@@ -1,8 +1,11 @@
 package dev.torc.shop;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.torc.follow.postgres.LocalPostgres;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,7 +23,8 @@ final class Database implements Products {
     private static final int QUERY_MS = 50;
     private static final int CONNECTIONS = 50;
 
-    private final EmbeddedPostgres postgres;
+    private final int port = freePort();
+    private final LocalPostgres postgres;
     private final BlockingQueue<Connection> free = new ArrayBlockingQueue<>(CONNECTIONS);
 
     private final LongAdder queries = new LongAdder();
@@ -38,11 +42,7 @@ final class Database implements Products {
     record Load(long queries, int atOnce, int sameAtOnce) {}
 
     Database() throws IOException, SQLException {
-        postgres = EmbeddedPostgres.builder()
-                .setServerConfig("wal_level", "logical")
-                .setServerConfig("max_slot_wal_keep_size", "1GB")
-                .setServerConfig("synchronous_commit", "on") // PostgreSQL's default; this library would turn it off
-                .start();
+        postgres = LocalPostgres.start(port);
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE product (id int PRIMARY KEY, name text, cents int)");
@@ -55,12 +55,18 @@ final class Database implements Products {
         }
     }
 
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
     Connection connect() throws SQLException {
-        return postgres.getPostgresDatabase().getConnection();
+        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres");
     }
 
     String url() {
-        return "postgresql://postgres@127.0.0.1:" + postgres.getPort() + "/postgres";
+        return postgres.url();
     }
 
     @Override
@@ -91,10 +97,6 @@ final class Database implements Products {
 
     @Override
     public void close() {
-        try {
-            postgres.close();
-        } catch (IOException e) {
-            System.err.println("PostgreSQL did not end: " + e.getMessage());
-        }
+        postgres.close();
     }
 }

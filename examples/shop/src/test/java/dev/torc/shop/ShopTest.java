@@ -2,11 +2,19 @@ package dev.torc.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.follow.postgres.LocalPostgres;
+import dev.torc.peers.Programs;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class ShopTest {
+    @BeforeAll
+    static void needPostgres() {
+        Programs.require(LocalPostgres.programs() != null, "PostgreSQL is not installed (Debian's package postgresql)");
+    }
+
     @Test
     void databaseIsAskedOnceForEachProductAndCustomersSeeNoError() throws Exception {
         List<Main.Result> results = Main.run(Duration.ofSeconds(8), 60);
