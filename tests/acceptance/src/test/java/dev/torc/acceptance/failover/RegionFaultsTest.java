@@ -33,6 +33,9 @@ class RegionFaultsTest {
     /** How long a primary runs without its replica. The replica may still be promoted afterwards. */
     private static final long ALONE_MS = 250;
 
+    /** After this time, a primary without {@code min-replicas-to-ack} no longer waits for its replica. */
+    private static final long LONG_ALONE_MS = 3_000;
+
     private static final long SEED = Long.getLong("torc.seed", 1);
 
     private interface Trouble {
@@ -59,6 +62,7 @@ class RegionFaultsTest {
                         this::plannedFailover,
                         () -> killedPrimary(Confirmed.INVALIDATIONS),
                         () -> killedPrimary(Confirmed.WRITES),
+                        this::killedPrimaryThatNeedsItsReplica,
                         this::restart,
                         this::killedRelay));
                 Collections.shuffle(troubles, random);
@@ -177,10 +181,44 @@ class RegionFaultsTest {
     private void killedPrimary(Confirmed confirmed) throws Exception {
         TestCluster us = regions.cluster("us");
         int index = random.nextInt(2);
-        String shard = us.topology().shards().get(index).id();
         regions.confirm(confirmed);
         rule.fill("us");
         long safeMs = regions.nowMs();
+        int node = us.members(index).getFirst();
+        if (killWithoutReplica(us, index, ALONE_MS)) {
+            rule.failedOver("us", safeMs);
+        } else {
+            // On a busy machine the replica may lag for so long that no reply waits for it.
+            rule.note("the replica did not keep up");
+            rule.mayHaveLost("us", safeMs);
+        }
+        regions.confirm(Confirmed.INVALIDATIONS);
+        us.startNode(node);
+        readUntilWhole(us);
+    }
+
+    /** With {@code min-replicas-to-ack}, a failover may lose no change, however long the replica has been away. */
+    private void killedPrimaryThatNeedsItsReplica() throws Exception {
+        TestCluster us = regions.cluster("us");
+        int index = random.nextInt(2);
+        configure("us", "min-replicas-to-ack 1");
+        rule.fill("us");
+        int node = us.members(index).getFirst();
+        killWithoutReplica(us, index, LONG_ALONE_MS);
+        TestCluster.await("the replica takes over")
+                .until(() -> us.members(index).getFirst() != node);
+        us.startNode(node, "--min-replicas-to-ack", "1");
+        readUntilWhole(us);
+        configure("us", "min-replicas-to-ack 0");
+    }
+
+    /**
+     * Cuts a shard's replica off, changes rows for a while, and kills the primary.
+     *
+     * @return whether the shard's lease has listed the replica all the time
+     */
+    private boolean killWithoutReplica(TestCluster us, int index, long aloneMs) throws Exception {
+        String shard = us.topology().shards().get(index).id();
         us.awaitEqualData();
         us.awaitComplete(); // a replica lags while it computes its digest
         List<Integer> members = us.members(index);
@@ -199,19 +237,14 @@ class RegionFaultsTest {
             replica.resume();
             return isListed;
         });
-        CompletableFuture.delayedExecutor(ALONE_MS, TimeUnit.MILLISECONDS).execute(isStillListed);
-        for (long endMs = regions.nowMs() + ALONE_MS; regions.nowMs() < endMs; ) {
+        CompletableFuture.delayedExecutor(aloneMs, TimeUnit.MILLISECONDS).execute(isStillListed);
+        for (long endMs = regions.nowMs() + aloneMs; regions.nowMs() < endMs; ) {
             rule.change("us");
         }
-        if (isStillListed.get() && wasListed) {
-            rule.failedOver("us", safeMs);
-        } else {
-            // On a busy machine the replica may lag for so long that no reply waits for it.
-            rule.note("the replica did not keep up");
-            rule.mayHaveLost("us", safeMs);
-        }
-        regions.confirm(Confirmed.INVALIDATIONS);
-        us.startNode(node);
+        return isStillListed.get() && wasListed;
+    }
+
+    private void readUntilWhole(TestCluster us) {
         TestCluster.await("us is whole").pollInSameThread().until(() -> {
             rule.readAll();
             return us.report().isComplete();
