@@ -60,6 +60,7 @@
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
          modules of a request's path take 4: their tests compute much, and some count allocations. -->
     <torc.test.compiler>1</torc.test.compiler>
+    <torc.format.phase>none</torc.format.phase> <!-- only the profile "analysis" checks the format -->
   </properties>
 
   <dependencyManagement>
@@ -176,7 +177,7 @@
         <executions>
           <execution>
             <id>format</id>
-            <phase>validate</phase>
+            <phase>${torc.format.phase}</phase>
             <goals><goal>check</goal></goals>
           </execution>
         </executions>
@@ -218,10 +219,30 @@
               <configuration>
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-classfile,-restricted,-serial,-this-escape</arg>
+                  <arg>-Werror</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- `./mvnw -Panalysis compile` runs Spotless, Error Prone and NullAway. They take ten times as long as the
+         compiler, so `./torc test` runs them beside the tests, in a folder of their own. -->
+    <profile>
+      <id>analysis</id>
+      <properties><torc.format.phase>validate</torc.format.phase></properties>
+      <build>
+        <directory>${project.basedir}/target/analysis</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:.*/(src/test|generated-test-sources)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
-                  <arg>-Werror</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -254,7 +275,6 @@
     <profile>
       <id>unchecked</id>
       <activation><property><name>torc.unchecked</name></property></activation>
-      <properties><spotless.check.skip>true</spotless.check.skip></properties>
       <build>
         <directory>${project.basedir}/target/unchecked</directory>
         <pluginManagement>

@@ -196,6 +196,48 @@ skipped() {
         END { for (reason in classes) print "torc: skipped, since " reason ":" classes[reason] }' | sort >&2
 }
 
+# Runs the tests, and the static analysis with the processor time that they leave. A failure of one ends the other.
+run_tests() {
+    mkdir -p "$work"
+    find_maven
+    # The JVM's second compiler would take a core from the tests.
+    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}"
+    : >"$work/tested"
+    cd "$home" || exit
+    # Without mdep.skip, both runs would copy Kafka's jars into one folder.
+    nice -n 19 "$maven" -B -ntp -T1C -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile "$@" \
+        >"$work/analysis.log" 2>&1 </dev/null &
+    analysis=$!
+    trap 'kill "$analysis" 2>/dev/null' EXIT
+    need_training
+    export TORC_NO_BUILD=1                 # tests that use the launcher must not start a build inside this one
+    "$maven" -B -ntp -T3 verify "$@" <&0 & # three modules at a time, as many tests mostly wait
+    tests=$!
+    trap 'kill "$tests" 2>/dev/null; exit 130' INT TERM HUP
+    while kill -0 "$tests" 2>/dev/null && kill -0 "$analysis" 2>/dev/null; do
+        sleep 1
+    done
+    if kill -0 "$analysis" 2>/dev/null; then
+        wait "$tests" || {
+            status=$?
+            skipped
+            return "$status"
+        }
+        say "the tests have passed; waiting for Spotless, Error Prone and NullAway"
+    fi
+    trap - EXIT
+    if ! wait "$analysis"; then
+        kill "$tests" 2>/dev/null
+        wait "$tests"
+        grep -E -A 2 '^\[(ERROR|WARNING)\]' "$work/analysis.log" | sed '/-> \[Help 1\]/q' | head -n 100 >&2
+        die 70 "Spotless, Error Prone or NullAway has failed; all of its output is in $work/analysis.log"
+    fi
+    wait "$tests"
+    status=$?
+    skipped
+    return "$status"
+}
+
 # ---- the commands ----------------------------------------------------------------------------------------------------
 
 # Runs a command that only the sources have, and ends with it; comes back from all others.
@@ -204,20 +246,8 @@ build_command() {
         test)
             shift
             need_build
-            need_training
-            mkdir -p "$work"
-            find_maven
-            export TORC_NO_BUILD=1 # tests that use the launcher must not start a build inside this one
-            : >"$work/tested"
-            cd "$home" || exit
-            # Three modules at a time, as many tests mostly wait. The JVM's second compiler would take a core from them.
-            MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}" "$maven" -B -ntp -T3 verify "$@" <&0 &
-            job=$!
-            trap 'kill "$job" 2>/dev/null' INT TERM HUP
-            wait "$job"
-            status=$?
-            skipped
-            exit "$status"
+            run_tests "$@"
+            exit
             ;;
         train)
             need_build
