@@ -157,7 +157,7 @@ write_image() {
     MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1}" "$maven" -B -q -f build/image dependency:build-classpath \
         -Dmdep.outputFile="$stage/jib.classpath"
     cd "$caller" || return # a base in a file may have a relative path
-    exec "$jdk/bin/java" "@$flags/common.options" -XX:TieredStopAtLevel=1 -cp "$(cat "$stage/jib.classpath")" \
+    exec "$jdk/bin/java" "@$flags/common.options" -cp "$(cat "$stage/jib.classpath")" \
         "$home/build/image/WriteImage.java" "$stage" "$base" "${image_name:-torc:$torc_version}" "$torc_version" "$1"
 }
 

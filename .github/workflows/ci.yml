@@ -36,6 +36,18 @@ jobs:
           - module: cluster/topology
             test: SimulationTest
             options: -Dtorc.seeds=100000 -Dtorc.first-seed=${{ github.run_number }}00000
+          - module: node/commands
+            test: GeneratedCommandsTest,ExhaustedMemoryTest
+            options: -Dtorc.samples=1000 -Dtorc.rounds=120
+          - module: services/proxy
+            test: dev.torc.proxy.SimulationTest
+            options: -Dtorc.proxy.seeds=5000
+          - module: services/relay
+            test: RegionSimulationTest
+            options: -Dtorc.seeds=2000 -Dtorc.seed=${{ github.run_number }}0000
+          - module: tests/acceptance
+            test: RegionFaultsTest,FollowerFaultsTest
+            options: -Dtorc.rounds=10 -Dtorc.seed=${{ github.run_number }}
           - module: cluster/replication
             test: RandomReplicationTest
             options: -Dtorc.replication.runs=100

@@ -28,6 +28,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine> <!-- a short run needs less processor time so -->
           <systemPropertyVariables>
             <torc.server.jar>${project.basedir}/../../../app/target/torc-app.jar</torc.server.jar>
           </systemPropertyVariables>

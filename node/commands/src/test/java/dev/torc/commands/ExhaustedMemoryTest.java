@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * several may stop halfway, and the replica gets the same changes. {@code -Dtorc.rounds} plays more rounds.
  */
 class ExhaustedMemoryTest {
-    private static final int ROUNDS = Integer.getInteger("torc.rounds", 14);
+    private static final int ROUNDS = Integer.getInteger("torc.rounds", 7);
     private static final int STEPS = 60;
     private static final int FREE_PAGES = 400;
     private static final int[] SIZES = {0, 1, 5, 8, 30, 130, 600};

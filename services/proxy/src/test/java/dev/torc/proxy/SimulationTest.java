@@ -36,7 +36,7 @@ class SimulationTest {
 
     @Test
     void everyReplyBelongsToItsRequestAndNothingRunsTwice() {
-        int seeds = Integer.getInteger("torc.proxy.seeds", 150);
+        int seeds = Integer.getInteger("torc.proxy.seeds", 75);
         long first = Long.getLong("torc.seed", 1);
         for (long seed = first; seed < first + seeds; seed++) {
             try {

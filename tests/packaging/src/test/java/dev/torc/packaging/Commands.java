@@ -55,15 +55,13 @@ final class Commands {
         return said;
     }
 
-    /** Writes a program {@code torc} that runs the classes under test. */
+    /** Writes a program {@code torc} that runs what {@code ./torc} has built, with flags for a short life. */
     static Path launcher(Path folder) throws IOException {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        Path program =
-                Files.writeString(folder.resolve("torc"), """
+        Packages.requireJars();
+        Path program = Files.writeString(folder.resolve("torc"), """
                 #!/bin/sh
-                exec %s --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \\
-                    -XX:TieredStopAtLevel=1 -Xmx96m -cp '%s' dev.torc.app.Main "$@"
-                """.formatted(java, System.getProperty("java.class.path")));
+                TORC_NO_BUILD=1 TORC_JAVA_OPTS='-XX:TieredStopAtLevel=1 -Xmx96m' exec '%s' "$@"
+                """.formatted(Packages.LAUNCHER));
         assertThat(program.toFile().setExecutable(true)).isTrue();
         return program;
     }

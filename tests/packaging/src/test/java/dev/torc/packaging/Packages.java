@@ -24,11 +24,15 @@ final class Packages {
         return file(".deb");
     }
 
+    static void requireJars() {
+        Programs.require(
+                Files.isDirectory(Commands.ROOT.resolve("app/target/runtime/lib")), "./torc has built no jars");
+    }
+
     private static synchronized Path file(String ending) throws Exception {
         Programs.require("dpkg-deb", "dpkg");
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can install packages and images");
-        Programs.require(
-                Files.isDirectory(Commands.ROOT.resolve("app/target/runtime/lib")), "./torc has built no jars");
+        requireJars();
         if (printed.isEmpty()) {
             printed = Commands.run(Map.of("TORC_NO_BUILD", "1"), List.of(LAUNCHER, "package", "--deb", "--image"))
                     .lines()

@@ -2,7 +2,6 @@ package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,8 +16,7 @@ class UntrainedArchiveTest {
 
     @Test
     void anArchiveWorksWithoutItsStartUpCache(@TempDir Path folder) throws Exception {
-        Programs.require(
-                Files.isDirectory(Commands.ROOT.resolve("app/target/runtime/lib")), "./torc has built no jars");
+        Packages.requireJars();
 
         String said = Commands.run(NO_TRAINING, List.of(Packages.LAUNCHER, "package"));
 

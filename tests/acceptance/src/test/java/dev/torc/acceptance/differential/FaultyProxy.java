@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -81,7 +82,7 @@ final class FaultyProxy implements ServerUnderTest {
         byte[] buffer = new byte[1 << 16];
         int count;
         while ((count = in.read(buffer)) >= 0) {
-            String bytes = RespReply.latin1(buffer).substring(0, count);
+            String bytes = RespReply.latin1(Arrays.copyOf(buffer, count));
             out.write(RespReply.bytes(replyFault.apply(bytes)));
         }
     }

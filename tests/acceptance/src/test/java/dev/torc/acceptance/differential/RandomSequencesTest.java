@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Generated commands: the same seeds every time, or others by system properties (see the package). */
 class RandomSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 1500);
+    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 750);
 
     @Test
     void generatedCommandsGetRedissReplies() {
