@@ -284,6 +284,13 @@ public final class ClusterMember implements ServerCluster {
             decisions.submit(() -> comparedMillis = 0);
             return null;
         });
+        NumberSetting acks = server.settings().replication.minReplicasToAck;
+        Runnable followAcks = () -> Objects.requireNonNull(node).changeAcks(acks.intValue());
+        acks.onChange(() -> {
+            decisions.submit(followAcks);
+            return null;
+        });
+        followAcks.run(); // a client may have changed it while the node waited for the managers
     }
 
     /** Warns if this server's own node timeout has no effect, as in a redis.conf from elsewhere. */

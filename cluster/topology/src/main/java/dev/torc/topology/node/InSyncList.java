@@ -20,12 +20,14 @@ import java.util.function.Predicate;
  * replicas ({@code acks} above 0) that means that it has them all, and the list never gets shorter than {@code acks}:
  * nothing is acknowledged then anyway, and a listed replica can take over by itself. Otherwise it means that nothing it
  * lacks is older than {@code maxLagNanos}.
+ *
+ * <p>A higher {@code acks} holds at once, and a lower one only when the lease has it. So the lease never promises more
+ * than the primary keeps.
  */
 final class InSyncList {
     private static final int MAX = 16;
 
     private final long maxLagNanos;
-    private final int acks;
     private final long beganNanos;
     private final Map<String, Follower> followers = new HashMap<>();
     private final Map<String, Long> caughtUp = new HashMap<>();
@@ -34,9 +36,17 @@ final class InSyncList {
     private List<String> listed;
     private List<String> wanted;
 
+    /** The number of replicas that writes wait for now, in the lease, and in the settings. */
+    private int acks;
+
+    private int leasedAcks;
+    private int wantedAcks;
+
     InSyncList(long maxLagNanos, int acks, List<String> listed, long nowNanos) {
         this.maxLagNanos = maxLagNanos;
         this.acks = acks;
+        this.leasedAcks = acks;
+        this.wantedAcks = acks;
         this.listed = listed;
         this.wanted = listed;
         this.beganNanos = nowNanos;
@@ -61,6 +71,12 @@ final class InSyncList {
                 || found.replicas().stream()
                         .filter(other -> !topology.isLeaving(other))
                         .anyMatch(other -> listed.stream().map(Node::idOf).noneMatch(other::equals));
+    }
+
+    /** Notes how many replicas writes shall wait for. The next lease must have this number. */
+    void want(int newAcks) {
+        wantedAcks = newAcks;
+        acks = Math.max(acks, newAcks);
     }
 
     /**
@@ -94,7 +110,7 @@ final class InSyncList {
                 next.add(process);
             }
         }
-        while (next.size() < acks && !dropped.isEmpty()) {
+        while (next.size() < wantedAcks && !dropped.isEmpty()) {
             next.add(dropped.removeFirst());
         }
         wanted = next;
@@ -106,7 +122,7 @@ final class InSyncList {
     }
 
     boolean wantsChange() {
-        return !wanted.equals(listed);
+        return !wanted.equals(listed) || leasedAcks != wantedAcks || acks != wantedAcks;
     }
 
     /** Returns the list to commit. From now on all its replicas count. */
@@ -116,8 +132,10 @@ final class InSyncList {
     }
 
     /** Notes that a list is in the lease, and that none that was asked for before can get there any more. */
-    void committed(List<String> list) {
+    void committed(List<String> list, int committedAcks) {
         listed = list;
+        leasedAcks = committedAcks;
+        acks = Math.max(committedAcks, wantedAcks);
         asked.clear();
     }
 

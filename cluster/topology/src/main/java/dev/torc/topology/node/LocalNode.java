@@ -46,12 +46,12 @@ public final class LocalNode {
     private final SlotTransfers transfers;
     private final Clocks clocks;
     private final Hurry hurry;
-    private final int acks;
     private final Consumer<Topology> onTopology;
     private final Consumer<String> log;
     private final Registration registration;
     private final KnownTopology known;
     private Role role;
+    private int acks;
 
     /** The shard that the role belongs to, or an empty string. */
     private String roleShard = "";
@@ -140,6 +140,12 @@ public final class LocalNode {
     /** Changes the address at which others reach this node. */
     public void announce(Node self) {
         registration.change(self);
+    }
+
+    /** Changes {@code min-replicas-to-ack}. A primary writes it into its lease. */
+    public void changeAcks(int newAcks) {
+        acks = newAcks;
+        role.tick(clocks.nanos());
     }
 
     /** Must be called every {@link Timing#TICK_NANOS}. */

@@ -109,6 +109,7 @@ final class PrimaryRole implements Role {
         noticeSleep(nowNanos);
         List<Follower> followers = leads ? control.followers() : List.of();
         confirmedOffset = node.transfers().confirmedOffset();
+        inSync.want(node.acks());
         inSync.observe(
                 followers,
                 process -> InSyncList.isEligible(process, shard, inSync.listed(), node.topology()),
@@ -182,8 +183,9 @@ final class PrimaryRole implements Role {
             leaseUntilNanos = Math.min(leaseUntilNanos, now + asked.leaseNanos());
             openGates(now);
         }
-        write(lease(State.HELD, list, asked), () -> {
-            inSync.committed(list);
+        Lease next = lease(State.HELD, list, asked);
+        write(next, () -> {
+            inSync.committed(list, next.acks());
             timing = asked;
             leaseUntilNanos = sentNanos + timing.leaseNanos();
             lastLeaseNanos = sentNanos;
@@ -269,7 +271,7 @@ final class PrimaryRole implements Role {
             if (found.version() > version) {
                 // An earlier write was carried out after all, and no other that this process sent can be any more.
                 version = found.version();
-                inSync.committed(there.inSync());
+                inSync.committed(there.inSync(), there.acks());
             }
             if (!there.isHeld()) {
                 stop();

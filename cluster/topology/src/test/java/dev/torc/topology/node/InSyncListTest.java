@@ -28,7 +28,7 @@ class InSyncListTest {
         assertThat(list.deadlineNanos())
                 .as("nothing is acknowledged by a list that is yet to be committed")
                 .isZero();
-        list.committed(List.of("b.1"));
+        list.committed(List.of("b.1"), 1);
         assertThat(list.deadlineNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
@@ -38,8 +38,27 @@ class InSyncListTest {
         list.observe(List.of(follower("b.1", 0), follower("c.1", 900)), process -> true, 0, NOW);
         assertThat(list.ask()).containsExactly("b.1");
         assertThat(list.required()).containsExactly("b.1", "c.1");
-        list.committed(List.of("b.1"));
+        list.committed(List.of("b.1"), 1);
         assertThat(list.required()).containsExactly("b.1");
+    }
+
+    @Test
+    void writesWaitForMoreReplicasAtOnceAndForFewerWhenTheLeaseSaysSo() {
+        InSyncList list = list(0, "b.1");
+        list.want(1);
+        assertThat(list.required()).containsExactly("b.1");
+        assertThat(list.wantsChange()).isTrue();
+        list.committed(List.of("b.1"), 1);
+        assertThat(list.wantsChange()).isFalse();
+
+        list.want(0);
+        assertThat(list.required()).containsExactly("b.1");
+        assertThat(list.wantsChange()).isTrue();
+        list.committed(List.of("b.1"), 1); // an earlier renewal
+        assertThat(list.required()).containsExactly("b.1");
+        list.committed(List.of("b.1"), 0);
+        assertThat(list.required()).isEmpty();
+        assertThat(list.wantsChange()).isFalse();
     }
 
     @Test

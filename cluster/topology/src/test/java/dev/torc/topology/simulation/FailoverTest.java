@@ -72,6 +72,32 @@ class FailoverTest {
         });
     }
 
+    @Test
+    void writesGoOnWithoutAReplicaOnceTheyNeedNoneAnyMore() {
+        play(1, 1, (world, primary) -> {
+            world.kill(world.invariants.topology().shard(SHARD).replicas().getFirst());
+            world.run(5 * SECOND);
+            world.running(primary).local.changeAcks(0);
+            awaitWrite(world, SECOND);
+        });
+    }
+
+    @Test
+    void aReplicaThatWritesHaveBegunToWaitForStaysASuccessor() {
+        play(0, 1, (world, primary) -> {
+            SimulatedNode replica = world.running(
+                    world.invariants.topology().shard(SHARD).replicas().getFirst());
+            world.running(primary).local.changeAcks(1);
+            world.run(SECOND);
+            replica.stop();
+            world.run(5 * SECOND);
+            world.kill(primary);
+            replica.resume();
+            world.await("another primary", 10 * SECOND, replica.replication::leads);
+            assertThat(world.invariants.lostWrites()).isZero();
+        });
+    }
+
     /** The replica has all data, but the lease does not list it yet. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})

@@ -36,6 +36,10 @@ class LonelyPrimaryTest {
             TestCluster.await("nothing was counted")
                     .untilAsserted(
                             () -> assertThat(ask(cluster, "GET", "before")).isEqualTo("1"));
+
+            assertThat(ask(cluster, "CONFIG", "SET", "min-replicas-to-ack", "0"))
+                    .isEqualTo("OK");
+            awaitWrite(cluster, "alone");
         }
     }
 

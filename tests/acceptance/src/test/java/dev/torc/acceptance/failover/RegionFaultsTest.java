@@ -201,7 +201,7 @@ class RegionFaultsTest {
     private void killedPrimaryThatNeedsItsReplica() throws Exception {
         TestCluster us = regions.cluster("us");
         int index = random.nextInt(2);
-        configure("us", "min-replicas-to-ack 1");
+        setAcks(us, 1);
         rule.fill("us");
         int node = us.members(index).getFirst();
         killWithoutReplica(us, index, LONG_ALONE_MS);
@@ -209,7 +209,14 @@ class RegionFaultsTest {
                 .until(() -> us.members(index).getFirst() != node);
         us.startNode(node, "--min-replicas-to-ack", "1");
         readUntilWhole(us);
-        configure("us", "min-replicas-to-ack 0");
+        setAcks(us, 0);
+    }
+
+    /** Sets {@code min-replicas-to-ack} in us, and returns when the leases have it. */
+    private void setAcks(TestCluster us, int acks) {
+        configure("us", "min-replicas-to-ack " + acks);
+        TestCluster.await("writes wait for " + acks + " replicas")
+                .until(() -> us.report().leases().values().stream().allMatch(lease -> lease.acks() == acks));
     }
 
     /**
