@@ -187,18 +187,26 @@ final class PrimaryRole implements Role {
         write(next, () -> {
             inSync.committed(list, next.acks());
             timing = asked;
-            leaseUntilNanos = sentNanos + timing.leaseNanos();
-            lastLeaseNanos = sentNanos;
-            leaseUntilWallMillis = sentWallMillis + timing.leaseNanos() / 1_000_000 + SleepNotice.TOLERANCE_MILLIS;
-            renewNanos = sentNanos + timing.renewalNanos();
-            reached = offsetAtRenewal;
-            offsetAtRenewal = control.offset();
-            if (!leads) {
-                leads = true;
-                leadsSinceNanos = node.clocks().nanos();
-                control.lead(epoch, beginsEmpty);
-            }
+            renewed(sentNanos, sentWallMillis);
         });
+    }
+
+    /** Lets the lease run from when its renewal was sent. The machine may have slept since, or the lease be over. */
+    private void renewed(long sentNanos, long sentWallMillis) {
+        long now = node.clocks().nanos();
+        noticeSleep(now);
+        long ageMillis = node.clocks().wallMillis() - sentWallMillis - SleepNotice.TOLERANCE_MILLIS;
+        lastLeaseNanos = Math.min(sentNanos, now - ageMillis * 1_000_000);
+        leaseUntilNanos = lastLeaseNanos + timing.leaseNanos();
+        leaseUntilWallMillis = sentWallMillis + timing.leaseNanos() / 1_000_000 + SleepNotice.TOLERANCE_MILLIS;
+        renewNanos = lastLeaseNanos + timing.renewalNanos();
+        reached = offsetAtRenewal;
+        offsetAtRenewal = control.offset();
+        if (!leads && now < leaseUntilNanos) {
+            leads = true;
+            leadsSinceNanos = now;
+            control.lead(epoch, beginsEmpty);
+        }
     }
 
     private void leave(Handover ready) {

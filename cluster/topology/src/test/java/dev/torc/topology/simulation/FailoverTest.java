@@ -8,6 +8,7 @@ import dev.torc.topology.Coordination;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Question;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Timing;
@@ -17,6 +18,7 @@ import dev.torc.topology.operator.Resizing;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +97,28 @@ class FailoverTest {
             replica.resume();
             world.await("another primary", 10 * SECOND, replica.replication::leads);
             assertThat(world.invariants.lostWrites()).isZero();
+        });
+    }
+
+    /** The answer to its first renewal has waited for it, but that lease is long over. */
+    @Test
+    void aSuccessorThatSleptThroughItsLeaseDoesNotLead() {
+        play(0, 2, (world, primary) -> {
+            List<SimulatedNode> replicas = world.invariants.topology().shard(SHARD).replicas().stream()
+                    .map(world::running)
+                    .toList();
+            Predicate<SimulatedNode> renews =
+                    node -> node.local.answer(new Question.Pulse(0)).leads() > 0;
+            world.kill(primary);
+            world.await("a successor", 3 * SECOND, () -> replicas.stream().anyMatch(renews));
+            SimulatedNode sleeper = replicas.stream().filter(renews).findFirst().orElseThrow();
+            sleeper.stop();
+            world.run(8 * SECOND);
+            sleeper.sleptFor(8 * SECOND);
+            sleeper.resume();
+            awaitWrite(world, SECOND);
+            world.run(3 * SECOND);
+            assertThat(world.primary(SHARD)).isNotSameAs(sleeper);
         });
     }
 
