@@ -3,7 +3,7 @@ on:
   push:
   pull_request:
   schedule:
-    - cron: "17 2 * * *" # the long forms of the random tests
+    - cron: "17 2 * * *" # the slow tests, and the long forms of the random tests
   workflow_dispatch:
 
 permissions:
@@ -11,9 +11,10 @@ permissions:
 
 jobs:
   check:
-    if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 120
+    env:
+      MAVEN_ARGS: -Dtorc.slow=${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -53,7 +54,7 @@ jobs:
             options: -Dtorc.replication.runs=100
           - module: cluster/replication
             test: KilledNodesTest
-            options: -Dtorc.kills=100 -Dtorc.seed=${{ github.run_number }}
+            options: -Dtorc.slow=true -Dtorc.kills=100 -Dtorc.seed=${{ github.run_number }}
           - module: tests/acceptance
             test: KillTest
             options: -Dtorc.kills=200 -Dtorc.seed=${{ github.run_number }}

@@ -24,7 +24,7 @@ abstract sealed class LauncherCommand implements Callable<Integer> {
 
     @Command(
             name = "test",
-            description = "In Torc's sources: run all tests; arguments go to Maven.",
+            description = "In Torc's sources: run the tests; arguments go to Maven.",
             customSynopsis = "torc test [MAVEN-ARGUMENT...]")
     static final class Test extends LauncherCommand {}
 

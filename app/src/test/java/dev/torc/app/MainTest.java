@@ -18,7 +18,7 @@ class MainTest {
                 new CommandLine(new TorcCommand()).setOut(new PrintWriter(out)).execute("--help");
 
         assertThat(exitCode).isZero();
-        assertThat(out.toString()).contains("server", "Run the server.", "test", "run all tests");
+        assertThat(out.toString()).contains("server", "Run the server.", "test", "run the tests");
     }
 
     @ParameterizedTest

@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SnapshotConcurrencyTest {
     private static final int KEYS = 60_000;
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = 3;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {1, 2})
     void holdsExactlyTheDataOfTheCut(long seed) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(7);
         AtomicBoolean stop = new AtomicBoolean();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.Programs;
+import dev.torc.peers.Slow;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,6 +17,7 @@ class ShopTest {
     }
 
     @Test
+    @Slow
     void databaseIsAskedOnceForEachProductAndCustomersSeeNoError() throws Exception {
         List<Main.Result> results = Main.run(Duration.ofSeconds(8), 60);
 

@@ -48,7 +48,7 @@ public final class CommandFixture implements AutoCloseable {
     private static final int DATABASES = 16;
 
     private final Arena arena = Arena.ofShared();
-    private final PageHeap pages = new PageHeap(HEAP_BYTES);
+    private final PageHeap pages;
     private final Keyspace keyspace;
     private final ServerState server;
     private final CommandStats stats;
@@ -74,6 +74,12 @@ public final class CommandFixture implements AutoCloseable {
 
     /** @param seed decides the hashes of keys and the tokens of leases */
     public CommandFixture(CommandRegistry registry, long seed) {
+        this(registry, seed, HEAP_BYTES);
+    }
+
+    /** @param heapBytes the most memory that the system gives */
+    CommandFixture(CommandRegistry registry, long seed, long heapBytes) {
+        pages = new PageHeap(heapBytes);
         SplittableRandom random = new SplittableRandom(seed);
         keyspace = new Keyspace(PARTITIONS, DATABASES, pages, random::nextLong, nowMs);
         server = new ServerState(

@@ -2,6 +2,7 @@ package dev.torc.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Cut;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ExhaustedMemoryTest {
     private static final int ROUNDS = Integer.getInteger("torc.rounds", 7);
     private static final int STEPS = 60;
+    private static final long HEAP_BYTES = 64 << 20;
     private static final int FREE_PAGES = 400;
     private static final int[] SIZES = {0, 1, 5, 8, 30, 130, 600};
     private static final String FOR_KEYS = "del A, unlink A, rename A B, copy A B replace, pexpire A 9999N, persist A";
@@ -87,7 +89,7 @@ class ExhaustedMemoryTest {
     @EnumSource
     @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // short stack traces
     void aRefusedCommandLeavesItsKeysWhole(Family family) {
-        try (CommandFixture origin = new CommandFixture();
+        try (CommandFixture origin = new CommandFixture(CommandFamilies.all(), 1, HEAP_BYTES);
                 CommandFixture replica = new CommandFixture();
                 TakenMemory most = new TakenMemory(origin.keyspace().pages())) {
             most.giveBackLast(FREE_PAGES);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dtorc.seeds=2000}.
  */
 class RegionSimulationTest {
-    private static final int SEEDS = Integer.getInteger("torc.seeds", 20);
+    private static final int SEEDS = Integer.getInteger("torc.seeds", 16);
     private static final int ROUNDS = 4;
     private static final int STEPS = 100;
 

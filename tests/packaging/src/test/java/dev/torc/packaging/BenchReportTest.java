@@ -3,6 +3,7 @@ package dev.torc.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Programs;
+import dev.torc.peers.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +49,7 @@ class BenchReportTest {
     }
 
     @Test
+    @Slow
     void theScriptsOfThePageExistAndKnowTheirOptions() throws Exception {
         List<String> commands = Commands.run(
                         Commands.ROOT.resolve("bench/report").toString(), "--all", "--list")

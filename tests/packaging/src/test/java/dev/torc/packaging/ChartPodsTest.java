@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
+import dev.torc.peers.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,6 +54,7 @@ class ChartPodsTest {
     }
 
     @Test
+    @Slow
     void theyAreThatWithTlsAndUsersToo() throws Exception {
         Chart chart = render(
                 "managers.count=2", // so that managers talk to each other

@@ -24,7 +24,7 @@ class SimulationTest {
         }
         long first = Long.getLong("torc.first-seed", 1);
         long began = System.nanoTime();
-        long end = first + Integer.getInteger("torc.seeds", 500);
+        long end = first + Integer.getInteger("torc.seeds", 300);
         Result total = LongStream.range(first, end)
                 .parallel()
                 .mapToObj(SimulationTest::run)

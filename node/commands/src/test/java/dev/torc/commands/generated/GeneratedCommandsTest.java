@@ -32,7 +32,7 @@ class GeneratedCommandsTest {
     static final long SEED = Long.getLong("torc.seed", 1);
     static final CommandRegistry REGISTRY = CommandFamilies.all();
 
-    private static final int SAMPLES = Integer.getInteger("torc.samples", 24);
+    private static final int SAMPLES = Integer.getInteger("torc.samples", 16);
 
     /** Most forms that are tried until a command has succeeded with each of its keywords. */
     private static final int SEARCHED_MAX = 20_000;

@@ -3,6 +3,7 @@ package dev.torc.acceptance.differential;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -46,6 +47,7 @@ class HarnessTest {
     }
 
     @Test
+    @Slow
     void findsAnOptionThatIsIgnored() {
         assertThat(failures(8 * SEQUENCES, words -> without(words, "SET", "XX"), reply -> reply))
                 .anySatisfy(report -> assertThat(report).containsIgnoringCase(" xx"));
@@ -53,6 +55,7 @@ class HarnessTest {
 
     /** No reply shows this fault at once. */
     @Test
+    @Slow
     void findsAnIgnoredOptionThatOnlyKeepsAnExpiry() {
         assertThat(failures(8 * SEQUENCES, words -> without(words, "SET", "KEEPTTL"), reply -> reply))
                 .anySatisfy(report -> assertThat(report).containsIgnoringCase("KEEPTTL"));

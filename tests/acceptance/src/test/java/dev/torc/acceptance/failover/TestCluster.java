@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -177,7 +178,7 @@ final class TestCluster implements AutoCloseable {
     /** Returns when all leases have this node timeout. */
     void useNodeTimeout(long ms) throws IOException {
         observer.changeNodeTimeout(ms);
-        await("leases run for " + ms + " ms")
+        awaitLasting("leases run for " + ms + " ms")
                 .until(() -> report().leases().values().stream()
                         .allMatch(lease -> lease.timing().nodeTimeoutMillis() == ms));
     }
@@ -499,10 +500,17 @@ final class TestCluster implements AutoCloseable {
         return Awaitility.await(what).atMost(PATIENCE_S, TimeUnit.SECONDS).pollInterval(50, TimeUnit.MILLISECONDS);
     }
 
+    /** Waits for a state that stays. Each look takes processor time from the cluster, so they get rarer. */
+    private static ConditionFactory awaitLasting(String what) {
+        return await(what)
+                .pollDelay(Duration.ofMillis(50))
+                .pollInterval((looks, _) -> Duration.ofMillis(Math.clamp(30L * looks, 50, 300)));
+    }
+
     /** Waits until there is a primary, and all others are its replicas and in sync. */
     void awaitComplete() throws IOException {
         try {
-            await("every replica is in sync").ignoreExceptions().until(() -> {
+            awaitLasting("every replica is in sync").ignoreExceptions().until(() -> {
                 ClusterReport report = observer.look();
                 // Slow nodes may have come after the managers had formed the cluster without them.
                 return report.isComplete() && report.spares().isEmpty();
@@ -534,7 +542,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits until no slot has to move, and every replica is in sync. */
     void awaitBalance() throws IOException {
-        await("all slots have moved, see " + home)
+        awaitLasting("all slots have moved, see " + home)
                 .ignoreExceptions()
                 .until(() -> topology().isBalanced());
         awaitComplete();
@@ -545,7 +553,7 @@ final class TestCluster implements AutoCloseable {
         awaitBalance();
         for (int shard = 0; shard < shape.shards; shard++) {
             List<Integer> members = members(shard);
-            await("nodes " + members + " have the same digest, see " + home)
+            awaitLasting("nodes " + members + " have the same digest, see " + home)
                     .until(() -> members.stream().map(this::digest).distinct().count() == 1);
         }
     }
