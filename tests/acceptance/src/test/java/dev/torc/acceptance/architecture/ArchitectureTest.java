@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -196,12 +195,20 @@ class ArchitectureTest {
                 .isEmpty();
     }
 
+    /**
+     * Returns the classes of the modules that Maven builds before this one. It builds the examples and the client's
+     * modules for frameworks at the same time, so their classes may be missing or old.
+     */
     private static List<Path> compiledModules() throws IOException {
-        Matcher modules = MODULE.matcher(Files.readString(Project.ROOT.resolve("pom.xml")));
-        return modules.results()
-                .map(module -> Project.ROOT.resolve(module.group(1)).resolve("target/classes"))
-                .filter(Files::exists)
+        Stream<String> ofServer = MODULE.matcher(Files.readString(Project.ROOT.resolve("pom.xml")))
+                .results()
+                .map(module -> module.group(1))
+                .filter(module -> !module.matches("client|examples/.*|tests/.*"));
+        List<Path> folders = Stream.concat(ofServer, Stream.of("client/core", "tests/peers"))
+                .map(module -> Project.ROOT.resolve(module).resolve("target/classes"))
                 .toList();
+        assertThat(folders).allSatisfy(folder -> assertThat(folder).isDirectory());
+        return folders;
     }
 
     private static LayeredArchitecture folders() {
@@ -241,10 +248,6 @@ class ArchitectureTest {
                         "dev.torc.slots..",
                         "dev.torc.member..",
                         "dev.torc.manager..")
-                .layer("examples")
-                .definedBy("dev.torc.shop..")
-                .layer("frameworks")
-                .definedBy("dev.torc.jcache..", "dev.torc.spring..", "dev.torc.observability..", "dev.torc.testing..")
                 .layer("client")
                 .definedBy("dev.torc.client..")
                 .layer("node")
@@ -274,12 +277,8 @@ class ArchitectureTest {
                 .mayOnlyBeAccessedByLayers("app", "services")
                 .whereLayer("cluster")
                 .mayOnlyBeAccessedByLayers("app", "services", "tools")
-                .whereLayer("examples")
-                .mayNotBeAccessedByAnyLayer()
-                .whereLayer("frameworks")
-                .mayOnlyBeAccessedByLayers("examples")
                 .whereLayer("client")
-                .mayOnlyBeAccessedByLayers("examples", "frameworks")
+                .mayNotBeAccessedByAnyLayer()
                 .whereLayer("node")
                 .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster")
                 .whereLayer("script")
