@@ -27,7 +27,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine> <!-- a short run needs less processor time so -->
+          <!-- These flags save processor time in a short run. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <systemPropertyVariables>
             <torc.server.jar>${project.basedir}/../../app/target/torc-app.jar</torc.server.jar>
           </systemPropertyVariables>

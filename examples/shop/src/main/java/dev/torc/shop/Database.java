@@ -1,9 +1,8 @@
 package dev.torc.shop;
 
+import dev.torc.app.process.LocalPorts;
 import dev.torc.follow.postgres.LocalPostgres;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -23,7 +22,7 @@ final class Database implements Products {
     private static final int QUERY_MS = 50;
     private static final int CONNECTIONS = 50;
 
-    private final int port = freePort();
+    private final int port = LocalPorts.anyFree();
     private final LocalPostgres postgres;
     private final BlockingQueue<Connection> free = new ArrayBlockingQueue<>(CONNECTIONS);
 
@@ -52,12 +51,6 @@ final class Database implements Products {
         }
         for (int i = 0; i < CONNECTIONS; i++) {
             free.add(connect());
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 
