@@ -37,6 +37,9 @@ jobs:
           - module: cluster/topology
             test: SimulationTest
             options: -Dtorc.seeds=100000 -Dtorc.first-seed=${{ github.run_number }}00000
+          - module: data/files
+            test: SnapshotConcurrencyTest
+            options: -Dtorc.rounds=50
           - module: node/commands
             test: GeneratedCommandsTest,ExhaustedMemoryTest
             options: -Dtorc.samples=1000 -Dtorc.rounds=120
@@ -56,14 +59,17 @@ jobs:
             test: KilledNodesTest
             options: -Dtorc.slow=true -Dtorc.kills=100 -Dtorc.seed=${{ github.run_number }}
           - module: tests/acceptance
-            test: KillTest
+            test: KillTest,EvictionKillTest
             options: -Dtorc.kills=200 -Dtorc.seed=${{ github.run_number }}
           - module: tests/acceptance
-            test: MovingSlotsTest,RandomFaultsTest
-            options: -Dtorc.moves=50 -Dtorc.faults=100 -Dtorc.seed=${{ github.run_number }}
+            test: MovingSlotsTest,RandomFaultsTest,PlannedFailoverTest
+            options: -Dtorc.moves=50 -Dtorc.faults=100 -Dtorc.planned=60 -Dtorc.seed=${{ github.run_number }}
           - module: tests/acceptance
             test: RandomSequencesTest,BlockingSequencesTest
             options: -Dtorc.differential.sequences=50000 -Dtorc.seed=${{ github.run_number }}
+          - module: tests/acceptance
+            test: StreamSequencesTest
+            options: -Dtorc.differential.sequences=2000 -Dtorc.seed=${{ github.run_number }}0000
           - module: tests/acceptance
             test: RollingUpgradeTest,ReleasedServersTest
             options: -Dtorc.releases=true

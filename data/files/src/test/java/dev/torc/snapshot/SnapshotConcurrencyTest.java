@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SnapshotConcurrencyTest {
     private static final int KEYS = 60_000;
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = Integer.getInteger("torc.rounds", 3);
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code ./torc server} that evicts while it keeps a journal, killed by SIGKILL. A key that is there after the start
  * has no older value than the last acknowledged; and what had been evicted before the load ended stays away.
  */
-@Timeout(300)
+@Timeout(value = 1, unit = TimeUnit.HOURS)
 class EvictionKillTest {
     private static final int KILLS = Integer.getInteger("torc.kills", 10) / 5;
     private static final long SEED = Long.getLong("torc.seed", 1);
