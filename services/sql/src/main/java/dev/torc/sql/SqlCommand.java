@@ -114,7 +114,7 @@ public final class SqlCommand extends TerminalCommand {
                     sql,
                     new ShardReader(shards, limits),
                     limits,
-                    read -> progress.showIfDue(() -> String.format(Locale.ROOT, "%,d keys read", read)));
+                    read -> progress.showIfDue(() -> String.format(Locale.ROOT, "keys read: %,d", read)));
         } finally {
             progress.end();
         }
