@@ -46,6 +46,12 @@ jobs:
           - module: services/proxy
             test: dev.torc.proxy.SimulationTest
             options: -Dtorc.proxy.seeds=5000
+          - module: services/follow
+            test: dev.torc.follow.**.*Test
+            postgresql: 14
+          - module: services/follow
+            test: dev.torc.follow.**.*Test
+            postgresql: 18
           - module: services/relay
             test: RegionSimulationTest
             options: -Dtorc.seeds=2000 -Dtorc.seed=${{ github.run_number }}0000
@@ -90,6 +96,10 @@ jobs:
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run --programs
+      - if: matrix.postgresql
+        run: |
+          micromamba create -y -q -p "$RUNNER_TEMP/postgresql" -c conda-forge postgresql=${{ matrix.postgresql }}
+          echo "$RUNNER_TEMP/postgresql/bin" >> "$GITHUB_PATH"
       - run: >
-          ./torc test -pl ${{ matrix.module }} -am -Dtest=${{ matrix.test }} -Dsurefire.failIfNoSpecifiedTests=false
+          ./torc test -pl ${{ matrix.module }} -am -Dtest='${{ matrix.test }}' -Dsurefire.failIfNoSpecifiedTests=false
           ${{ matrix.options }}

@@ -1,5 +1,7 @@
 package dev.torc.follow;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
@@ -45,6 +47,12 @@ public final class TestPostgres {
                     FOR name IN SELECT pubname FROM pg_publication LOOP EXECUTE format('DROP PUBLICATION %I', name); END LOOP;
                 END $$""");
         return shared;
+    }
+
+    /** Skips a test whose SQL needs a newer PostgreSQL. */
+    public static void assumeVersion(LocalPostgres postgres, int least) throws SQLException {
+        int version = Integer.parseInt(ask(postgres, "SHOW server_version_num").getFirst()) / 10_000;
+        assumeTrue(version >= least, "PostgreSQL " + least + " or later is not first on the PATH");
     }
 
     /** Returns the first column of a query's rows. */

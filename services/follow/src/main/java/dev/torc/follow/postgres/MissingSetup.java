@@ -1,42 +1,73 @@
 package dev.torc.follow.postgres;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** What a database lacks for following, and the SQL that mends it. */
 final class MissingSetup {
     private static final int SHOWN_MAX = 50;
 
+    /** The order of statements. In any other order, a table may refuse updates between two of them. */
+    enum Step {
+        PREPARE,
+        SET_IDENTITY,
+        PUBLISH
+    }
+
     private final Set<String> problems = new LinkedHashSet<>();
-    private final Set<String> statements = new LinkedHashSet<>();
+    private final Map<String, Step> statements = new LinkedHashMap<>();
+    private final Set<String> dangers = new LinkedHashSet<>();
 
     void add(String problem, String... sql) {
+        add(problem, Step.PREPARE, sql);
+    }
+
+    void add(String problem, Step step, String... sql) {
         problems.add(problem);
-        statements.addAll(List.of(sql));
+        for (String statement : sql) {
+            statements.put(statement, step);
+        }
+    }
+
+    /** Notes why the SQL would harm the database. Then none of it is printed. */
+    void addDanger(String danger) {
+        dangers.add(danger);
     }
 
     void addAll(MissingSetup others) {
         problems.addAll(others.problems);
-        statements.addAll(others.statements);
+        statements.putAll(others.statements);
+        dangers.addAll(others.dangers);
     }
 
     boolean isEmpty() {
-        return problems.isEmpty();
+        return problems.isEmpty() && dangers.isEmpty();
     }
 
     @Override
     public String toString() {
         List<String> lines = new ArrayList<>();
-        problems.stream().limit(SHOWN_MAX).forEach(problem -> lines.add("  - " + problem));
-        if (problems.size() > SHOWN_MAX) {
-            lines.add("  - " + (problems.size() - SHOWN_MAX) + " more");
-        }
-        if (!statements.isEmpty()) {
+        list(problems, lines);
+        if (!dangers.isEmpty()) {
+            lines.add("\nThe usual SQL would make PostgreSQL refuse your updates. Mend this first, and start again:\n");
+            list(dangers, lines);
+        } else if (!statements.isEmpty()) {
             lines.add("\nAn administrator runs this, in this order:\n");
-            statements.forEach(sql -> lines.add("  " + sql));
+            statements.entrySet().stream()
+                    .sorted(Map.Entry.comparingByValue())
+                    .forEach(statement -> lines.add("  " + statement.getKey()));
         }
         return String.join("\n", lines);
+    }
+
+    private static void list(Set<String> items, List<String> lines) {
+        items.stream().limit(SHOWN_MAX).forEach(item -> lines.add("  - " + item));
+        if (items.size() > SHOWN_MAX) {
+            lines.add("  - " + (items.size() - SHOWN_MAX) + " more");
+        }
     }
 }

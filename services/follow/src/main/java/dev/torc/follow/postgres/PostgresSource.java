@@ -93,7 +93,7 @@ public final class PostgresSource implements ChangeSource {
             MissingSetup needs = ServerCheck.of(control());
             Catalog catalog = Catalog.read(control(), options.publication, rules);
             needs.addAll(tables.ofPublication(catalog));
-            needs.addAll(tables.ofTables(catalog, rules));
+            needs.addAll(tables.ofTables(control(), catalog, rules));
             require(needs);
             slot.state(control());
             try (Visibility visibility = visibility(() -> {})) {
@@ -154,7 +154,7 @@ public final class PostgresSource implements ChangeSource {
             Catalog catalog = Catalog.read(control(), options.publication, rules);
             needs.addAll(tables.ofPublication(catalog));
             require(needs);
-            MissingSetup ofTables = tables.ofTables(catalog, rules);
+            MissingSetup ofTables = tables.ofTables(control(), catalog, rules);
             if (!ofTables.isEmpty()) {
                 status.stoppedBy("a table has changed:\n" + ofTables);
             }

@@ -1,6 +1,9 @@
 package dev.torc.follow.postgres;
 
+import dev.torc.follow.postgres.MissingSetup.Step;
 import dev.torc.follow.rules.Rule;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,10 +11,14 @@ import java.util.Map;
 /** Checks that the log has what the rules need. It remembers the types that the rules' columns had at first. */
 final class TableCheck {
     private final String publication;
+    /** The publication's name as SQL needs it. */
+    private final String sqlName;
+
     private final Map<List<String>, String> firstTypes = new HashMap<>();
 
     TableCheck(String publication) {
-        this.publication = publication.matches("torc_[a-z0-9_]*") ? publication : Database.quoted(publication);
+        this.publication = publication;
+        this.sqlName = publication.matches("torc_[a-z0-9_]*") ? publication : Database.quoted(publication);
     }
 
     /** Returns what the publication lacks. Without it nothing can be read. */
@@ -19,47 +26,67 @@ final class TableCheck {
         MissingSetup needs = new MissingSetup();
         Catalog.Publication found = catalog.publication();
         if (found == null) {
-            needs.add("there is no publication " + publication, "CREATE PUBLICATION " + publication + ";");
+            needs.add("there is no publication " + sqlName, "CREATE PUBLICATION " + sqlName + ";");
         } else if (!found.hasAllChanges()) {
             needs.add(
-                    "publication " + publication + " leaves changes out, or hides partitions",
-                    "ALTER PUBLICATION " + publication
+                    "publication " + sqlName + " leaves changes out, or hides partitions",
+                    Step.PUBLISH,
+                    "ALTER PUBLICATION " + sqlName
                             + " SET (publish = 'insert, update, delete, truncate', publish_via_partition_root = false);");
         }
         return needs;
     }
 
-    /** Returns what the tables lack. Identities come first, since a published table without one refuses updates. */
-    MissingSetup ofTables(Catalog catalog, List<Rule> rules) {
-        MissingSetup identities = new MissingSetup();
-        MissingSetup entries = new MissingSetup();
+    /** Returns what the tables lack. */
+    MissingSetup ofTables(Connection connection, Catalog catalog, List<Rule> rules) throws SQLException {
+        MissingSetup needs = new MissingSetup();
+        UpdateCheck updates = new UpdateCheck(publication, sqlName);
+        Catalog.Publication found = catalog.publication();
         for (Rule rule : rules) {
             List<Catalog.Relation> relations = catalog.of(rule);
             if (relations.isEmpty()) {
-                identities.add("there is no table " + rule.table()
+                needs.add("there is no table " + rule.table()
                         + " (expected: a name as the catalog has it, and SCHEMA. before it outside the search path)");
             }
             for (Catalog.Relation relation : relations) {
                 if (relation.kind() == 'r' && relation.isLogged()) {
-                    checkColumns(rule, relation, identities);
-                    checkEntry(relation, relations.getFirst(), entries);
+                    checkIdentity(relation, relations.getFirst(), needs, updates);
+                    checkColumns(rule, relation, needs, updates);
+                    checkEntry(relation, relations.getFirst(), needs);
+                    if (found == null || !found.hasAllChanges() || relation.entry() == 0 || relation.isFiltered()) {
+                        updates.becomesPublished(relation);
+                    }
                 } else if (relation.kind() == 'p') {
-                    checkEntry(relation, relations.getFirst(), entries);
+                    checkEntry(relation, relations.getFirst(), needs);
                 } else {
-                    identities.add(relation.name() + " writes no log (expected: a table that is not unlogged, foreign"
+                    needs.add(relation.name() + " writes no log (expected: a table that is not unlogged, foreign"
                             + " or a view)");
                 }
             }
         }
-        identities.addAll(entries);
-        return identities;
+        updates.run(connection, needs);
+        return needs;
     }
 
-    private void checkColumns(Rule rule, Catalog.Relation relation, MissingSetup needs) {
-        String full = "ALTER TABLE " + relation.name() + " REPLICA IDENTITY FULL;";
-        if (!relation.hasIdentity()) {
-            needs.add(relation.name() + " has no replica identity", full);
+    private static void checkIdentity(
+            Catalog.Relation relation, Catalog.Relation root, MissingSetup needs, UpdateCheck updates) {
+        if (relation.hasIdentity()) {
+            return;
         }
+        needFullIdentity(relation.name() + " has no replica identity", relation, needs, updates);
+        if (root.kind() == 'p' && !root.hasIdentity()) {
+            needs.add(root.name() + " has no primary key, so each new partition will refuse updates and deletes until"
+                    + " it gets REPLICA IDENTITY FULL");
+        }
+    }
+
+    private static void needFullIdentity(
+            String problem, Catalog.Relation relation, MissingSetup needs, UpdateCheck updates) {
+        needs.add(problem, Step.SET_IDENTITY, "ALTER TABLE " + relation.name() + " REPLICA IDENTITY FULL;");
+        updates.becomesFull(relation);
+    }
+
+    private void checkColumns(Rule rule, Catalog.Relation relation, MissingSetup needs, UpdateCheck updates) {
         for (String name : rule.columns()) {
             Catalog.Column column = relation.columns().get(name);
             String what = "column " + name + " of " + relation.name();
@@ -74,22 +101,24 @@ final class TableCheck {
             } else if (column.isGenerated()) {
                 needs.add(what + " is generated, so the log lacks it");
             } else if (!column.isInIdentity() && relation.hasIdentity()) {
-                needs.add("the log lacks the old values of " + what, full);
+                needFullIdentity("the log lacks the old values of " + what, relation, needs, updates);
             }
         }
     }
 
     private void checkEntry(Catalog.Relation relation, Catalog.Relation root, MissingSetup needs) {
-        String alter = "ALTER PUBLICATION " + publication;
+        String alter = "ALTER PUBLICATION " + sqlName;
         if (relation.entry() == 0) {
             String name = root.kind() == 'p' ? root.name() : relation.name();
             String only = root.kind() == 'p' ? "" : "ONLY ";
-            needs.add("publication " + publication + " lacks " + name, alter + " ADD TABLE " + only + name + ";");
-        } else if (relation.isFiltered()) {
             needs.add(
-                    "publication " + publication + " has only some rows or columns of " + relation.name(),
-                    alter + " DROP TABLE ONLY " + relation.name() + ";",
-                    alter + " ADD TABLE ONLY " + relation.name() + ";");
+                    "publication " + sqlName + " lacks " + name,
+                    Step.PUBLISH,
+                    alter + " ADD TABLE " + only + name + ";");
+        } else if (relation.isFiltered()) {
+            String problem = "publication " + sqlName + " has only some rows or columns of " + relation.name();
+            needs.add(problem, alter + " DROP TABLE ONLY " + relation.name() + ";");
+            needs.add(problem, Step.PUBLISH, alter + " ADD TABLE ONLY " + relation.name() + ";");
         }
     }
 }

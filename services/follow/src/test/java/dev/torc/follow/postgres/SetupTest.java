@@ -27,7 +27,7 @@ import picocli.CommandLine;
 class SetupTest {
     private final StringWriter printed = new StringWriter();
 
-    private static void check(Database database, String rules) throws IOException {
+    static void check(Database database, String rules) throws IOException {
         PostgresSource.Options options =
                 new PostgresSource.Options(database, List.of(), "torc_shop", "Shop's", Duration.ZERO);
         try (PostgresSource source =
@@ -36,7 +36,7 @@ class SetupTest {
         }
     }
 
-    private static String[] sqlIn(String message) {
+    static String[] sqlIn(String message) {
         return message.substring(message.indexOf("in this order:"))
                 .lines()
                 .filter(line -> line.startsWith("  "))
@@ -63,7 +63,8 @@ class SetupTest {
             String message = catchThrowable(() -> check(database, rules)).getMessage();
             assertThat(message)
                     .contains("wal_level is replica", "max_slot_wal_keep_size", "may not read the log")
-                    .contains("no publication", "old values of column category", "early has no replica identity");
+                    .contains("no publication", "old values of column category", "early has no replica identity")
+                    .contains("events has no primary key, so each new partition will refuse updates");
             assertThat(message.lastIndexOf("REPLICA IDENTITY")).isLessThan(message.indexOf("ADD TABLE"));
 
             postgres.run(sqlIn(message));
@@ -73,8 +74,9 @@ class SetupTest {
     }
 
     @Test
-    void aPublicationThatLeavesSomethingOutIsMended() throws IOException {
+    void aPublicationThatLeavesSomethingOutIsMended() throws Exception {
         LocalPostgres postgres = TestPostgres.empty();
+        TestPostgres.assumeVersion(postgres, 15);
         postgres.run(
                 "CREATE TABLE products (id int PRIMARY KEY)",
                 "CREATE PUBLICATION \"Shop's\" FOR TABLE products WHERE (id > 5) WITH (publish = 'insert')");
@@ -88,7 +90,8 @@ class SetupTest {
     }
 
     @Test
-    void publicationsOfSchemasAndOfAllTablesCount() throws IOException {
+    void publicationsOfSchemasAndOfAllTablesCount() throws Exception {
+        TestPostgres.assumeVersion(TestPostgres.empty(), 15);
         for (String tables : List.of("ALL TABLES", "TABLES IN SCHEMA public")) {
             LocalPostgres postgres = TestPostgres.empty();
             postgres.run("CREATE TABLE products (id int PRIMARY KEY)", "CREATE PUBLICATION cached FOR " + tables);
