@@ -53,7 +53,7 @@ final class MissingSetup {
         List<String> lines = new ArrayList<>();
         list(problems, lines);
         if (!dangers.isEmpty()) {
-            lines.add("\nThe usual SQL would make PostgreSQL refuse your updates. Mend this first, and start again:\n");
+            lines.add("\nThe usual SQL could make PostgreSQL refuse your updates. Mend this first, and start again:\n");
             list(dangers, lines);
         } else if (!statements.isEmpty()) {
             lines.add("\nAn administrator runs this, in this order:\n");

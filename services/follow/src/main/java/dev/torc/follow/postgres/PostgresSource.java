@@ -153,8 +153,11 @@ public final class PostgresSource implements ChangeSource {
             MissingSetup needs = ServerCheck.of(control());
             Catalog catalog = Catalog.read(control(), options.publication, rules);
             needs.addAll(tables.ofPublication(catalog));
-            require(needs);
             MissingSetup ofTables = tables.ofTables(control(), catalog, rules);
+            if (!needs.isEmpty()) {
+                needs.addAll(ofTables); // the publication's SQL is safe only together with the tables'
+            }
+            require(needs);
             if (!ofTables.isEmpty()) {
                 status.stoppedBy("a table has changed:\n" + ofTables);
             }

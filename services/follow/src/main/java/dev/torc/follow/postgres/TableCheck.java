@@ -64,7 +64,7 @@ final class TableCheck {
                 }
             }
         }
-        updates.run(connection, needs);
+        updates.run(connection, catalog, needs);
         return needs;
     }
 

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,12 @@ final class UpdateCheck {
                 LATERAL (SELECT c.oid || ARRAY(SELECT relid::oid FROM pg_partition_ancestors(c.oid))) AS up (path)
             WHERE c.oid = ANY (?::int8[]::oid[]) ORDER BY c.oid""";
 
+    /** Each entry of a publication has a row in pg_depend, whether it names a table or a schema. */
+    private static final String OTHER_TABLES_WITHOUT_UPDATES = """
+            SELECT FROM pg_publication p WHERE pubname = ? AND NOT (pubupdate AND pubdelete) AND (puballtables
+                OR (SELECT count(*) FROM pg_depend WHERE refclassid = 'pg_publication'::regclass AND refobjid = p.oid)
+                > (SELECT count(*) FROM pg_publication_rel WHERE prpubid = p.oid AND prrelid = ANY (?::int8[]::oid[])))""";
+
     private static final String SENDS_GENERATED = "SELECT FROM pg_publication WHERE pubname = ? AND pubgencols = 's'";
 
     private final String publication;
@@ -60,7 +67,8 @@ final class UpdateCheck {
     }
 
     /** Adds the SQL that keeps the noted tables writable, or the reason why there is none. */
-    void run(Connection connection, MissingSetup needs) throws SQLException {
+    void run(Connection connection, Catalog catalog, MissingSetup needs) throws SQLException {
+        checkOtherTables(connection, catalog, needs);
         int version = connection.getMetaData().getDatabaseMajorVersion();
         if (changed.isEmpty() || version < COLUMN_LISTS_SINCE) {
             return;
@@ -84,6 +92,24 @@ final class UpdateCheck {
                     if (becomesFull) {
                         checkOtherPublication(table, rows.getString(5), needs);
                     }
+                }
+            }
+        }
+    }
+
+    /** Tables without a rule may lack an identity, so the SQL must not begin to publish their updates. */
+    private void checkOtherTables(Connection connection, Catalog catalog, MissingSetup needs) throws SQLException {
+        long[] ofRules = catalog.relations().values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Catalog.Relation::oid)
+                .toArray();
+        try (PreparedStatement query = connection.prepareStatement(OTHER_TABLES_WITHOUT_UPDATES)) {
+            query.setString(1, publication);
+            query.setObject(2, ofRules);
+            try (ResultSet row = query.executeQuery()) {
+                if (row.next()) {
+                    needs.addDanger("publication " + sqlName + " also has tables without a rule, which may lack a"
+                            + " replica identity. Name a new one with --publication");
                 }
             }
         }

@@ -110,6 +110,20 @@ class UpdateCheckTest {
         followAdvice(postgres, BY_CATEGORY);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            14 | TABLE products, visits
+            14 | ALL TABLES
+            15 | TABLES IN SCHEMA public
+            """)
+    void aPublicationOfInsertsIsLeftAloneIfItHasOtherTables(int version, String tables) throws Exception {
+        LocalPostgres postgres = shop(version, "");
+        postgres.run(
+                "CREATE TABLE visits (page text)",
+                "CREATE PUBLICATION \"Shop's\" FOR " + tables + " WITH (publish = 'insert')");
+        assertNoSql(postgres, BY_KEY, "also has tables without a rule");
+    }
+
     @Test
     void aListOfColumnsOnAPartitionedTableCountsForItsPartitions() throws Exception {
         LocalPostgres postgres = TestPostgres.empty();
