@@ -2,11 +2,15 @@ package dev.torc.member;
 
 import dev.torc.journal.JournalEnd;
 import dev.torc.replication.ClusterRole;
+import dev.torc.replication.replica.Vouchers;
 import dev.torc.topology.Health;
 import dev.torc.topology.Node;
 import dev.torc.topology.ShardControl;
+import dev.torc.topology.Topology.SlotRange;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +127,41 @@ final class ShardReplication implements ShardControl {
     @Override
     public void serveReadsUntil(long deadlineNanos, long wallMillis) {
         replication.readUntil(clocks.toServer(deadlineNanos), wallMillis);
+    }
+
+    @Override
+    public void serveReadsOf(List<SlotRange> slots) {
+        replication.readAsReplica(ShardSlots.set(slots));
+    }
+
+    @Override
+    public @Nullable Voucher voucher() {
+        Vouchers.Voucher newest = replication.voucher();
+        return newest == null ? null : new Voucher(fromServer(newest.asOfNs()), newest.topologyEpoch());
+    }
+
+    @Override
+    public void askForPromises(boolean ask) {
+        replication.askForPromises(ask);
+    }
+
+    @Override
+    public Map<String, Long> promises() {
+        Map<String, Long> promises = new HashMap<>();
+        if (replication.leads(epoch)) {
+            replication.followers().forEach(each -> promises.put(each.process(), fromServer(each.promisedNs())));
+        }
+        return promises;
+    }
+
+    @Override
+    public long endPromises() {
+        return fromServer(replication.endPromises());
+    }
+
+    /** Returns 0 for a time before this node's start, such as the one that stands for none. */
+    private long fromServer(long timeNs) {
+        return timeNs <= clocks.originNs() ? 0 : clocks.fromServer(timeNs);
     }
 
     @Override

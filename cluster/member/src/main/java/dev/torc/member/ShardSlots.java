@@ -15,7 +15,7 @@ import java.util.List;
  * @param encrypted whether links to primaries use TLS
  */
 record ShardSlots(MovingSlots slots, boolean encrypted) implements SlotTransfers {
-    private static SlotSet set(List<SlotRange> ranges) {
+    static SlotSet set(List<SlotRange> ranges) {
         BitSet set = new BitSet();
         ranges.forEach(range -> set.set(range.first(), range.last() + 1));
         return SlotSet.of(set);

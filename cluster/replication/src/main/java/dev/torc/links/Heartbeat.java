@@ -1,6 +1,7 @@
 package dev.torc.links;
 
 import dev.torc.memory.MemoryRange;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far the primary is.
@@ -10,28 +11,59 @@ import dev.torc.memory.MemoryRange;
  *  8   8  bytes from here on the link to there
  * 16   8  its wall clock, Unix milliseconds
  * 24   8  its monotonic clock, nanoseconds: the replica sends it back
+ *         only in a cluster, from format level 4 on:
+ * 32   8  the replica's monotonic time for which the primary vouches
+ * 40   8  epoch of the primary's topology
+ * 48   8  1 if the primary asks for a promise, else 0
  * </pre>
  */
-public record Heartbeat(long position, long bytesAhead, long wallMs, long sentNs) {
+public record Heartbeat(
+        long position,
+        long bytesAhead,
+        long wallMs,
+        long sentNs,
+        @Nullable Reads reads) {
     private static final int BYTES = 32;
+    private static final int BYTES_WITH_READS = 56;
+
+    /**
+     * What primary and replica need to answer reads in a cluster.
+     *
+     * @param vouchedNs every write that was acknowledged before this time of the replica lies before the heartbeat's
+     *     position; {@link #NO_TIME} if the primary cannot tell
+     * @param asksForPromise whether the replica shall promise not to lead for a while
+     */
+    public record Reads(long vouchedNs, long topologyEpoch, boolean asksForPromise) {
+        public static final long NO_TIME = Long.MIN_VALUE;
+    }
 
     public void write(Buffer to) {
         to.appendLong(position);
         to.appendLong(bytesAhead);
         to.appendLong(wallMs);
         to.appendLong(sentNs);
+        if (reads != null) {
+            to.appendLong(reads.vouchedNs);
+            to.appendLong(reads.topologyEpoch);
+            to.appendLong(reads.asksForPromise ? 1 : 0);
+        }
     }
 
     /** @throws LinkException if the bytes are not a heartbeat */
     public static Heartbeat read(long address, long length) throws LinkException {
-        if (length != BYTES) {
-            throw new LinkException("heartbeat of " + length + " bytes (expected: " + BYTES + ")");
+        if (length != BYTES && length != BYTES_WITH_READS) {
+            throw new LinkException(
+                    "heartbeat of " + length + " bytes (expected: " + BYTES + " or " + BYTES_WITH_READS + ")");
         }
         MemoryRange body = new MemoryRange().set(address, length);
+        Reads reads = length == BYTES
+                ? null
+                : new Reads(body.getLong(address + 32), body.getLong(address + 40), body.getLong(address + 48) != 0);
         return new Heartbeat(
                 body.getLong(address),
                 body.getLong(address + 8),
                 body.getLong(address + 16),
-                body.getLong(address + 24));
+                body.getLong(address + 24),
+                reads);
     }
 }

@@ -6,16 +6,19 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.Journal;
+import dev.torc.links.Heartbeat;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.replication.primary.Follower;
 import dev.torc.replication.primary.Followers;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
+import dev.torc.replication.replica.Vouchers;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.server.session.HeldReplies;
 import dev.torc.store.Keyspace;
+import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +28,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The role of a server in a cluster. The cluster's decisions set it, and tell until when a primary may acknowledge
- * writes and answer reads.
+ * The role of a server in a cluster. The cluster's decisions set it, and tell until when it may acknowledge writes and
+ * answer reads.
  *
  * <p><b>Threads.</b> Any thread may call this object. Changes happen on the thread {@code torc-replication}.
  */
@@ -43,6 +46,9 @@ public final class ClusterRole {
     /** How long a new primary waits for its first replicas before it refuses writes because it has too few. */
     private static final long REPLICAS_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /** A replica that has become too old for reads dials again if it has heard nothing for this long. */
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(2);
+
     /** An order to lead in an epoch. */
     private record Order(Epoch epoch, boolean empty) {}
 
@@ -53,21 +59,20 @@ public final class ClusterRole {
     private final ServerRole role;
     private final Followers followers;
     private final Acknowledgements gate;
+    private final ReadGate reads;
     private final InSyncReplicas inSync;
     private final BooleanSupplier lacksReplicas;
     private final Runnable progress;
     private final AtomicReference<@Nullable Runnable> onLinked = new AtomicReference<>();
 
+    private volatile Runnable onVoucher = () -> {};
+
+    /** The last voucher for which {@link #onVoucher} ran. */
+    private volatile Vouchers.@Nullable Voucher noticed;
+
     /** An order that could not be carried out yet, or null. */
     private @Nullable Order due;
 
-    private volatile long readsUntilNs;
-    private volatile long readsUntilSleeplessMs;
-
-    /** End of {@link #readsUntilNs} by the wall clock, which commands have read already. */
-    private volatile long readsUntilMs;
-
-    private volatile boolean readsOver;
     private volatile long repliesUntilNs;
     private volatile boolean writesOver;
 
@@ -107,6 +112,8 @@ public final class ClusterRole {
         this.inSync = inSync;
         this.lacksReplicas = lacksReplicas;
         this.progress = progress;
+        this.reads = new ReadGate(server, role);
+        followers.vouchBy(reads::vouchFor);
         gate.shut();
         inSync.list(List.of());
     }
@@ -191,6 +198,7 @@ public final class ClusterRole {
             pause(false);
         }
         thread.submit(() -> due = null);
+        role.promises().resume();
         role.follow(target);
         torc.persistence().replyGateMoved();
     }
@@ -207,15 +215,33 @@ public final class ClusterRole {
     }
 
     /**
-     * Lets this primary answer reads until a deadline, which is given for the monotonic clock and for the boot-time
-     * clock.
+     * Lets this server answer reads until a deadline, which is given for the monotonic clock and for the boot-time
+     * clock. If a primary's reads end while it holds writes, it hands over, and they wait too.
      */
     public void readUntil(long deadlineNs, long deadlineMs) {
-        readsUntilNs = deadlineNs;
-        readsUntilSleeplessMs = deadlineMs;
-        readsUntilMs = deadlineMs - server.bootTimeMs() + server.wallMs();
-        readsOver = areReadsOver();
+        if (holds && reads.hasPassed(deadlineNs, deadlineMs) && reads.leads(server.wallMs())) {
+            pause(false);
+        }
+        reads.openUntil(deadlineNs, deadlineMs);
         serveWhenReady();
+    }
+
+    /** Limits the reads of READONLY clients at this replica to some slots. */
+    public void readAsReplica(SlotSet slots) {
+        reads.vouchedSlots(slots);
+    }
+
+    /** Lets this primary's heartbeats ask the replicas for the promise not to lead for a while. */
+    public void askForPromises(boolean ask) {
+        reads.askForPromises(ask);
+    }
+
+    /**
+     * Gives no more promises until the next {@link #follow}. Returns the monotonic time of the last one, or
+     * {@link Heartbeat.Reads#NO_TIME}.
+     */
+    public long endPromises() {
+        return role.promises().end();
     }
 
     /**
@@ -223,7 +249,7 @@ public final class ClusterRole {
      * admitted earlier would get CLUSTERDOWN or NOREPLICAS.
      */
     private synchronized void serveWhenReady() {
-        if (!isBeginning || !mayRead(server.wallMs())) {
+        if (!isBeginning || !reads.leads(server.wallMs())) {
             return;
         }
         if (lacksReplicas.getAsBoolean() && server.nanoTime() - leadsSinceNs < REPLICAS_WAIT_NS) {
@@ -237,8 +263,8 @@ public final class ClusterRole {
     }
 
     /**
-     * Lets writing commands wait, and reads, too, if this server may not answer them. The wait ends after a few
-     * seconds, or when this server becomes primary.
+     * Lets writing commands wait, and reads, too, unless this is a primary that may answer them. The wait ends after a
+     * few seconds, or when this server becomes primary.
      */
     public synchronized void holdWrites(boolean hold) {
         holdIsOrdered = hold;
@@ -250,7 +276,7 @@ public final class ClusterRole {
         holds = hold;
         Maintenance.of(server).note(Maintenance.Cause.FAILOVER, hold);
         if (hold) {
-            pause(mayServeReads(server.wallMs()));
+            pause(reads.leads(server.wallMs()));
         }
         server.keyspace().hold(Keyspace.Hold.HANDOVER, hold);
         if (!hold) {
@@ -278,6 +304,9 @@ public final class ClusterRole {
     private void pause(boolean writesOnly) {
         long nowMs = server.wallMs();
         server.pause().start(Pause.Reason.FAILOVER, nowMs + HOLD_MS, writesOnly, nowMs);
+        if (!writesOnly) {
+            reads.expectChange();
+        }
     }
 
     /** Asks all replicas for their positions. This also tells them that this server runs. */
@@ -307,7 +336,11 @@ public final class ClusterRole {
         if (due != null) {
             lead(due);
         }
-        readsOver = areReadsOver();
+        reads.look();
+        PrimaryLink current = role.link();
+        if (current != null && reads.isOutdated() && primarySilentNs() >= SILENCE_NS) {
+            current.giveUp();
+        }
         noteWritesOver();
     }
 
@@ -315,38 +348,21 @@ public final class ClusterRole {
 
     /** Returns why the cluster forbids a command at this wall time, or null if it does not. */
     @Nullable String refusal(CommandSpec command, long nowMs) {
-        if (!mayServeReads(nowMs) && command.concernsKeys()) {
-            return Errors.CLUSTER_DOWN.text();
+        String refusal = reads.refusal(command, nowMs);
+        if (refusal != null) {
+            return refusal;
         }
         return role.target() == null && writesOver && command.isWrite() ? Errors.CLUSTER_DOWN_FOR_WRITES.text() : null;
     }
 
-    private boolean mayServeReads(long nowMs) {
-        Target target = role.target();
-        return target == null ? mayRead(nowMs) : !target.isNobody();
-    }
-
-    /** Returns whether this server is a primary that may answer reads. */
-    boolean leadsNow(long nowMs) {
-        return role.target() == null && mayRead(nowMs);
+    ReadGate reads() {
+        return reads;
     }
 
     /** A new primary has no deadline until its lease lists its replicas. Its first writes wait for that. */
     private synchronized void noteWritesOver() {
         long nowNs = server.nanoTime();
         writesOver = nowNs - repliesUntilNs >= WAITING_NS && nowNs - leadsSinceNs >= REPLICAS_WAIT_NS;
-    }
-
-    private boolean areReadsOver() {
-        return server.nanoTime() - readsUntilNs >= 0 || server.bootTimeMs() >= readsUntilSleeplessMs;
-    }
-
-    /**
-     * Returns whether reads are allowed. {@link #readsOver} is renewed ten times a second. If this thread was stopped
-     * for longer, the wall clock decides.
-     */
-    private boolean mayRead(long nowMs) {
-        return !readsOver && nowMs < readsUntilMs;
     }
 
     // ---- what the cluster's decisions ask
@@ -379,6 +395,22 @@ public final class ClusterRole {
         if (action != null && isLinked() && onLinked.compareAndSet(action, null)) {
             action.run();
         }
+        Vouchers.Voucher voucher = voucher();
+        if (voucher != null && !voucher.equals(noticed) && reads.isClosed()) {
+            noticed = voucher;
+            onVoucher.run();
+        }
+    }
+
+    /** Returns the newest voucher of the primary that this server follows now, or null. */
+    public Vouchers.@Nullable Voucher voucher() {
+        PrimaryLink current = isLinked() ? role.link() : null;
+        return current == null ? null : current.voucher();
+    }
+
+    /** Sets a short action for each voucher that comes while this replica answers no reads. */
+    public void onVoucher(Runnable action) {
+        onVoucher = action;
     }
 
     /** Returns for how long nothing was heard of the primary, or 0 without a primary. */

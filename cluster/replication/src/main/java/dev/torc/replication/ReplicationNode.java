@@ -434,6 +434,12 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     @Override
+    public boolean isTooOldForReads(int slot, long nowMs) {
+        ClusterRole inCluster = clusterRole;
+        return inCluster != null && inCluster.reads().isTooOld(slot, nowMs) && !isLoading();
+    }
+
+    @Override
     public boolean isLoading() {
         PrimaryLink current = role.link();
         return restarted.isRecovering() || current != null && current.isCopying();
@@ -537,7 +543,9 @@ public final class ReplicationNode implements ServerReplication {
     /** Returns whether this server is a primary that may answer reads. */
     private boolean leads(long nowMs) {
         ClusterRole inCluster = clusterRole;
-        return role.isPrimary() && !restarted.isRecovering() && (inCluster == null || inCluster.leadsNow(nowMs));
+        return role.isPrimary()
+                && !restarted.isRecovering()
+                && (inCluster == null || inCluster.reads().leads(nowMs));
     }
 
     @Override

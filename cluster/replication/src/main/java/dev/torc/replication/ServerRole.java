@@ -8,6 +8,7 @@ import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.Followers;
 import dev.torc.replication.replica.PrimaryLink;
+import dev.torc.replication.replica.Promises;
 import dev.torc.replication.replica.Target;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
@@ -37,6 +38,7 @@ final class ServerRole {
     private final Acknowledgements gate;
     private final Followers followers;
     private final Runnable progress;
+    private final Promises promises = new Promises();
     private volatile String processName;
 
     /** The primary to follow, or null if this server is a primary. */
@@ -95,6 +97,11 @@ final class ServerRole {
         Target wanted = target;
         PrimaryLink current = link;
         return wanted != null && wanted.equals(linked) && current != null && current.state() == Link.CONNECTED;
+    }
+
+    /** Returns what this server has promised its primaries, on any link. */
+    Promises promises() {
+        return promises;
     }
 
     /** Sets the name of this run of the server for later links. */
@@ -172,7 +179,7 @@ final class ServerRole {
     private void startLink(Target wanted) {
         PrimaryLink before = link;
         boolean isPartial = before != null && before.isCopying();
-        PrimaryLink next = new PrimaryLink(wanted, processName, isPartial, server, log, connector, progress);
+        PrimaryLink next = new PrimaryLink(wanted, processName, isPartial, server, log, connector, promises, progress);
         replaceLink(next);
         linked = wanted;
         next.start();

@@ -24,7 +24,7 @@ class MessagesTest {
     private byte[] heartbeat() {
         try (Buffer body = new Buffer(pages);
                 Buffer message = new Buffer(pages)) {
-            new Heartbeat(4096, 100, 1_700_000_000_000L, -5).write(body);
+            new Heartbeat(4096, 100, 1_700_000_000_000L, -5, new Heartbeat.Reads(-9, 12, true)).write(body);
             Header.write(
                     message.extend(Header.BYTES),
                     MessageType.HEARTBEAT,
@@ -50,7 +50,7 @@ class MessagesTest {
             assertThat(inbox.asksToAcknowledge()).isTrue();
             assertThat(inbox.epoch()).isEqualTo(4);
             assertThat(Heartbeat.read(inbox.body(), inbox.length()))
-                    .isEqualTo(new Heartbeat(4096, 100, 1_700_000_000_000L, -5));
+                    .isEqualTo(new Heartbeat(4096, 100, 1_700_000_000_000L, -5, new Heartbeat.Reads(-9, 12, true)));
         }
     }
 

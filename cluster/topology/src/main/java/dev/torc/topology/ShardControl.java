@@ -1,6 +1,9 @@
 package dev.torc.topology;
 
+import dev.torc.topology.Topology.SlotRange;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Controls the role of a node in its shard's replication. The decisions about the node call it on their thread, and no
@@ -17,6 +20,14 @@ public interface ShardControl {
      *     a stopped process
      */
     record Follower(String process, long acknowledgedOffset, long lastCaughtUpNanos, long lastHeardNanos) {}
+
+    /**
+     * A primary's word that this replica has every write that was acknowledged before a time.
+     *
+     * @param asOfNanos that time, on the replica's monotonic clock
+     * @param topologyEpoch the topology by which the primary served then; it says which slots the voucher is for
+     */
+    record Voucher(long asOfNanos, long topologyEpoch) {}
 
     /** How a replica sees its primary. */
     enum Upstream {
@@ -56,8 +67,29 @@ public interface ShardControl {
     /** Lets replies to writes wait until each of these processes has the write. */
     void requireAcknowledgements(List<String> processes);
 
-    /** Lets reads be served until a deadline, which is checked on both clocks. */
+    /**
+     * Lets reads be served until a deadline, which is checked on both clocks. Until then a primary also gives its
+     * replicas {@link Voucher}s, except while slots are frozen for a move.
+     */
     void serveReadsUntil(long deadlineNanos, long wallMillis);
+
+    /** Limits a replica's reads to these slots. Its data of slots that have just come to the shard may be older. */
+    void serveReadsOf(List<SlotRange> slots);
+
+    /** Returns the newest voucher of the primary that this node follows now, or null if it has none. */
+    @Nullable Voucher voucher();
+
+    /** Lets this primary ask its replicas, with each heartbeat, for the promise not to lead for a while. */
+    void askForPromises(boolean ask);
+
+    /**
+     * Returns when this primary asked for the last promise of each connected replica, by process. The time is 0 for a
+     * replica that has promised nothing.
+     */
+    Map<String, Long> promises();
+
+    /** Gives no more promises until the next {@link #follow}. Returns the time of the last one, or 0. */
+    long endPromises();
 
     /**
      * While held, no command that writes begins; those that come wait, and are redirected if another node becomes

@@ -12,6 +12,12 @@ public record Timing(long nodeTimeoutNanos, long maxLagNanos) {
     /** Time between two calls of {@code tick()}. */
     public static final long TICK_NANOS = 100_000_000;
 
+    /** How long a primary without a lease relies on a replica's promise not to lead, from when it asked. */
+    public static final long PROMISE_NANOS = 1_000_000_000;
+
+    /** How long a replica keeps its promise not to lead, from when it was asked. Its clock may be faster. */
+    public static final long PROMISE_KEPT_NANOS = PROMISE_NANOS * 4 / 3;
+
     public static Timing of(long nodeTimeoutMillis) {
         return new Timing(nodeTimeoutMillis * 1_000_000, 1_000_000_000L);
     }
@@ -47,6 +53,14 @@ public record Timing(long nodeTimeoutNanos, long maxLagNanos) {
      */
     public long recoveryNanos() {
         return nodeTimeoutNanos * 10;
+    }
+
+    /**
+     * Returns how old a replica's data may be, by its own clock, while it answers reads. The bound that users see is
+     * the node timeout, because that clock may be 10 % wrong.
+     */
+    public long replicaReadsNanos() {
+        return nodeTimeoutNanos * 9 / 10;
     }
 
     /** Returns how long a replica must be silent before a spare takes its place. */

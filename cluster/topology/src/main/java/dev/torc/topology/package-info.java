@@ -24,6 +24,9 @@
  *       proves that the last one ended.
  *   <li>Whether a write may be acknowledged is decided when its reply leaves, by a deadline. Whatever stood still
  *       meanwhile finds it passed.
+ *   <li>A node answers a read only while it can show how old its data may be. A primary does so while it has the lease,
+ *       or while no other node can lead ({@code node.Rivals}). A replica does so while its primary has vouched for its
+ *       data within the node timeout ({@code node.ReplicaReads}).
  * </ol>
  *
  * <p><b>Where to read on.</b> {@code node.LocalNode} is the node's side, {@code manager.Manager} the managers',

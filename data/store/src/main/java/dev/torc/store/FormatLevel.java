@@ -20,8 +20,11 @@ public final class FormatLevel {
     /** The level from which a family of tags can be invalidated. */
     public static final int TAG_FAMILIES = ANNOUNCED;
 
+    /** In a cluster, a primary vouches for the age of its replicas' data, and they promise not to lead. */
+    public static final int BOUNDED_READS = 4;
+
     /** The level of this version. */
-    public static final int CURRENT = ANNOUNCED;
+    public static final int CURRENT = BOUNDED_READS;
 
     private FormatLevel() {}
 }

@@ -105,7 +105,11 @@ public final class ClusterSettings extends SettingGroup {
                 "unknown-endpoint");
         requireFullCoverage =
                 flag(used("cluster-require-full-coverage", "Refuse all when some slots have no node"), true);
-        allowReadsWhenDown = flag(used("cluster-allow-reads-when-down", "Answer reads also then"), false);
+        allowReadsWhenDown = flag(
+                used(
+                        "cluster-allow-reads-when-down",
+                        "Answer reads also then, and when this node cannot show how old its data is"),
+                false);
         multiSlotCommands = flag(
                 own(
                         "cluster-multi-slot-commands",

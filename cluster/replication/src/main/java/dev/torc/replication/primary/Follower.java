@@ -1,6 +1,7 @@
 package dev.torc.replication.primary;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.Replication.Acknowledgement;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.Outbox;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,11 @@ public final class Follower {
     volatile long heardNs;
     volatile long echoNs;
     volatile long caughtUpNs;
+
+    /** The last time that the replica has told of its own clock. */
+    volatile long clockNs = Acknowledgement.NO_TIME;
+
+    volatile long promisedNs = Acknowledgement.NO_TIME;
     volatile @Nullable ReplicaSender sender;
 
     Follower(Client client, FollowRequest request, int formatLevel, Outbox out, long nowNs) {
@@ -109,6 +115,14 @@ public final class Follower {
      */
     public long echoNs() {
         return echoNs;
+    }
+
+    /**
+     * Returns the monotonic time at which this primary asked for the replica's last promise not to lead, or
+     * {@link Acknowledgement#NO_TIME}.
+     */
+    public long promisedNs() {
+        return promisedNs;
     }
 
     /** Returns the newest monotonic time at which the replica is known to have had everything. */

@@ -8,9 +8,11 @@ import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.links.FollowRequest;
+import dev.torc.links.Heartbeat;
 import dev.torc.links.Outbox;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.settings.ReplicationSettings;
+import dev.torc.store.FormatLevel;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas that follow this server, and their positions. Thread-safe. */
@@ -44,6 +47,7 @@ public final class Followers {
     private final AtomicLong continued = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong sentBefore = new AtomicLong();
+    private volatile @Nullable LongFunction<Heartbeat.Reads> vouching;
     private volatile long lastLeftNs;
     private volatile String lastRefusal = "";
     private boolean closed;
@@ -201,6 +205,7 @@ public final class Followers {
             follower.synced = positions.synced();
             follower.durable = positions.durable();
             follower.echoNs = Math.max(follower.echoNs, Math.min(positions.echoNs(), server.nanoTime()));
+            noteReads(follower, positions);
             long applied = positions.applied();
             if (applied >= 0) {
                 follower.caughtUpNs = Math.max(follower.caughtUpNs, ends.newestTimeUpTo(applied, follower.caughtUpNs));
@@ -208,6 +213,23 @@ public final class Followers {
             }
             onProgress.run();
         }
+    }
+
+    private void noteReads(Follower follower, Acknowledgement told) {
+        // Older replicas promise nothing. Their echo shows at least that they had not been promoted.
+        long promisedNs = follower.formatLevel() < FormatLevel.BOUNDED_READS ? told.echoNs() : told.promisedNs();
+        follower.promisedNs = Math.max(follower.promisedNs, Math.min(promisedNs, server.nanoTime()));
+        boolean isFirst = follower.clockNs == Acknowledgement.NO_TIME && told.clockNs() != Acknowledgement.NO_TIME;
+        follower.clockNs = told.clockNs();
+        ReplicaSender sender = follower.sender;
+        if (isFirst && sender != null) {
+            sender.askToAcknowledge(); // the replica answers no reads until the next heartbeat
+        }
+    }
+
+    /** Lets heartbeats say what replicas of a cluster need to answer reads. */
+    public void vouchBy(LongFunction<Heartbeat.Reads> forReplicasTime) {
+        vouching = forReplicasTime;
     }
 
     /** Asks all replicas to acknowledge at once. */
@@ -350,6 +372,14 @@ public final class Followers {
 
     long process() {
         return process;
+    }
+
+    /** Returns the part of a heartbeat about reads, or null if the replica gets none. */
+    Heartbeat.@Nullable Reads readsFor(Follower follower) {
+        LongFunction<Heartbeat.Reads> inCluster = vouching;
+        return inCluster == null || follower.formatLevel() < FormatLevel.BOUNDED_READS
+                ? null
+                : inCluster.apply(follower.clockNs);
     }
 
     boolean wantAcknowledgements() {

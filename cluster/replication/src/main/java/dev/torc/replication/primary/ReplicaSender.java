@@ -293,8 +293,9 @@ final class ReplicaSender implements AutoCloseable {
     }
 
     private void heartbeat(long position, boolean asked, boolean forDisk, long nowNs, boolean busy) throws IOException {
+        Heartbeat.Reads reads = followers.readsFor(follower); // first: the journal's end must be newer than its time
         long end = journal.endPosition();
-        new Heartbeat(end, journal.bytesAt(end) - journal.bytesAt(position), server.wallMs(), nowNs).write(body);
+        new Heartbeat(end, journal.bytesAt(end) - journal.bytesAt(position), server.wallMs(), nowNs, reads).write(body);
         boolean acknowledge = asked || followers.wantAcknowledgements();
         out.send(MessageType.HEARTBEAT, acknowledge, forDisk, epoch, body.address(), body.length());
         body.clear();

@@ -1,6 +1,7 @@
 package dev.torc.replication.replica;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.call.environment.Replication.Primary;
 import dev.torc.journal.BadFrameException;
@@ -82,7 +83,16 @@ public final class PrimaryLink {
 
     private final PrimaryProcess primarysProcess = new PrimaryProcess();
     private final ReplicationLag lag = new ReplicationLag();
+    private final Vouchers vouchers = new Vouchers();
+    private final Promises promises;
     private volatile String problem = "";
+
+    /**
+     * Whether the link's thread waits for the primary. While it applies changes, silence is not the primary's fault.
+     */
+    private volatile boolean isReading;
+
+    private volatile boolean hasGivenUp;
     private volatile @Nullable Socket socket;
     private volatile @Nullable Inbox inbox;
 
@@ -91,6 +101,12 @@ public final class PrimaryLink {
 
     /** Whether the primary of this connection has asked for the disk. Older ones do not know its word. */
     private volatile boolean reportsDisk;
+
+    /** Whether the primary of this connection vouches for times of this server. Older ones do not know the word. */
+    private volatile boolean reportsClock;
+
+    /** The primary's time in the last heartbeat upon which this server has promised not to lead. */
+    private volatile long promisedNs = Heartbeat.Reads.NO_TIME;
 
     /** The position that the primary wants on this server's disk, and the one that it was told last. */
     private volatile long diskWanted = -1;
@@ -121,6 +137,7 @@ public final class PrimaryLink {
             ServerState server,
             ReplicationJournal log,
             Connector connector,
+            Promises promises,
             Runnable onApplied) {
         this.primary = primary;
         this.process = process;
@@ -129,6 +146,7 @@ public final class PrimaryLink {
         this.server = server;
         this.settings = server.settings().replication;
         this.connector = connector;
+        this.promises = promises;
         this.onApplied = onApplied;
         this.log = log;
         this.data = new ReplicaData(server, log, isPartial);
@@ -158,6 +176,15 @@ public final class PrimaryLink {
         Connector.close(socket);
         LockSupport.unpark(thread);
         Joining.await(thread);
+    }
+
+    /** Ends the connection of a link that follows a silent primary. The link then dials again. */
+    public void giveUp() {
+        Socket open = socket;
+        if (state == State.FOLLOWING && isReading && open != null) {
+            hasGivenUp = true;
+            Connector.close(open);
+        }
     }
 
     /** Changes the state. Returns false if the link was stopped. */
@@ -214,6 +241,11 @@ public final class PrimaryLink {
         return heardNs;
     }
 
+    /** Returns the newest voucher whose position this server has reached, or null. */
+    public Vouchers.@Nullable Voucher voucher() {
+        return vouchers.newest();
+    }
+
     /** Returns whether the primary's process has ended. */
     public boolean isGone() {
         return primarysProcess.hasEnded();
@@ -243,6 +275,7 @@ public final class PrimaryLink {
         long pauseMs = PAUSE_MIN_MS;
         while (!isStopped()) {
             long startNs = server.nanoTime();
+            hasGivenUp = false;
             try {
                 follow();
             } catch (BadFrameException | LinkException e) {
@@ -256,7 +289,7 @@ public final class PrimaryLink {
                 fail("no address is known for this host name");
             } catch (IOException | PositionGoneException e) {
                 primarysProcess.linkBroke(e);
-                fail(String.valueOf(e.getMessage()));
+                fail(hasGivenUp ? "it has said nothing for the node timeout" : String.valueOf(e.getMessage()));
             } catch (RuntimeException | Error e) {
                 data.fail();
                 server.log().error("Following primary {} failed", primary, e);
@@ -264,7 +297,8 @@ public final class PrimaryLink {
             }
             boolean wasThere = server.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(10);
             pauseMs = wasThere ? PAUSE_MIN_MS : Math.min(PAUSE_MAX_MS, 2 * pauseMs);
-            if (!isStopped()) {
+            // An attempt that has waited for the network was pause enough.
+            if (!isStopped() && server.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(pauseMs)) {
                 long jitter = Math.floorMod(server.random().getAsLong(), pauseMs / 2 + 1);
                 LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(pauseMs / 2 + jitter));
             }
@@ -336,7 +370,9 @@ public final class PrimaryLink {
     }
 
     private void receive(Inbox messages) throws IOException, PositionGoneException {
+        isReading = true;
         MessageType type = messages.next();
+        isReading = false;
         if (messages.epoch() < epoch) {
             throw new LinkException("epoch " + messages.epoch() + " (expected: at least " + epoch
                     + "; it is not the primary any more)");
@@ -350,13 +386,13 @@ public final class PrimaryLink {
                 follows();
                 acknowledge();
             }
-            case HEARTBEAT -> {
-                Heartbeat beat = Heartbeat.read(messages.body(), messages.length());
-                lag.heartbeat(beat, applied(), !data.isPartial());
-            }
+            case HEARTBEAT -> heartbeat(Heartbeat.read(messages.body(), messages.length()));
             case CHANGES, HOLD -> throw new LinkException(type + " (expected: what a primary sends to its replica)");
         }
         heardNs = server.nanoTime();
+        if (!data.isPartial()) {
+            vouchers.applied(applied());
+        }
         onApplied.run();
         if (messages.asksForDisk()) {
             reportsDisk = true;
@@ -368,7 +404,20 @@ public final class PrimaryLink {
         }
     }
 
+    private void heartbeat(Heartbeat beat) {
+        long nowNs = server.nanoTime();
+        lag.heartbeat(beat, applied(), !data.isPartial());
+        Cluster cluster = server.cluster();
+        vouchers.heartbeat(beat, cluster == null ? 0 : cluster.view().epoch(), nowNs);
+        Heartbeat.Reads reads = beat.reads();
+        reportsClock = reads != null;
+        if (reads != null && reads.asksForPromise() && promises.give(nowNs)) {
+            promisedNs = beat.sentNs();
+        }
+    }
+
     private void begin(Start start) throws IOException, PositionGoneException {
+        vouchers.linkBegins();
         epoch = Math.max(primary.leastEpoch(), start.epochs().newest().number());
         asksToLead = false;
         data.begin(start, primary.toString());
@@ -389,6 +438,8 @@ public final class PrimaryLink {
     private synchronized void acknowledgeTo(@Nullable OutputStream to) {
         out = to;
         reportsDisk = false;
+        reportsClock = false;
+        promisedNs = Heartbeat.Reads.NO_TIME;
         diskWanted = -1;
         diskReported = -1;
     }
@@ -416,6 +467,9 @@ public final class PrimaryLink {
         if (reportsDisk) {
             diskReported = data.durable();
             words.addAll(List.of("DISK", Long.toString(diskReported)));
+        }
+        if (reportsClock) {
+            words.addAll(List.of("CLOCK", Long.toString(server.nanoTime()), "PROMISE", Long.toString(promisedNs)));
         }
         try {
             to.write(Login.command(words));

@@ -121,6 +121,9 @@ final class Succession {
                 return lease.isHeld() ? null : grant(pulse, "again");
             }
         }
+        if (lastPrimaryMayRead()) {
+            return null;
+        }
         Pulse longest = eligible.stream()
                 .filter(running::contains)
                 .max(Comparator.naturalOrder())
@@ -148,6 +151,16 @@ final class Succession {
             case CONTINUE -> grant(longest, "nobody in sync is left");
             case CONTINUE_EMPTY -> grantEmpty(longest, "without data, as nobody in sync is left");
         };
+    }
+
+    /** Whether the last primary may still answer reads, trusting that no unlisted process is promoted so soon. */
+    private boolean lastPrimaryMayRead() {
+        String primary = lease.primary();
+        boolean hasEnded = probes.wasRestarted(primary) || plan.trustsRefusals() && probes.isGone(primary);
+        return !hasEnded
+                && lease.state() != Lease.State.RELEASED
+                && shard.state() != Shard.State.REVIEW
+                && nowNanos - freeSinceNanos < timing.recoveryNanos();
     }
 
     /** Whether the member that may have the longest journal still loads it. */

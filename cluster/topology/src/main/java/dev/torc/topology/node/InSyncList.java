@@ -147,11 +147,6 @@ final class InSyncList {
         return listed.contains(process);
     }
 
-    /** Whether no replica counts. */
-    boolean isEmpty() {
-        return listed.isEmpty() && asked.isEmpty();
-    }
-
     Set<String> counted() {
         Set<String> counted = new LinkedHashSet<>(listed);
         counted.addAll(asked);
@@ -174,16 +169,6 @@ final class InSyncList {
             deadline = Math.min(deadline, last == null || last <= awakeSinceNanos ? 0 : last + maxLagNanos);
         }
         return deadline;
-    }
-
-    /** Returns when the replica was last heard that has been silent for longest; now, if no replica counts. */
-    long heardNanos(long now) {
-        long heard = now;
-        for (String process : counted()) {
-            Follower follower = followers.get(process);
-            heard = Math.min(heard, follower == null ? 0 : follower.lastHeardNanos());
-        }
-        return heard;
     }
 
     /** Whether a replica has answered a message that was sent at this time or later. */

@@ -17,6 +17,7 @@ import dev.torc.topology.SlotTransfers.Progress;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import dev.torc.topology.node.StandbyRole.Reason;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,8 @@ public final class LocalNode {
     private final Consumer<String> log;
     private final Registration registration;
     private final KnownTopology known;
+    private final ReplicaReads replicaReads;
+    private final long startedNanos;
     private Role role;
     private int acks;
 
@@ -101,6 +104,8 @@ public final class LocalNode {
         this.log = log;
         this.known = new KnownTopology(coordination, this::adopt, this::heardOfCoordination, log);
         this.registration = new Registration(coordination, clocks, self, log);
+        this.replicaReads = new ReplicaReads(control, clocks);
+        this.startedNanos = clocks.nanos();
         this.role = new StandbyRole(control, Reason.LOADING, 0);
     }
 
@@ -180,6 +185,11 @@ public final class LocalNode {
         if (registration.problem() != null) {
             decide();
         }
+    }
+
+    /** Must be called when a replica that answers no reads has got a voucher. Reads then need not wait for a tick. */
+    public void voucherCame() {
+        role.tick(clocks.nanos());
     }
 
     /** Must be called when a move of slots has reached another stage. Its next step then needs not wait for a tick. */
@@ -331,6 +341,9 @@ public final class LocalNode {
             if (!(next instanceof PrimaryRole)) {
                 transfers.rest();
             }
+            if (!(next instanceof ReplicaRole)) {
+                replicaReads.forget();
+            }
             next.begin();
         }
     }
@@ -368,7 +381,7 @@ public final class LocalNode {
         }
         return role.epoch() > shard.epoch()
                 ? role
-                : new ReplicaRole(control, topology().primary(shard), shard.epoch());
+                : new ReplicaRole(this, shard.id(), topology().primary(shard), shard.epoch());
     }
 
     private Role standby(Reason reason, long epoch) {
@@ -381,9 +394,19 @@ public final class LocalNode {
         return role.equals(asked);
     }
 
-    boolean hasReplicas(String shard) {
+    /** Returns the ids of a shard's replicas. */
+    List<String> replicasOf(String shard) {
         Shard found = topology().shard(shard);
-        return found != null && !found.replicas().isEmpty();
+        return found == null ? List.of() : found.replicas();
+    }
+
+    ReplicaReads replicaReads() {
+        return replicaReads;
+    }
+
+    /** Returns a time at which this node's former process had ended. */
+    long startedNanos() {
+        return startedNanos;
     }
 
     Coordination coordination() {

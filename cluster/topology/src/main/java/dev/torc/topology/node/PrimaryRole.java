@@ -13,6 +13,7 @@ import dev.torc.topology.SlotTransfers.Progress;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The deadline for replies is the earliest of the lease's end and the moment at which a listed replica has lagged
  * for too long. It is checked when a reply leaves: a thread, a process or a machine that stood still finds it passed.
+ *
+ * <p>Reads go on without a lease while no {@linkplain Rivals other node} can lead. So a primary whose lease is about to
+ * end asks its replicas for that promise, and a successor keeps its own promise before it leads.
  */
 final class PrimaryRole implements Role {
     private final LocalNode node;
@@ -38,6 +42,10 @@ final class PrimaryRole implements Role {
     private final SlotMoves moves;
     private final boolean beginsEmpty;
     private final SleepNotice sleep;
+    private final Rivals rivals = new Rivals();
+
+    /** The time before which this process has promised its last primary not to lead. */
+    private final long promisedUntilNanos;
 
     private int version;
     private boolean leads;
@@ -52,11 +60,10 @@ final class PrimaryRole implements Role {
 
     private long leaseUntilNanos;
 
-    /** When the last successful renewal was sent; 0: before the machine slept. */
+    /** When the last successful renewal was sent; 0: before the machine slept, or before the lease was given back. */
     private long lastLeaseNanos;
 
     private long leaseUntilWallMillis;
-    private long awakeSinceNanos;
     private long renewNanos;
     private long reached;
     private long offsetAtRenewal;
@@ -74,16 +81,25 @@ final class PrimaryRole implements Role {
         this.beginsEmpty = granted.state() == State.HELD_EMPTY;
         this.version = version;
         this.sleep = new SleepNotice(node.clocks());
+        this.promisedUntilNanos = endPromises(node, shard, granted);
         this.inSync = new InSyncList(
                 timing.maxLagNanos(),
                 node.acks(),
                 granted.inSync(),
-                node.clocks().nanos());
+                Math.max(promisedUntilNanos, node.clocks().nanos()));
         this.moves = new SlotMoves(node, shard, epoch);
+    }
+
+    /** Returns when the last promise of this node ends. Its former process may have given one just before its end. */
+    private static long endPromises(LocalNode node, String shard, Lease granted) {
+        boolean mayHaveFollowed = granted.epoch() > 1 && !node.replicasOf(shard).isEmpty();
+        long last = Math.max(node.control().endPromises(), mayHaveFollowed ? node.startedNanos() : 0);
+        return last == 0 ? 0 : last + Timing.PROMISE_KEPT_NANOS;
     }
 
     @Override
     public void begin() {
+        control.serveReadsUntil(0, 0);
         control.holdWrites(false);
         tick(node.clocks().nanos());
     }
@@ -107,7 +123,9 @@ final class PrimaryRole implements Role {
     @Override
     public void tick(long nowNanos) {
         noticeSleep(nowNanos);
+        leadIfAllowed(nowNanos);
         List<Follower> followers = leads ? control.followers() : List.of();
+        rivals.observe(node.replicasOf(shard), leads ? control.promises() : Map.of(), nowNanos);
         confirmedOffset = node.transfers().confirmedOffset();
         inSync.want(node.acks());
         inSync.observe(
@@ -202,7 +220,12 @@ final class PrimaryRole implements Role {
         renewNanos = lastLeaseNanos + timing.renewalNanos();
         reached = offsetAtRenewal;
         offsetAtRenewal = control.offset();
-        if (!leads && now < leaseUntilNanos) {
+        rivals.forgetUnseenSince(now - timing.recoveryNanos());
+        leadIfAllowed(now);
+    }
+
+    private void leadIfAllowed(long now) {
+        if (!leads && now < leaseUntilNanos && now >= promisedUntilNanos) {
             leads = true;
             leadsSinceNanos = now;
             control.lead(epoch, beginsEmpty);
@@ -213,6 +236,7 @@ final class PrimaryRole implements Role {
         // From now on this process acknowledges nothing, whatever becomes of the write: only a later renewal starts the
         // lease again.
         leaseUntilNanos = 0;
+        lastLeaseNanos = 0;
         openGates(node.clocks().nanos());
         Lease released = lease(State.RELEASED, inSync.listed(), timing);
         Lease next = ready.leaseAfter(released);
@@ -300,35 +324,23 @@ final class PrimaryRole implements Role {
         control.requireAcknowledgements(inSync.required());
         node.transfers().confirmWith(List.copyOf(inSync.counted()));
         long repliesUntil = Math.min(leaseUntilNanos, inSync.deadlineNanos());
-        control.acknowledgeUntil(repliesUntil, Math.min(leaseUntilWallMillis, wallMillisAt(repliesUntil, now)));
-        long readsUntil = Math.max(leaseUntilNanos, readsUntilNanos(now));
-        control.serveReadsUntil(readsUntil, wallMillisAt(readsUntil, now));
+        control.acknowledgeUntil(repliesUntil, Math.min(leaseUntilWallMillis, sleep.wallMillisAt(repliesUntil, now)));
+        // A primary that leaves asks for no promises, because they would hold its successor up.
+        control.askForPromises(!over && handover == null && leaseUntilNanos - now < timing.renewalNanos());
+        long readsUntil = Math.max(leaseUntilNanos, over ? 0 : noRivalLeadsUntilNanos(now));
+        control.serveReadsUntil(readsUntil, sleep.wallMillisAt(readsUntil, now));
     }
 
-    /**
-     * What the wall clock may show at a deadline, if the machine did not sleep and the clock was adjusted a little at
-     * most.
-     */
-    private long wallMillisAt(long deadlineNanos, long now) {
-        return node.clocks().wallMillis() + Math.max(0, deadlineNanos - now) / 1_000_000 + SleepNotice.TOLERANCE_MILLIS;
-    }
-
-    /** Without a lease, reads go on as long as nobody can have been promoted. */
-    private long readsUntilNanos(long now) {
-        if (inSync.isEmpty() && node.hasReplicas(shard)) {
-            // An unlisted replica takes over no sooner than this, unless an operator says so.
-            return lastLeaseNanos == 0 ? 0 : lastLeaseNanos + timing.recoveryNanos();
-        }
-        // A listed replica that answers in this epoch was not promoted.
-        long heard = inSync.heardNanos(now);
-        return heard > awakeSinceNanos ? heard + timing.maxLagNanos() : 0;
+    private long noRivalLeadsUntilNanos(long now) {
+        long unlistedWaitUntil = lastLeaseNanos == 0 ? 0 : lastLeaseNanos + timing.recoveryNanos();
+        return rivals.noneLeadsUntilNanos(inSync.counted(), unlistedWaitUntil, now);
     }
 
     /** Forgets what was heard before the machine slept. */
     private void noticeSleep(long now) {
         if (sleep.hasSlept()) {
             inSync.awake(now);
-            awakeSinceNanos = now;
+            rivals.awake(now);
             renewNanos = 0;
             lastLeaseNanos = 0;
             leaseUntilNanos = 0;

@@ -1,14 +1,19 @@
 package dev.torc.topology.node;
 
 import dev.torc.topology.Node;
-import dev.torc.topology.ShardControl;
 
 /** The role of a process that follows its shard's primary. */
-record ReplicaRole(ShardControl control, Node primary, long epoch) implements Role {
+record ReplicaRole(LocalNode node, String shard, Node primary, long epoch) implements Role {
     @Override
     public void begin() {
-        control.follow(primary, epoch);
-        control.holdWrites(false);
+        node.control().follow(primary, epoch);
+        tick(node.clocks().nanos());
+        node.control().holdWrites(false);
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        node.replicaReads().tick(node.timing(), node.topology(), shard, nowNanos);
     }
 
     @Override

@@ -29,6 +29,14 @@ final class SleepNotice {
         return aheadMillis - before > TOLERANCE_MILLIS;
     }
 
+    /**
+     * Returns what the wall clock may show at a deadline, if the machine does not sleep and the clock is adjusted a
+     * little at most.
+     */
+    long wallMillisAt(long deadlineNanos, long now) {
+        return clocks.wallMillis() + Math.max(0, deadlineNanos - now) / 1_000_000 + TOLERANCE_MILLIS;
+    }
+
     private long ahead() {
         for (int i = 1; ; i++) {
             long from = clocks.nanos();

@@ -57,7 +57,7 @@ class FailoverTest {
     @Test
     void theSimulatorNoticesTwoPrimaries() {
         assertThatThrownBy(() -> play(0, 1, (world, primary) -> {
-                    world.managers().forEach(manager -> manager.hurry(2));
+                    world.managers().forEach(manager -> manager.hurry(4));
                     world.running(primary).coordination.cut();
                     world.run(5 * SECOND);
                 }))
@@ -207,7 +207,7 @@ class FailoverTest {
                     "another primary",
                     5 * SECOND,
                     () -> !world.primary(SHARD).id.equals(primary));
-            awaitWrite(world, 2 * SECOND);
+            awaitWrite(world, Timing.PROMISE_KEPT_NANOS + 2 * SECOND); // the last primary has asked for a promise
         });
     }
 

@@ -20,9 +20,6 @@ final class Invariants {
      */
     private static final long SPAN_NANOS = 1_060_000_000;
 
-    /** How long a replaced primary may serve reads: a second, plus the time of a late message. */
-    private static final long OLD_READS_NANOS = 1_700_000_000;
-
     /** A change that was acknowledged to a client. */
     private record Write(int number, boolean clears, long acknowledgedNanos) {
         boolean isIn(Contents.Value value) {
@@ -36,7 +33,6 @@ final class Invariants {
         long acknowledgedEpoch;
         Lease lease = new Lease(0, Lease.State.HELD, "nobody", 0, 0, List.of(), 3_000);
         boolean primaryWasInSync;
-        long ledNanos;
         String lastPrimary = "";
     }
 
@@ -162,6 +158,22 @@ final class Invariants {
         }
     }
 
+    /** Checks that a value which a client reads lacks no write that was acknowledged at least so long ago. */
+    void read(SimulatedNode node, int key, long ageNanos) {
+        Contents.Value value = node.replication.journal().contents().get(key);
+        boolean hasMoved = !topology.shard(Entry.slot(key)).members().contains(node.id);
+        if (ageNanos > 0 && hasMoved && value == Contents.Value.NONE) {
+            return; // this model deletes moved keys at once, while servers wait until their replicas know of the move
+        }
+        long now = world.events.now();
+        for (Write write : acknowledged.get(key)) {
+            if (now - write.acknowledgedNanos >= ageNanos && !write.isIn(value)) {
+                throw new AssertionError(node + " answers for key " + key + " without " + write + ", which is "
+                        + (now - write.acknowledgedNanos) / 1_000_000 + " ms old");
+            }
+        }
+    }
+
     /** Returns whether a node's shard owns the slots of all keys that a change touches. */
     boolean owns(SimulatedNode node, Entry.Change change) {
         Shard shard = topology.shardOf(node.id);
@@ -225,7 +237,6 @@ final class Invariants {
                 epoch > history.ledEpoch,
                 () -> node + " leads " + shard + " in epoch " + epoch + " after " + history.ledEpoch);
         history.ledEpoch = epoch;
-        history.ledNanos = world.events.now();
         Contents contents = node.replication.journal().contents();
         List<Write> lost = new ArrayList<>();
         for (int key = 0; key < Entry.KEYS; key++) {
@@ -277,13 +288,11 @@ final class Invariants {
         }
         acknowledgedWrites++;
         gateChanged(node);
-        if (world.events.now() - history.ledNanos > OLD_READS_NANOS) {
-            for (String member : topology.shardOf(node.id).members()) {
-                SimulatedNode other = world.node(member);
-                check(
-                        other == null || other == node || !other.replication.servesReads(),
-                        () -> other + " still serves reads of " + shard + ", which " + node + " leads");
-            }
+        for (String member : topology.shardOf(node.id).members()) {
+            SimulatedNode other = world.node(member);
+            check(
+                    other == null || other == node || !other.replication.servesReads(),
+                    () -> other + " still serves reads of " + shard + ", which " + node + " leads");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.torc.topology.simulation;
 import dev.torc.topology.Health;
 import dev.torc.topology.Node;
 import dev.torc.topology.ShardControl;
+import dev.torc.topology.Topology.SlotRange;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -20,10 +21,23 @@ final class Replication implements ShardControl {
     /** @param wasOwner whether the shard really owned the slots when the change was made */
     private record Reply(int offset, Entry entry, boolean wasOwner) {}
 
+    /**
+     * What a replica's question says about times.
+     *
+     * @param echoNanos the primary's time in its last message
+     * @param promisedNanos the primary's time in the last message upon which the replica promised not to lead
+     * @param clockNanos the replica's own time
+     */
+    private record Times(long echoNanos, long promisedNanos, long clockNanos) {}
+
+    /** What a primary's answer says beside the entries. */
+    private record Beat(long sentNanos, @Nullable Voucher voucher, boolean asksForPromise) {}
+
     private final SimulatedNode node;
     private final World world;
     private final Journal journal;
     private final Map<String, Follower> followers = new TreeMap<>();
+    private final Map<String, Long> promises = new TreeMap<>();
     private final Map<String, Runnable> parked = new TreeMap<>();
 
     /** Questions of replicas that came before this node led. */
@@ -39,6 +53,12 @@ final class Replication implements ShardControl {
     /** The primary's time in its last message. The next question sends it back. */
     private long echoNanos;
 
+    private long promisedNanos;
+    private long lastPromiseNanos;
+    private boolean givesPromises;
+    private boolean asksForPromises;
+    private @Nullable Voucher voucher;
+    private List<SlotRange> vouchedSlots = List.of();
     private long heardNanos;
     private boolean gone;
     private boolean hasFollowed;
@@ -79,11 +99,18 @@ final class Replication implements ShardControl {
                 && node.wallMillis() < deadlineWallMillis;
     }
 
+    /** Returns whether the node answers reads as a primary. */
     boolean servesReads() {
-        return leads != 0
-                && !node.isStopped()
-                && node.nanos() < readsUntilNanos
-                && node.wallMillis() < readsUntilWallMillis;
+        return leads != 0 && mayRead();
+    }
+
+    /** Returns whether the node answers a READONLY client about a key, as a replica. */
+    boolean servesAsReplica(int key) {
+        return follows != 0 && mayRead() && Transfers.has(vouchedSlots, key);
+    }
+
+    private boolean mayRead() {
+        return !node.isStopped() && node.nanos() < readsUntilNanos && node.wallMillis() < readsUntilWallMillis;
     }
 
     /** Called when the primary's process has ended and its connections are closed. */
@@ -177,6 +204,7 @@ final class Replication implements ShardControl {
         reset();
         follows = epoch;
         primary = newPrimary;
+        givesPromises = true;
         fetch();
     }
 
@@ -206,6 +234,9 @@ final class Replication implements ShardControl {
         parked.clear();
         heardNanos = node.nanos();
         echoNanos = 0;
+        promisedNanos = 0;
+        promises.clear();
+        voucher = null;
         gone = false;
         hasFollowed = false;
     }
@@ -217,7 +248,7 @@ final class Replication implements ShardControl {
         }
         int number = ++fetch;
         long epoch = follows;
-        long echo = echoNanos;
+        Times times = new Times(echoNanos, promisedNanos, node.nanos());
         SimulatedNode source = world.node(asked.id());
         if (source == null) {
             world.network.send(asked.id(), node.id, () -> node.service.execute(() -> gone |= number == fetch));
@@ -225,7 +256,7 @@ final class Replication implements ShardControl {
             world.network.send(
                     node.id,
                     source.id,
-                    () -> source.service.execute(() -> source.replication.serve(node, number, epoch, echo)));
+                    () -> source.service.execute(() -> source.replication.serve(node, number, epoch, times)));
         }
         // Ask again if no answer comes.
         world.events.after(
@@ -237,9 +268,9 @@ final class Replication implements ShardControl {
                 }));
     }
 
-    private void serve(SimulatedNode replica, int number, long epoch, long echo) {
+    private void serve(SimulatedNode replica, int number, long epoch, Times times) {
         if (leads == 0) {
-            early.put(replica.id, () -> serve(replica, number, epoch, echo));
+            early.put(replica.id, () -> serve(replica, number, epoch, times));
         }
         if (leads != epoch || replica.replication.fetch != number) {
             return;
@@ -248,11 +279,12 @@ final class Replication implements ShardControl {
         int has = common < replica.replication.journal.length() ? common : replica.replication.journal.length();
         String process = replica.local.process();
         long caughtUp = has == journal.length() ? Long.MAX_VALUE : journal.arrivedNanos(has) - 1;
-        followers.put(process, new Follower(process, has, caughtUp, echo));
+        followers.put(process, new Follower(process, has, caughtUp, times.echoNanos));
+        promises.merge(process, times.promisedNanos, Math::max);
         acknowledge();
         boolean isComplete = has == journal.length() && has == replica.replication.journal.length();
         if (isComplete) {
-            Runnable answer = () -> answer(replica, number, epoch, common);
+            Runnable answer = () -> answer(replica, number, epoch, common, times);
             parked.put(process, answer);
             world.events.after(
                     HEARTBEAT_NANOS,
@@ -262,29 +294,36 @@ final class Replication implements ShardControl {
                         }
                     }));
         } else {
-            answer(replica, number, epoch, common);
+            answer(replica, number, epoch, common, times);
         }
     }
 
-    private void answer(SimulatedNode replica, int number, long epoch, int from) {
+    private void answer(SimulatedNode replica, int number, long epoch, int from, Times times) {
         if (leads != epoch) {
             return;
         }
         List<Entry> entries = journal.from(from);
-        long sent = node.nanos();
+        boolean vouches = servesReads() && !node.transfers.holdsAny();
+        Voucher vouched = vouches ? new Voucher(times.clockNanos, node.view().epoch()) : null;
+        Beat beat = new Beat(node.nanos(), vouched, asksForPromises);
         world.network.send(
                 node.id,
                 replica.id,
-                () -> replica.service.execute(() -> replica.replication.append(number, epoch, from, entries, sent)));
+                () -> replica.service.execute(() -> replica.replication.append(number, epoch, from, entries, beat)));
     }
 
-    private void append(int number, long epoch, int from, List<Entry> entries, long sent) {
+    private void append(int number, long epoch, int from, List<Entry> entries, Beat beat) {
         if (number != fetch || epoch != follows) {
             return;
         }
         heardNanos = node.nanos();
         gone = false;
-        echoNanos = sent;
+        echoNanos = beat.sentNanos;
+        voucher = beat.voucher == null ? voucher : beat.voucher;
+        if (beat.asksForPromise && givesPromises) {
+            promisedNanos = beat.sentNanos;
+            lastPromiseNanos = node.nanos();
+        }
         journal.truncate(from);
         for (Entry entry : entries) {
             journal.append(entry, node.nanos());
@@ -314,6 +353,32 @@ final class Replication implements ShardControl {
     public void serveReadsUntil(long untilNanos, long wallMillis) {
         readsUntilNanos = untilNanos;
         readsUntilWallMillis = wallMillis;
+    }
+
+    @Override
+    public void serveReadsOf(List<SlotRange> slots) {
+        vouchedSlots = slots;
+    }
+
+    @Override
+    public @Nullable Voucher voucher() {
+        return voucher;
+    }
+
+    @Override
+    public void askForPromises(boolean ask) {
+        asksForPromises = ask;
+    }
+
+    @Override
+    public Map<String, Long> promises() {
+        return promises;
+    }
+
+    @Override
+    public long endPromises() {
+        givesPromises = false;
+        return lastPromiseNanos;
     }
 
     @Override

@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 
 /** A node's process: {@link LocalNode} with a model of its data and replication. */
 final class SimulatedNode extends SimulatedProcess {
+    private static final long READ_NANOS = 70_000_000;
+
     final String id;
     final Replication replication;
     final Transfers transfers;
@@ -40,6 +42,31 @@ final class SimulatedNode extends SimulatedProcess {
         local.runsAt(world.places.getOrDefault(id, Place.NONE));
         local.start();
         startTicking(local::tick);
+        readRegularly(0);
+    }
+
+    /** Lets a client read one key after the other, whatever this node's role is and even if it does not decide. */
+    private void readRegularly(int key) {
+        world.events.after(READ_NANOS, () -> {
+            if (isRunning()) {
+                read(key);
+                readRegularly((key + 1) % Entry.KEYS);
+            }
+        });
+    }
+
+    /** Reads a key like a READONLY client, checks the value, and returns whether this node has answered. */
+    boolean read(int key) {
+        boolean asPrimary = replication.servesReads();
+        if (!asPrimary && !replication.servesAsReplica(key)) {
+            return false;
+        }
+        Shard shard = view.shardOf(id);
+        if (shard == null || !view.shard(Entry.slot(key)).equals(shard) || transfers.isHeld(key)) {
+            return false;
+        }
+        world.invariants.read(this, key, asPrimary ? 0 : world.timing.nodeTimeoutNanos());
+        return true;
     }
 
     Topology view() {

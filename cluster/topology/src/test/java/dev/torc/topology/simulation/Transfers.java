@@ -71,9 +71,13 @@ final class Transfers implements SlotTransfers {
         this.world = node.world;
     }
 
-    private static boolean has(List<SlotRange> slots, int key) {
+    static boolean has(List<SlotRange> slots, int key) {
         int slot = Entry.slot(key);
         return slots.stream().anyMatch(range -> range.first() <= slot && slot <= range.last());
+    }
+
+    boolean holdsAny() {
+        return !held.isEmpty();
     }
 
     boolean isHeld(int key) {

@@ -57,7 +57,7 @@ final class SlotCheck {
         waits = false;
         if (registry.locking(spec) == Locking.KEY) {
             int slot = home(client, hash);
-            return view.leads(slot) && view.isOk() ? null : refusalOf(slot, view, client, spec);
+            return view.leads(slot) && view.isOk() ? null : refusalOf(slot, view, client, spec, call);
         }
         boolean keyless = spec.keySpecs().isEmpty() && !spec.hasMovableKeys();
         if (keyless) {
@@ -68,11 +68,13 @@ final class SlotCheck {
             return refusalOfChannels(view, client, spec, call);
         }
         if (spec.has(Trait.SLOT_CURSOR)) {
-            return call.is(1, "0") ? null : refusalOf(Slots.of(call.address(1), call.length(1)), view, client, spec);
+            return call.is(1, "0")
+                    ? null
+                    : refusalOf(Slots.of(call.address(1), call.length(1)), view, client, spec, call);
         }
         KeyPositions keys = call.keys(spec);
         if (keys.count() == 0) { // a script may build the names of its keys
-            return whole.has(client.db()) ? refusalOf(home(client, 0), view, client, spec) : null;
+            return whole.has(client.db()) ? refusalOf(home(client, 0), view, client, spec, call) : null;
         }
         int slot = slotOfKey(client, keys, 0, call);
         for (int i = 0; view.hasFrozen() && i < keys.count(); i++) {
@@ -83,7 +85,7 @@ final class SlotCheck {
         if (view.owner(slot) != null && !canServeTogether(client, spec, keys, slot, view, call)) {
             return Errors.CROSS_SLOT.text();
         }
-        return refusalOf(slot, view, client, spec);
+        return refusalOf(slot, view, client, spec, call);
     }
 
     /**
@@ -137,7 +139,7 @@ final class SlotCheck {
                 return Errors.CROSS_SLOT.text();
             }
         }
-        return last == 0 || view.has(slot) ? null : refusalOf(slot, view, client, spec);
+        return last == 0 || view.has(slot) ? null : refusalOf(slot, view, client, spec, call);
     }
 
     /** Whether the command that was checked last must wait until its slots are no longer frozen. */
@@ -170,7 +172,7 @@ final class SlotCheck {
         return true;
     }
 
-    private @Nullable String refusalOf(int slot, ClusterView view, Client client, CommandSpec spec) {
+    private @Nullable String refusalOf(int slot, ClusterView view, Client client, CommandSpec spec, Call call) {
         if (view.isFrozen(slot)) {
             return refusalOfFrozen(view);
         }
@@ -187,7 +189,11 @@ final class SlotCheck {
                 return Errors.CLUSTER_DOWN_FOR_WRITES.text();
             }
         }
-        if (view.leads(slot) || client.readOnly() && !spec.isWrite() && view.has(slot)) {
+        if (view.leads(slot)) {
+            return null;
+        }
+        boolean readsAtReplica = client.readOnly() && !spec.isWrite() && view.has(slot);
+        if (readsAtReplica && !call.server().replication().isTooOldForReads(slot, call.nowMs())) {
             return null;
         }
         handOvers.redirected(client, view);

@@ -16,6 +16,7 @@ enum Build {
     STRINGS("1c7cdb25", 0),
     FIRST("8c991291", FormatLevel.FIRST),
     SECOND("10c41fa3", FormatLevel.STREAMS),
+    THIRD("c732f7b4", FormatLevel.ANNOUNCED),
     TODAY("level-" + FormatLevel.CURRENT, FormatLevel.CURRENT);
 
     private static final Path GOLDEN = Project.ROOT.resolve("tests/acceptance/src/test/resources/releases");

@@ -124,7 +124,7 @@ final class FormatDescription {
     private void others() throws ReflectiveOperationException {
         section("links", FormatLevel.CURRENT);
         classes("links.MessageType", "links.FollowRequest", "links.FetchRequest", "links.Start", "links.Start$Mode");
-        classes("links.Heartbeat", "links.Changes");
+        classes("links.Heartbeat", "links.Heartbeat$Reads", "links.Changes");
 
         // GoldenFilesTest compares the bytes of the following formats with those of each release.
         section("coordination tree", FormatLevel.CURRENT);

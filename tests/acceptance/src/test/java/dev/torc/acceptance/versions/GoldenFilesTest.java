@@ -58,7 +58,7 @@ class GoldenFilesTest {
     private static void verify(LocalServer server, Build build) throws IOException {
         server.ask("SELECT 1");
         Sample.verify(server.client::call, build.level);
-        if (build == Build.TODAY) {
+        if (build.level >= FormatLevel.ANNOUNCED) {
             assertThat(server.ask("KEYS page:*"))
                     .as("keys around a waiting pattern")
                     .isEqualTo("page:after");
@@ -91,7 +91,7 @@ class GoldenFilesTest {
             assertThat(server.ask("EXISTS tagged"))
                     .as("a key whose tag was invalidated")
                     .isEqualTo("0");
-            if (build == Build.TODAY) {
+            if (build.level >= FormatLevel.ANNOUNCED) {
                 assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
                 assertThat(server.ask("AUTH shop secret")).isEqualTo("OK");
             }
@@ -119,7 +119,7 @@ class GoldenFilesTest {
 
     /** Regions are upgraded one after the other, so the bytes must be the same. */
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "TODAY"})
+    @EnumSource(names = {"SECOND", "THIRD", "TODAY"})
     void eventsOfRegionsAreMergedAndWrittenAlike(Build build) throws Exception {
         try (LocalServer server = new LocalServer(home, REGION_US)) {
             server.ask("MSET text Jello! gone stale");

@@ -78,7 +78,7 @@ class GoldenFilesWriter {
                 }
                 client.expect("SELECT", "1");
                 Sample.write(client::call, build.level);
-                if (build == Build.TODAY) {
+                if (build.level >= FormatLevel.ANNOUNCED) {
                     leavePatternWaiting(client);
                 }
                 client.expect("SAVE");
@@ -125,7 +125,7 @@ class GoldenFilesWriter {
         try (MixedCluster cluster = new MixedCluster(home)) {
             cluster.start(build);
             Sample.write(cluster::call, build.level);
-            if (build == Build.TODAY) {
+            if (build.level >= FormatLevel.ANNOUNCED) {
                 try (RespConnection client = cluster.primary(0).connect()) {
                     client.expect("ACL", "SETUSER", "shop", "on", ">secret", "~shop:*", "+get");
                     client.expect("FUNCTION", "LOAD", LIBRARY);

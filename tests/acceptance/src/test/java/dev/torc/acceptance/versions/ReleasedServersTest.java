@@ -41,7 +41,7 @@ class ReleasedServersTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST", "SECOND"})
+    @EnumSource(names = {"FIRST", "SECOND", "THIRD"})
     void aReleaseFollowsTodaysPrimaryAndLeadsTodaysReplica(Build release) throws Exception {
         try (Program today = Program.server(home, "today").start(TODAY);
                 Program old = Program.server(home, "old").start(release)) {
@@ -140,6 +140,16 @@ class ReleasedServersTest {
             server.start(release);
             Sample.verify(server::call, release.level);
             assertThat(server.call("GET", "before").text()).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void theThirdReleaseOpensTodaysJournal() throws Exception {
+        try (Program server = Program.server(home, "server").start(TODAY)) {
+            Sample.write(server::call, TODAY.level);
+            server.start(Build.THIRD);
+
+            Sample.verify(server::call, Build.THIRD.level);
         }
     }
 

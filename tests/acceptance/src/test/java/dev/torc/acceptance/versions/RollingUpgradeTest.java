@@ -34,7 +34,7 @@ class RollingUpgradeTest {
     private final AtomicBoolean isDone = new AtomicBoolean();
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST", "SECOND"})
+    @EnumSource(names = {"FIRST", "SECOND", "THIRD"})
     void aClusterIsUpgradedAndTakenBackWithoutALoss(Build release) throws Exception {
         try (MixedCluster cluster = new MixedCluster(home)) {
             cluster.start(release);

@@ -89,8 +89,13 @@ public interface Replication {
      * @param synced up to where its journal is synced, or applied if it has no files
      * @param durable up to where it would load its data after a crash; -1 if it has no journal on disk or does not tell
      * @param echoNs the primary's monotonic time in the last heartbeat that it got
+     * @param clockNs the replica's own monotonic time, or {@link #NO_TIME}
+     * @param promisedNs the primary's time in the last heartbeat upon which it promised not to lead, or
+     *     {@link #NO_TIME}
      */
-    record Acknowledgement(long applied, long synced, long durable, long echoNs) {}
+    record Acknowledgement(long applied, long synced, long durable, long echoNs, long clockNs, long promisedNs) {
+        public static final long NO_TIME = Long.MIN_VALUE;
+    }
 
     /** Returns this replica's primary; null on a primary. */
     @Nullable Primary primary();
@@ -110,6 +115,11 @@ public interface Replication {
 
     /** Returns why the server's role forbids a command now, in Redis's words, or null. Cheap. */
     @Nullable String refusal(CommandSpec command, long nowMs);
+
+    /** Returns whether this replica of a cluster sends READONLY clients to its primary, as a slot may be too old. */
+    default boolean isTooOldForReads(int slot, long nowMs) {
+        return false;
+    }
 
     /** Returns whether clients get LOADING because the data comes from another server. */
     default boolean isLoading() {
@@ -161,11 +171,7 @@ public interface Replication {
     /** Turns a client's connection into a tool's feed. Returns the error to reply, or null, like {@link #serve}. */
     @Nullable String serveFeed(Client client, List<String> arguments);
 
-    /**
-     * REPLCONF ACK: notes what a replica has applied and synced.
-     *
-     * @param echoNs this server's monotonic time in the last heartbeat that the replica received
-     */
+    /** REPLCONF ACK: notes what a replica has applied and synced. */
     void acknowledged(Client client, Acknowledgement positions);
 
     /** Returns the copies of all writes so far, for a client's WAIT or WAITAOF. */

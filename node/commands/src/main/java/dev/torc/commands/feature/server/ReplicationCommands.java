@@ -7,6 +7,7 @@ import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Replication;
+import dev.torc.commands.call.environment.Replication.Acknowledgement;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FormatLevel;
@@ -247,17 +248,28 @@ public final class ReplicationCommands {
         call.reply().ok();
     }
 
-    /** REPLCONF ACK applied FACK synced ECHO time [DISK durable]. */
+    /** REPLCONF ACK applied FACK synced ECHO time [DISK durable] [CLOCK time PROMISE time]. */
     private static void acknowledge(Call call) {
         if (call.isInteger(2) && call.isInteger(4) && call.isInteger(6)) {
-            long durable = call.count() >= 9 && call.is(7, "disk") && call.isInteger(8) ? call.integer(8) : -1;
-            call.server()
-                    .replication()
-                    .acknowledged(
-                            call.client(),
-                            new Replication.Acknowledgement(
-                                    call.integer(2), call.integer(4), durable, call.integer(6)));
+            Acknowledgement told = new Acknowledgement(
+                    call.integer(2),
+                    call.integer(4),
+                    optional(call, "disk", -1),
+                    call.integer(6),
+                    optional(call, "clock", Acknowledgement.NO_TIME),
+                    optional(call, "promise", Acknowledgement.NO_TIME));
+            call.server().replication().acknowledged(call.client(), told);
         }
+    }
+
+    /** Returns the number behind an optional word of REPLCONF ACK. */
+    private static long optional(Call call, String word, long otherwise) {
+        for (int i = 7; i + 1 < call.count(); i += 2) {
+            if (call.is(i, word) && call.isInteger(i + 1)) {
+                return call.integer(i + 1);
+            }
+        }
+        return otherwise;
     }
 
     private static void sync(Call call) {

@@ -1,0 +1,171 @@
+package dev.torc.replication;
+
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.events.KeyWatch;
+import dev.torc.links.Heartbeat;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.replication.replica.Target;
+import dev.torc.settings.BooleanSetting;
+import dev.torc.store.SlotSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a node of a cluster answer reads until a deadline, which the cluster's decisions keep moving. Beyond it the node
+ * cannot show how old its data is. It then refuses reads, and tells clients that track keys to forget them.
+ * Thread-safe.
+ */
+final class ReadGate {
+    /** How long a change of primaries may stop reads before clients must forget their keys. It mostly takes less. */
+    private static final long CHANGE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ServerState server;
+    private final ServerRole role;
+    private final BooleanSetting allowsOldValues;
+
+    private volatile long untilNs;
+    private volatile long untilBootTimeMs;
+
+    /** {@link #untilNs} by the wall clock, which commands have read already. */
+    private volatile long untilWallMs;
+
+    private volatile boolean isOver = true;
+    private volatile boolean asksForPromises;
+    private volatile SlotSet vouchedSlots = SlotSet.NONE;
+
+    /** Whether reads have stopped for another reason than a change of primaries, or for longer. */
+    private volatile boolean isOutdated;
+
+    private long changeEndsNs;
+    private boolean hasServed;
+
+    ReadGate(ServerState server, ServerRole role) {
+        this.server = server;
+        this.role = role;
+        this.allowsOldValues = server.settings().cluster.allowReadsWhenDown;
+        this.changeEndsNs = server.nanoTime();
+    }
+
+    /** Sets the deadline, for the monotonic clock and for the boot-time clock. */
+    synchronized void openUntil(long deadlineNs, long deadlineMs) {
+        untilNs = deadlineNs;
+        untilBootTimeMs = deadlineMs;
+        untilWallMs = deadlineMs - server.bootTimeMs() + server.wallMs();
+        look();
+    }
+
+    /** Sets the slots for which this replica's primary has vouched. */
+    void vouchedSlots(SlotSet slots) {
+        vouchedSlots = slots;
+    }
+
+    /** Notes that a change of primaries may stop reads from now on. Near caches outlive it if it is quick. */
+    synchronized void expectChange() {
+        changeEndsNs = server.nanoTime() + CHANGE_NS;
+        look();
+    }
+
+    /** Compares the deadline with the clocks. Called ten times a second. */
+    synchronized void look() {
+        isOver = hasPassed(untilNs, untilBootTimeMs);
+        boolean serves = isCurrent(server.wallMs());
+        boolean wasOutdated = isOutdated;
+        isOutdated = !serves && server.nanoTime() - changeEndsNs >= 0;
+        if (isOutdated && !wasOutdated) {
+            KeyWatch.of(server).tracking().invalidateAll();
+        }
+        if (hasServed && isOutdated && isInShard()) {
+            hasServed = false;
+            server.log()
+                    .warn(
+                            "This node cannot show how old its data is, so it {}",
+                            allowsOldValues.isOn() ? "may answer with old values" : "answers no reads until it can");
+        }
+        hasServed |= serves;
+    }
+
+    /** Returns whether the deadline had passed at the last look. */
+    boolean isClosed() {
+        return isOver;
+    }
+
+    boolean isOutdated() {
+        return isOutdated;
+    }
+
+    boolean hasPassed(long deadlineNs, long deadlineMs) {
+        return server.nanoTime() - deadlineNs >= 0 || server.bootTimeMs() >= deadlineMs;
+    }
+
+    // ---- what commands ask
+
+    /** Returns why this node must not run a command at this wall time, or null. */
+    @Nullable String refusal(CommandSpec command, long nowMs) {
+        if (isCurrent(nowMs) || !readsData(command)) {
+            return null;
+        }
+        Target target = role.target();
+        if (!allowsOldValues.isOn() || target != null && target.isNobody()) {
+            return Errors.CLUSTER_DOWN.text();
+        }
+        return command.isWrite() ? Errors.CLUSTER_DOWN_FOR_WRITES.text() : null;
+    }
+
+    /** SCAN, KEYS and RANDOMKEY do not wait for a change of primaries as others do, so they go on during one. */
+    private boolean readsData(CommandSpec command) {
+        return command.concernsKeys()
+                || isOutdated && command.isReadonly() && command.group().equals("generic") && isInShard();
+    }
+
+    /** Returns whether this replica must not answer a READONLY client about a slot. */
+    boolean isTooOld(int slot, long nowMs) {
+        return !(isCurrent(nowMs) && vouchedSlots.contains(slot)) && !allowsOldValues.isOn();
+    }
+
+    /** Returns whether this server is a primary, and no other one can have acknowledged a write. */
+    boolean leads(long nowMs) {
+        return role.isPrimary() && isOpen(nowMs);
+    }
+
+    /** A replica that the topology names as primary gets ordinary reads, and its data is not good enough for those. */
+    private boolean isCurrent(long nowMs) {
+        Target target = role.target();
+        return isOpen(nowMs) && (target == null || !target.isNobody() && !isNamedPrimary());
+    }
+
+    /** {@link #isOver} is renewed ten times a second. If that thread was stopped for longer, the wall clock decides. */
+    private boolean isOpen(long nowMs) {
+        return !isOver && nowMs < untilWallMs;
+    }
+
+    private boolean isNamedPrimary() {
+        Cluster cluster = server.cluster();
+        return cluster != null && cluster.view().isPrimary();
+    }
+
+    private boolean isInShard() {
+        Cluster cluster = server.cluster();
+        return cluster != null && cluster.view().myShard() != null;
+    }
+
+    // ---- what a primary tells its replicas
+
+    void askForPromises(boolean ask) {
+        asksForPromises = ask;
+    }
+
+    /**
+     * Returns the part of a heartbeat that vouches for a time which a replica has told. Another shard may already write
+     * to frozen slots, so a primary that has some does not vouch.
+     */
+    Heartbeat.Reads vouchFor(long replicasNs) {
+        Cluster cluster = server.cluster();
+        ClusterView view = cluster == null ? null : cluster.view();
+        boolean vouches = leads(server.wallMs()) && (view == null || !view.hasFrozen());
+        return new Heartbeat.Reads(
+                vouches ? replicasNs : Heartbeat.Reads.NO_TIME, view == null ? 0 : view.epoch(), asksForPromises);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.torc.topology.node;
+
+import dev.torc.topology.Clocks;
+import dev.torc.topology.ShardControl;
+import dev.torc.topology.ShardControl.Voucher;
+import dev.torc.topology.Timing;
+import dev.torc.topology.Topology;
+import java.util.List;
+
+/**
+ * Lets a replica answer reads while its data is known to be younger than the node timeout.
+ *
+ * <p>The replica sends its own time to the primary. The primary sends it back with the end of its journal, but only
+ * while no other node can lead. A replica that has reached this end has every write that was acknowledged before its
+ * own time. No two clocks are compared, and a late message only makes the data look older.
+ */
+final class ReplicaReads {
+    private final ShardControl control;
+    private final Clocks clocks;
+    private final SleepNotice sleep;
+    private long awakeSinceNanos;
+
+    /** The replica has every write that was acknowledged before this time; 0 if that is not known. */
+    private long asOfNanos;
+
+    /** The last topology for whose slots the primary has vouched, or 0. */
+    private long slotsEpoch;
+
+    ReplicaReads(ShardControl control, Clocks clocks) {
+        this.control = control;
+        this.clocks = clocks;
+        this.sleep = new SleepNotice(clocks);
+    }
+
+    /**
+     * Forgets the age of the data, because this process is no replica any more. A mere change of primaries keeps it.
+     */
+    void forget() {
+        asOfNanos = 0;
+        forgetSlots();
+    }
+
+    private void forgetSlots() {
+        if (slotsEpoch != 0) {
+            slotsEpoch = 0;
+            control.serveReadsOf(List.of());
+        }
+    }
+
+    /** @param topology the one by which this node routes requests */
+    void tick(Timing timing, Topology topology, String shard, long now) {
+        if (sleep.hasSlept()) {
+            awakeSinceNanos = clocks.nanos();
+            asOfNanos = 0;
+        }
+        Voucher voucher = control.voucher();
+        if (voucher != null && voucher.topologyEpoch() > topology.epoch()) {
+            forgetSlots(); // some may have left the shard
+        } else if (voucher != null && voucher.asOfNanos() > awakeSinceNanos) {
+            asOfNanos = Math.max(asOfNanos, voucher.asOfNanos());
+            if (voucher.topologyEpoch() == topology.epoch() && slotsEpoch != topology.epoch()) {
+                slotsEpoch = topology.epoch();
+                control.serveReadsOf(topology.slots(shard));
+            }
+        }
+        long until = asOfNanos == 0 ? 0 : asOfNanos + timing.replicaReadsNanos();
+        control.serveReadsUntil(until, sleep.wallMillisAt(until, now));
+    }
+}
