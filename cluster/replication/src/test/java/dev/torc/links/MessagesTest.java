@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
@@ -22,9 +23,13 @@ class MessagesTest {
     private final PageHeap pages = new PageHeap(1L << 30);
 
     private byte[] heartbeat() {
+        return heartbeat(null);
+    }
+
+    private byte[] heartbeat(Heartbeat.@Nullable Reads reads) {
         try (Buffer body = new Buffer(pages);
                 Buffer message = new Buffer(pages)) {
-            new Heartbeat(4096, 100, 1_700_000_000_000L, -5, new Heartbeat.Reads(-9, 12, true)).write(body);
+            new Heartbeat(4096, 100, 1_700_000_000_000L, -5, reads).write(body);
             Header.write(
                     message.extend(Header.BYTES),
                     MessageType.HEARTBEAT,
@@ -50,7 +55,20 @@ class MessagesTest {
             assertThat(inbox.asksToAcknowledge()).isTrue();
             assertThat(inbox.epoch()).isEqualTo(4);
             assertThat(Heartbeat.read(inbox.body(), inbox.length()))
-                    .isEqualTo(new Heartbeat(4096, 100, 1_700_000_000_000L, -5, new Heartbeat.Reads(-9, 12, true)));
+                    .isEqualTo(new Heartbeat(4096, 100, 1_700_000_000_000L, -5, null));
+        }
+    }
+
+    @Test
+    void aHeartbeatInAClusterHasAPartAboutReads() throws IOException {
+        Heartbeat.Reads reads = new Heartbeat.Reads(-9, 12, true);
+        byte[] message = heartbeat(reads);
+
+        assertThat(HexFormat.of().formatHex(message))
+                .endsWith("fbffffffffffffff" + "f7ffffffffffffff" + "0c00000000000000" + "0100000000000000");
+        try (Inbox inbox = new Inbox(new ByteArrayInputStream(message), pages)) {
+            inbox.next();
+            assertThat(Heartbeat.read(inbox.body(), inbox.length()).reads()).isEqualTo(reads);
         }
     }
 

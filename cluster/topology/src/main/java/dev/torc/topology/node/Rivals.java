@@ -37,7 +37,11 @@ final class Rivals {
      */
     void observe(List<String> members, Map<String, Long> promises, long now) {
         members.forEach(node -> byNode.merge(node, new Rival(now, 0), Rival::newest));
-        promises.forEach((process, asked) -> byNode.merge(Node.idOf(process), new Rival(now, asked), Rival::newest));
+        promises.forEach((process, asked) -> {
+            if (Node.startOf(process) != 0) { // a replica outside the cluster is never promoted
+                byNode.merge(Node.idOf(process), new Rival(now, asked), Rival::newest);
+            }
+        });
     }
 
     /** Forgets the nodes that have left. Called after a renewal, when the topology here is known to be recent. */

@@ -118,6 +118,12 @@ final class Metrics {
         out.gauge("redis_cluster_size", "Shards that have slots", now.shards());
         out.gauge("redis_cluster_current_epoch", "Changes of the cluster's topology so far", now.epoch());
         out.gauge("redis_cluster_my_epoch", "Epoch of this node's shard", now.myEpoch());
+        CommandSpec get = server.commands().table().own("get");
+        boolean refusesReads = get != null && server.replication().refusal(get, server.wallMs()) != null;
+        out.gauge(
+                "torc_reads_refused",
+                "Whether this member of a shard refuses reads: it copies, or cannot show how old its data is",
+                refusesReads && cluster.view().myShard() != null ? 1 : 0);
     }
 
     private void regions(long nowMs, Exposition out) {

@@ -99,9 +99,12 @@ final class LoopContext {
         this.batch = new Batch(server, call, dispatcher, stats);
     }
 
-    /** Returns Unix milliseconds as of this turn. */
+    /**
+     * Returns Unix milliseconds as of this turn. A node of a cluster reads the clock anew: if it stood still within the
+     * turn, it may have been replaced before a request was sent.
+     */
     long nowMs() {
-        return clock.nowMs(loop.turnStartNs());
+        return server.cluster() != null ? server.wallMs() : clock.nowMs(loop.turnStartNs());
     }
 
     /** Returns this loop's runner of memcached's requests. */
