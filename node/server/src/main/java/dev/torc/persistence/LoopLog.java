@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.journal.Journal;
 import dev.torc.snapshot.Snapshot;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One event loop's view of journal and snapshot: room for a command's changes, groups, when replies may go, and the
@@ -17,6 +18,9 @@ public final class LoopLog implements WriteLog {
 
     /** Where the newest change ends that a reply of this turn tells of. */
     private long seen = Long.MIN_VALUE;
+
+    /** The sink of the open group, or null. Under a group without keys, which holds no lock, the sink may change. */
+    private @Nullable JournalSink grouping;
 
     LoopLog(LiveJournal live, SnapshotMaker maker, Backpressure backpressure, ServerState server) {
         this.server = server;
@@ -66,15 +70,16 @@ public final class LoopLog implements WriteLog {
 
     @Override
     public void beginGroup() {
-        JournalSink sink = live.sink();
-        if (sink != null) {
-            sink.beginGroup();
+        grouping = live.sink();
+        if (grouping != null) {
+            grouping.beginGroup();
         }
     }
 
     @Override
     public void endGroup() {
-        JournalSink sink = live.sink();
+        JournalSink sink = grouping;
+        grouping = null;
         if (sink != null) {
             sink.endGroup();
         }

@@ -1,7 +1,9 @@
 package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import dev.torc.persistence.LoopLog;
 import dev.torc.server.TorcServer.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +39,18 @@ class JournalSwitchTest extends PersistenceFixture {
         try (RunningServer server = start(JOURNAL);
                 TestClient client = server.connect()) {
             assertThat(client.ask("dbsize")).isEqualTo(":1");
+        }
+    }
+
+    /** A transaction or script without keys holds no lock that would keep the journal from changing. */
+    @Test
+    void aGroupWithoutLocksOutlastsASwitch() throws IOException {
+        try (RunningServer server = start();
+                TestClient client = server.connect()) {
+            LoopLog log = server.server().persistence().newLoopLog();
+            log.beginGroup();
+            assertThat(client.ask("config set appendonly yes")).isEqualTo("+OK");
+            assertThatNoException().isThrownBy(log::endGroup);
         }
     }
 
