@@ -41,6 +41,12 @@ public final class KeyWatch {
 
     private volatile boolean on;
 
+    /** Whether partitions are to be observed. Changed under this object's monitor. */
+    private volatile boolean wanted;
+
+    /** How many threads are in {@link #update}. Guarded by this object's monitor. */
+    private int updates;
+
     private KeyWatch(Keyspace keyspace, Tracking tracking, KeyEvents events) {
         this.keyspace = keyspace;
         this.tracking = tracking;
@@ -108,10 +114,12 @@ public final class KeyWatch {
         }
     }
 
-    /** Starts or stops observing, as clients and settings need it. Locks as it goes. */
-    private synchronized void update() {
-        boolean wanted = events.areOn() || tracking.clients() > 0;
-        if (wanted == on) {
+    /**
+     * Starts or stops observing, as clients and settings need it. Locks as it goes. A transaction calls this with
+     * partitions locked, so nobody waits for one under the monitor: threads that meet here each visit all partitions.
+     */
+    private void update() {
+        if (!beginUpdate()) {
             return;
         }
         for (int i = 0; i < keyspace.partitions(); i++) {
@@ -119,15 +127,33 @@ public final class KeyWatch {
             partition.lock();
             try {
                 PartitionWatch before = partitions[i];
+                if (wanted == (before != null)) {
+                    continue;
+                }
                 if (before != null) {
                     before.end();
                 }
-                partitions[i] = wanted ? new PartitionWatch(i, keyspace, tracking, events) : null;
+                partitions[i] = before == null ? new PartitionWatch(i, keyspace, tracking, events) : null;
                 partition.observer(partitions[i]);
             } finally {
                 partition.unlock();
             }
         }
+        endUpdate();
+    }
+
+    /** Returns false if all partitions are as they should be. */
+    private synchronized boolean beginUpdate() {
+        wanted = events.areOn() || tracking.clients() > 0;
+        if (wanted == on && updates == 0) {
+            return false;
+        }
+        updates++;
+        return true;
+    }
+
+    private synchronized void endUpdate() {
+        updates--;
         on = wanted;
     }
 
