@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 class WholeGroupsTest {
     private static final int TRANSACTIONS = Integer.getInteger("torc.replication.transactions", 200);
 
+    /** Commands about the server that stand between the writes of a transaction. */
+    private static final List<String> BETWEEN = List.of("CLIENT SETNAME x", "INFO", "CONFIG SET hz 10", "PING");
+
     @TempDir
     Path directory;
 
@@ -59,6 +62,23 @@ class WholeGroupsTest {
         }
     }
 
+    @Test
+    void aPositionInATransactionIsBehindItsWrites() throws IOException {
+        try (Node primary = new Node(directory, "primary");
+                Node replica = new Node(directory, "replica");
+                TestClient client = primary.connect()) {
+            replica.follow(primary);
+            FollowTest.awaitTrue(replica::isLinked);
+            client.send("MULTI\r\nSET a 1\r\nTORC POSITION\r\nSET b 1\r\nEXEC\r\n");
+            for (int line = 0; line < 6; line++) {
+                client.reply();
+            }
+            String position = client.reply();
+            assertThat(client.reply()).isEqualTo("+OK");
+            assertThat(position).isEqualTo(client.ask("TORC POSITION")).isNotEqualTo("0-0");
+        }
+    }
+
     /**
      * Pushes an element only if a client waits. Otherwise the element could be seen.
      *
@@ -70,8 +90,10 @@ class WholeGroupsTest {
                 if (i == TRANSACTIONS / 2) {
                     assertThat(seen.await(1, TimeUnit.MINUTES)).isTrue();
                 }
-                client.send("MULTI\r\nSET a " + i + "\r\nSET b " + i + "\r\nSET c " + i + "\r\nEXEC\r\n");
-                for (int line = 0; line < 8; line++) {
+                List<String> queued = List.of(
+                        "SET a " + i, BETWEEN.get(i % BETWEEN.size()), "SET b " + i, "DEBUG SLEEP 0.001", "SET c " + i);
+                client.send("MULTI\r\n" + String.join("\r\n", queued) + "\r\nEXEC\r\n");
+                for (int line = 0; line < 2 * queued.size() + 2; line++) {
                     client.reply();
                 }
                 while (!client.info("blocked_clients").equals("1")) {

@@ -91,6 +91,9 @@ abstract class PartitionLock {
             again--;
         } else {
             if (CheckedMode.ON) {
+                if (keeper != null) {
+                    throw new AssertionError("a lock is released in the middle of a transaction or script");
+                }
                 holder = null;
             }
             HELD.setRelease(this, 0);

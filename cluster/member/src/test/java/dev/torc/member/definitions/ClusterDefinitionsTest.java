@@ -4,6 +4,7 @@ import static dev.torc.member.definitions.FollowingNode.ask;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.member.definitions.ClusterDefinitions.Patience;
 import dev.torc.member.definitions.MemoryTree.Fault;
 import dev.torc.protocol.client.RespClient;
@@ -252,6 +253,46 @@ class ClusterDefinitionsTest {
             assertThat(ask(client, "EXEC")).containsSubsequence("jobs", "7");
         }
         await(() -> b.ask("FCALL count 0").equals("7"));
+    }
+
+    private FollowingNode startWithAllSlots() throws IOException {
+        FollowingNode node = startAlone();
+        ClusterView.Node self = node.view().myself();
+        ClusterView.Shard shard = new ClusterView.Shard("all", 1, self, List.of(), true);
+        node.current().show(new ClusterView(1, self, List.of(shard), List.of(), new short[Topology.SLOTS]));
+        return node;
+    }
+
+    @Test
+    void aChangeOfFunctionsBetweenWritesKeepsItsOrderWithTheirCalls() throws IOException {
+        FollowingNode a = startWithAllSlots();
+        try (RespClient client = a.connect()) {
+            ask(client, "MULTI");
+            ask(client, "INCRBY n 100");
+            ask(client, "FUNCTION", "LOAD", library("jobs", "count", 7));
+            ask(client, "FCALL count 0");
+            ask(client, "FUNCTION DELETE jobs");
+            ask(client, "INCRBY n 100");
+            assertThat(ask(client, "EXEC")).containsSubsequence("100", "jobs", "7", "OK", "200");
+        }
+        assertThat(a.ask("FCALL count 0")).isEqualTo("ERR Function not found");
+    }
+
+    @Test
+    void aTransactionIsRefusedIfItsCallsWouldGetTheWrongFunctions() throws IOException {
+        FollowingNode a = startWithAllSlots();
+        a.ask("FUNCTION", "LOAD", library("jobs", "count", 7));
+        try (RespClient client = a.connect()) {
+            for (List<String> first : List.of(List.of("MULTI", "FCALL count 0"), List.of("WATCH n", "MULTI"))) {
+                for (String line : first) {
+                    ask(client, line);
+                }
+                ask(client, "FUNCTION", "LOAD", "REPLACE", library("jobs", "count", 8));
+                ask(client, "FCALL count 0");
+                assertThat(ask(client, "EXEC")).startsWith("EXECABORT").contains("(expected: ahead of MULTI)");
+            }
+        }
+        assertThat(a.ask("FCALL count 0")).isEqualTo("7");
     }
 
     @Test

@@ -52,24 +52,14 @@ public final class ClusterChange {
 
     /** Returns a handler that runs {@code first}, and that replies when a change which was begun there has ended. */
     public static CommandHandler around(CommandHandler first) {
-        return new Handler(first);
-    }
-
-    /** Returns whether a handler may wait for the managers, so that EXEC must release its locks for it. */
-    public static boolean isMadeBy(@Nullable CommandHandler handler, ServerState server) {
-        return handler instanceof Handler && isNeeded(server);
-    }
-
-    private record Handler(CommandHandler first) implements CommandHandler {
-        @Override
-        public void run(Call call) {
+        return call -> {
             ClusterChange change = call.client().states().find(KEY);
             if (change == null) {
                 first.run(call);
             } else {
                 change.resume(call);
             }
-        }
+        };
     }
 
     /** Begins a change in place of a reply. Only for handlers within {@link #around}, if {@link #isNeeded}. */

@@ -2,7 +2,9 @@ package dev.torc.commands.call;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.commands.call.spec.Trait;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,11 +46,16 @@ public final class CommandRegistry {
     private final @Nullable Predicate<Call>[] anyKey;
     private final @Nullable ScriptHandler[] scripts;
     private final boolean[] writes;
+    private final Map<String, Predicate<Call>> waitConditions;
     private final List<Function<ServerState, AdmissionCheck>> checks;
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // an array of predicates
-    private CommandRegistry(CommandTable<Entry> table, List<Function<ServerState, AdmissionCheck>> checks) {
+    private CommandRegistry(
+            CommandTable<Entry> table,
+            List<Function<ServerState, AdmissionCheck>> checks,
+            Map<String, Predicate<Call>> waitConditions) {
         this.checks = checks;
+        this.waitConditions = waitConditions;
         this.table = table;
         this.specs = new CommandSpec[table.indexLimit()];
         this.handlers = new CommandHandler[table.indexLimit()];
@@ -95,7 +102,7 @@ public final class CommandRegistry {
      * @param names new names by the commands' own names, both in lower case; "" removes a command
      */
     public CommandRegistry renamed(Map<String, String> names) {
-        return names.isEmpty() ? this : new CommandRegistry(table.renamed(names), checks);
+        return names.isEmpty() ? this : new CommandRegistry(table.renamed(names), checks, waitConditions);
     }
 
     public CommandTable<?> table() {
@@ -120,6 +127,18 @@ public final class CommandRegistry {
     public Locking locking(CommandSpec spec, Call call) {
         Predicate<Call> any = anyKey[spec.index()];
         return any != null && any.test(call) ? Locking.ALL : lockings[spec.index()];
+    }
+
+    /** Whether the handler takes locks itself. Under other locks that is safe only if those are all partitions. */
+    public boolean locksAsItGoes(CommandSpec spec) {
+        return spec.has(Trait.LOCKS_PARTITIONS)
+                || locking(spec) == Locking.NONE && (spec.isReadonly() || spec.isWrite());
+    }
+
+    /** Whether a command with these arguments may wait for other threads, so that it must not run under locks. */
+    public boolean waitsForThreads(CommandSpec spec, Call call) {
+        return spec.has(Trait.WAITS_FOR_THREADS)
+                && waitConditions.getOrDefault(spec.fullName(), _ -> true).test(call);
     }
 
     /** Whether the command is a script, which runs other commands. */
@@ -168,6 +187,7 @@ public final class CommandRegistry {
         private final CommandTable.Builder<Entry> table = CommandTable.builder();
         private final Set<String> containers = new LinkedHashSet<>();
         private final List<Function<ServerState, AdmissionCheck>> checks = new ArrayList<>();
+        private final Map<String, Predicate<Call>> waitConditions = new HashMap<>();
 
         private Builder() {}
 
@@ -201,6 +221,14 @@ public final class CommandRegistry {
          */
         public Builder onScript(String fullName, ScriptHandler handler) {
             return add(fullName, new Entry(handler, Locking.KEYS, handler::usesAnyKey, null, false, false));
+        }
+
+        /** Says that commands with {@link Trait#WAITS_FOR_THREADS} wait only if a call meets a condition. */
+        public Builder waitOnlyIf(Predicate<Call> condition, String... fullNames) {
+            for (String name : fullNames) {
+                waitConditions.put(name, condition);
+            }
+            return this;
         }
 
         /** Has a feature asked before each command runs. */
@@ -241,7 +269,7 @@ public final class CommandRegistry {
             for (String container : containers) {
                 table.register(container + "|help", Entry.of(HelpText::reply, null));
             }
-            return new CommandRegistry(table.build(), List.copyOf(checks));
+            return new CommandRegistry(table.build(), List.copyOf(checks), Map.copyOf(waitConditions));
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.torc.commands.execution;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
@@ -127,18 +126,6 @@ final class Execution {
     /** Returns the locks of {@link #hold}, or null. */
     @Nullable LockSet held() {
         return held;
-    }
-
-    /**
-     * Whether a command uses no keys and may wait for other threads (INFO, CONFIG, BGSAVE ...). Those may need a
-     * partition, so the command must not run under locks.
-     */
-    boolean concernsServer(CommandSpec spec) {
-        Locking locking = registry.locking(spec);
-        boolean locksKeys = locking == Locking.KEY || locking == Locking.KEYS; // PFDEBUG, which is an admin's, too
-        return locking == Locking.NONE && !spec.isFast() && !spec.isReadonly() && !spec.isWrite() && !spec.isBlocking()
-                || spec.isAdmin() && !locksKeys
-                || ClusterChange.isMadeBy(registry.handler(spec), server);
     }
 
     /** Begins another command. */

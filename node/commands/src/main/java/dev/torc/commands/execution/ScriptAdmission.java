@@ -93,12 +93,12 @@ final class ScriptAdmission {
         return refusal;
     }
 
-    /** Administrators' commands but SLOWLOG are not for scripts: they may wait for a thread that needs a partition. */
+    /** Administrators' commands but SLOWLOG are not for scripts, nor are those that wait for other threads. */
     private boolean isForScripts(CommandSpec spec) {
         CommandSpec container = spec.container();
-        boolean mayWait =
+        boolean isForAdmins =
                 spec.isAdmin() && (container == null || !container.name().equals("slowlog"));
-        if (mayWait || spec.has(CommandFlag.NOSCRIPT)) {
+        if (isForAdmins || spec.has(Trait.WAITS_FOR_THREADS) || spec.has(CommandFlag.NOSCRIPT)) {
             return RunningScripts.of(server).mayDebug() && isHarmlessDebugging(spec);
         }
         return !registry.isForAllShards(spec) || server.cluster() == null;
@@ -124,8 +124,7 @@ final class ScriptAdmission {
                 return false;
             }
         }
-        boolean locksAsItGoes = keys.count() == 0 && (spec.isReadonly() || spec.isWrite());
-        return !locksAsItGoes && locking != Locking.ALL;
+        return !registry.locksAsItGoes(spec) && locking != Locking.ALL;
     }
 
     private @Nullable String refusalOfSlots(Client client, CommandSpec spec, long hash) {

@@ -10,15 +10,15 @@ import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.interest.BlockedClients;
 import dev.torc.commands.feature.interest.LockSet;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Output;
+import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Key;
-import dev.torc.store.Keyspace;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -28,34 +28,29 @@ import org.jspecify.annotations.Nullable;
  * <p>EXEC locks the partitions of all its commands and of the watched keys. If no watched key has changed, it runs the
  * commands under these locks. So nobody sees a part of the transaction, and its changes are one group of the journal.
  *
- * <p>Commands about the server (INFO, CONFIG, BGSAVE ...) may wait for other threads, which may need a partition. EXEC
- * releases its locks for them.
+ * <p>EXEC locks once, and releases nothing before the end. A command that waits for other threads (CONFIG SET, DEBUG
+ * RELOAD ...) runs before or after that, because those threads may need a partition. {@link TransactionPlan} says when.
  */
 public final class Transactions {
     private static final StateKey<Call, Transactions> KEY = new StateKey<>();
 
     private final ServerState server;
-    private final Keyspace keyspace;
     private final CommandRegistry registry;
     private final Call call;
     private final WriteLog log;
     private final Execution execution;
     private final Checks checks;
-    private final BlockedClients blocked;
-    private final LockSet locks;
+    private final TransactionPlan plan;
     private final @Nullable CommandSpec exec;
-    private boolean locked;
 
     public Transactions(ServerState server, Call call, WriteLog log, Execution execution, Checks checks) {
         this.checks = checks;
         this.server = server;
-        this.keyspace = server.keyspace();
         this.registry = server.commands();
         this.call = call;
         this.log = log;
         this.execution = execution;
-        this.blocked = BlockedClients.of(server);
-        this.locks = new LockSet(keyspace);
+        this.plan = new TransactionPlan(call);
         call.states().set(KEY, this);
         this.exec = registry.table().own("exec");
     }
@@ -161,6 +156,7 @@ public final class Transactions {
             } finally {
                 client.inExec(false);
                 call.request(outer);
+                plan.forgetMoved();
                 transaction.free();
                 if (watched != null) {
                     watched.forget();
@@ -171,97 +167,131 @@ public final class Transactions {
 
     private void run(Client client, Transaction transaction, @Nullable WatchedKeys watched) {
         long nowMs = call.nowMs();
-        findLocks(transaction, watched);
-        lock();
-        try {
-            if (client.isKilled()) {
-                return;
-            }
-            if (watched != null && watched.isChanged(nowMs)) {
-                call.reply().nullArray();
-                return;
-            }
+        String refusal = plan.make(transaction, watched);
+        if (refusal != null) {
+            call.reply().error(Errors.execAborted(refusal));
+            return;
+        }
+        if (watched == null) {
             call.reply().array(transaction.count());
-            for (long at = transaction.first(); at != 0; at = KeptRequest.next(at)) {
-                CommandSpec spec = registry.spec(KeptRequest.specIndex(at));
-                if (execution.concernsServer(spec)) {
-                    unlock();
-                } else {
-                    lock();
-                }
-                call.queuedArguments(at);
-                call.begin(client, spec, nowMs);
-                String denied = checks.refusal(
-                        client, spec, AdmissionCheck.Context.EXEC); // its rights may have changed since it was queued
-                if (denied == null) {
-                    execution.runLocked(
-                            spec, Objects.requireNonNull(registry.handler(spec)), KeptRequest.keyHash(at), nowMs);
-                } else {
-                    call.reply().error(denied);
-                }
-                if (client.replyMode() == Client.ReplyMode.OFF) {
-                    call.reply().output().suppress();
-                }
+        }
+        runInOrder(client, transaction.first(), plan.begin(), nowMs);
+        List<MovedCommand> moved = plan.moved();
+        for (int i = 0; i < moved.size(); i++) {
+            if (moved.get(i).runsAhead()) {
+                runMoved(client, moved.get(i), nowMs);
             }
-            serveWaiting();
-        } finally {
-            unlock();
-            execution.ready().deliver();
+        }
+        if (!runLockedPart(client, transaction, watched, nowMs)) {
+            return;
         }
         client.lastWrite(log.endPosition());
+        for (int i = 0; i < moved.size(); i++) {
+            if (!moved.get(i).runsAhead() && moved.get(i).hasPlace()) {
+                runMoved(client, moved.get(i), nowMs);
+            }
+        }
+        runInOrder(client, plan.end(), 0, nowMs);
+    }
+
+    /** Returns false if nothing has run, because a watched key has changed or the client was killed. */
+    private boolean runLockedPart(Client client, Transaction transaction, @Nullable WatchedKeys watched, long nowMs) {
+        LockSet locks = plan.locks();
+        execution.ready().lock(locks);
+        execution.hold(locks);
+        try {
+            if (client.isKilled()) {
+                return false;
+            }
+            if (watched != null) {
+                if (watched.isChanged(nowMs)) {
+                    call.reply().nullArray();
+                    return false;
+                }
+                call.reply().array(transaction.count());
+            }
+            runAsGroup(client, nowMs);
+            return true;
+        } finally {
+            execution.letGo(locks);
+            locks.unlock();
+            execution.ready().deliver();
+        }
+    }
+
+    private void runAsGroup(Client client, long nowMs) {
+        log.beginGroup();
+        try {
+            long from = plan.begin();
+            for (int i = 0; i < plan.moved().size(); i++) {
+                MovedCommand moved = plan.moved().get(i);
+                runInOrder(client, from, moved.request, nowMs);
+                if (moved.runsAhead() || begin(client, moved.request, nowMs)) {
+                    moved.takePlace(client.protocol());
+                }
+                from = KeptRequest.next(moved.request);
+            }
+            runInOrder(client, from, plan.end(), nowMs);
+            // Waiting clients come last, so that they do not see values which the transaction has removed again.
+            execution.serve(plan.locks());
+        } finally {
+            log.endGroup();
+        }
     }
 
     /**
-     * Runs the commands of waiting clients after the whole transaction, so that they do not see values that it has
-     * removed again.
+     * Runs queued commands. The caller holds all locks that they need.
+     *
+     * @param end the first {@link KeptRequest} that does not run, or 0
      */
-    private void serveWaiting() {
-        if (blocked.any()) {
-            lock();
-            execution.serve(locks);
-        }
-    }
-
-    private void findLocks(Transaction transaction, @Nullable WatchedKeys watched) {
-        locks.clear();
-        if (watched != null) {
-            watched.addPartitions(locks);
-        }
-        for (long at = transaction.first(); at != 0; at = KeptRequest.next(at)) {
-            CommandSpec spec = registry.spec(KeptRequest.specIndex(at));
-            call.queuedArguments(at);
-            Locking locking = registry.locking(spec, call);
-            if (locking == Locking.ALL || locking == Locking.NONE && (spec.isReadonly() || spec.isWrite())) {
-                locks.addAll(); // it locks as it goes, which is safe only if all partitions are locked
-            } else if (locking == Locking.KEY) {
-                locks.add(KeptRequest.keyHash(at));
-            } else if (locking == Locking.KEYS) {
-                KeyPositions keys = call.keys(spec);
-                for (int i = 0; i < keys.count(); i++) {
-                    locks.add(call.hash(keys.position(i)));
-                }
+    private void runInOrder(Client client, long first, long end, long nowMs) {
+        for (long at = first; at != end; at = KeptRequest.next(at)) {
+            if (begin(client, at, nowMs)) {
+                runBegun(at, nowMs);
+            }
+            if (client.replyMode() == Client.ReplyMode.OFF) {
+                call.reply().output().suppress();
             }
         }
     }
 
-    private void lock() {
-        if (!locked) {
-            execution.ready().lock(locks);
-            execution.hold(locks);
-            log.beginGroup();
-            locked = true;
+    /** Runs a command that holds no locks, with an output of its own. */
+    private void runMoved(Client client, MovedCommand moved, long nowMs) {
+        Reply reply = call.reply();
+        Output outer = reply.output();
+        Output own = new Output(client.connection().memory());
+        try {
+            reply.begin(own, moved.hasPlace() ? moved.protocol() : client.protocol());
+            if (moved.hasPlace()) { // its rights were checked there
+                pointAt(client, moved.request, nowMs);
+                runBegun(moved.request, nowMs);
+            } else if (begin(client, moved.request, nowMs)) {
+                runBegun(moved.request, nowMs);
+            }
+            moved.keep(own);
+        } finally {
+            own.close();
+            reply.begin(outer, client.protocol());
         }
     }
 
-    private void unlock() {
-        if (locked) {
-            locked = false;
-            try {
-                log.endGroup();
-            } finally {
-                execution.letGo(locks);
-                locks.unlock();
-            }
+    /** Points the call at a queued command. Replies and returns false if the client has lost the right to it. */
+    private boolean begin(Client client, long request, long nowMs) {
+        pointAt(client, request, nowMs);
+        String denied = checks.refusal(client, call.spec(), AdmissionCheck.Context.EXEC);
+        if (denied != null) {
+            call.reply().error(denied);
         }
+        return denied == null;
+    }
+
+    private void pointAt(Client client, long request, long nowMs) {
+        call.queuedArguments(request);
+        call.begin(client, registry.spec(KeptRequest.specIndex(request)), nowMs);
+    }
+
+    private void runBegun(long request, long nowMs) {
+        CommandSpec spec = call.spec();
+        execution.runLocked(spec, Objects.requireNonNull(registry.handler(spec)), KeptRequest.keyHash(request), nowMs);
     }
 }

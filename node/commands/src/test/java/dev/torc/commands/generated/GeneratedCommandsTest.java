@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFlag;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.generated.Sample.Role;
 import dev.torc.memory.CheckedMode;
@@ -21,10 +24,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays every command in the checked mode: for a user with narrow rights and in a cluster, each alone, in MULTI and in
  * scripts. Beside the mode's assertions, the test sees for itself that guarded keys are neither shown nor changed.
+ *
+ * <p>Also plays every command between two writes of a transaction, and in a script, beside a {@link Rival}.
  *
  * <p>{@code -Dtorc.samples} says how many forms a command gets in each of these ways.
  */
@@ -131,6 +137,109 @@ class GeneratedCommandsTest {
                 }
             }
         }
+    }
+
+    static Stream<CommandSpec> queuedCommands() {
+        return commands()
+                .filter(spec -> !spec.has(Trait.NOT_QUEUED) && !spec.has(CommandFlag.NO_MULTI))
+                .filter(spec -> !spec.fullName().equals("debug")); // its forms are chosen
+    }
+
+    @ParameterizedTest
+    @MethodSource("queuedCommands")
+    void aCommandKeepsItsTransactionAtomic(CommandSpec spec) {
+        Random random = new Random(SEED);
+        int executed = 0;
+        for (boolean inCluster : List.of(false, true)) {
+            try (Stage stage = new Stage(REGISTRY, spec, random)) {
+                Samples samples = new Samples(spec, random, stage.values());
+                if (inCluster) {
+                    stage.commands.run("config", "set", "cluster-multi-slot-commands", "yes");
+                    stage.joinCluster();
+                }
+                try (Rival rival = new Rival(stage.commands)) {
+                    int forms = hasKeys(spec) ? SAMPLES / 4 : SAMPLES;
+                    for (int i = 0; i < forms; i++) {
+                        Sample sample = samples.next();
+                        stage.reset(stage.names(sample), _ -> true);
+                        executed += playBetweenWrites(stage.commands, rival, spec, sample.texts()) ? 1 : 0;
+                        playInScript(stage.commands, rival, sample);
+                    }
+                }
+            }
+        }
+        assertThat(executed).as("transactions that ran with seed %d", SEED).isPositive();
+    }
+
+    /** Plays forms that the generator does not find: DEBUG's spec has no arguments, and others need some state. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "debug reload",
+                "debug RELOAD nosave",
+                "debug loadaof",
+                "debug digest",
+                "debug digest-value a b c",
+                "debug object a",
+                "debug sdslen b",
+                "debug populate 50",
+                "debug htstats 0",
+                "debug sleep 0",
+                "client unblock BLOCKED",
+                "client kill id BLOCKED",
+                "cluster slot-stats slotsrange 0 16383",
+                "info everything",
+                "torc bigkeys"
+            })
+    void aChosenFormKeepsItsTransactionAtomic(String form) {
+        CommandSpec spec = REGISTRY.table().lookupFullName(form.split(" ")[0]);
+        try (Stage stage = new Stage(REGISTRY, spec, new Random(SEED));
+                Rival rival = new Rival(stage.commands)) {
+            CommandFixture commands = stage.commands;
+            commands.server().settings().load("enable-debug-command yes", _ -> "", _ -> false);
+            commands.run("set", "big", "x".repeat(1 << 20));
+            Client blocked = commands.newClient();
+            commands.run(blocked, "blpop", "list", "0");
+            if (form.startsWith("cluster")) {
+                stage.joinCluster();
+            }
+            List<String> words =
+                    List.of(form.replace("BLOCKED", Long.toString(blocked.id())).split(" "));
+            assertThat(playBetweenWrites(commands, rival, spec, words)).isTrue();
+            commands.disconnect(blocked);
+        }
+    }
+
+    /** Returns whether the transaction ran. */
+    private static boolean playBetweenWrites(
+            CommandFixture commands, Rival rival, CommandSpec spec, List<String> words) {
+        Client client = commands.newClient();
+        commands.run(client, "multi");
+        commands.run(client, "incrby", "{a}first", "7001");
+        commands.run(client, words.toArray(String[]::new));
+        commands.run(client, "incrby", "{a}last", "7002");
+        String reply = rival.during(() -> commands.run(client, "exec"));
+
+        String form = "%s with seed %d".formatted(words, SEED);
+        assertThat(rival.faults()).as(form).isEmpty();
+        assertThat(client.postponed()).as("%s postpones EXEC halfway", form).isFalse();
+        boolean ran = !reply.startsWith("-");
+        if (ran && !spec.fullName().equals("client|reply")) { // as in Redis, it leaves gaps in the array
+            assertThat(reply).as(form).matches("(?s)\\*3\r\n:7001\r\n.+:7002\r\n");
+        }
+        assertThat(reply).as(form).doesNotContain("internal error");
+        commands.server().pause().end(Pause.Reason.COMMAND);
+        commands.disconnect(client);
+        return ran;
+    }
+
+    private static void playInScript(CommandFixture commands, Rival rival, Sample sample) {
+        Client client = commands.newClient();
+        rival.during(() -> send(commands, client, Way.SCRIPT_WITH_KEYS, sample));
+        assertThat(rival.faults())
+                .as("%s in a script with seed %d", sample, SEED)
+                .isEmpty();
+        commands.disconnect(client);
     }
 
     private static void play(Stage stage, CommandSpec spec, Guard guard, Way way, Sample sample) {

@@ -42,6 +42,8 @@ final class Stage implements AutoCloseable {
     /** Part of each value that the client must not see. */
     static final String SECRET = "secret";
 
+    private static final String LIBRARY = "#!lua name=other\nredis.register_function('other', function() end)";
+
     private static final List<String> GROUPS =
             List.of("string", "hash", "list", "set", "sorted-set", "geo", "stream", "hyperloglog");
 
@@ -79,6 +81,7 @@ final class Stage implements AutoCloseable {
                 Map.entry("script", List.of(script)),
                 Map.entry("sha1", List.of(bulk(commands.run("script", "load", script)))),
                 Map.entry("serialized-value", List.of(bulk(commands.run("dump", "dumped")))),
+                Map.entry("function-code", List.of(LIBRARY)),
                 Map.entry("operation", List.of("and", "not")),
                 Map.entry("subcommand", List.of("encoding", "todense")),
                 Map.entry("encoding", List.of("u8")),
@@ -152,7 +155,7 @@ final class Stage implements AutoCloseable {
                         method.getName().equals("allShards") ? shards : call(none, method, arguments));
     }
 
-    private static Object call(Object target, Method method, Object[] arguments) throws Throwable {
+    static Object call(Object target, Method method, Object[] arguments) throws Throwable {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {
@@ -160,7 +163,7 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    static <T> T proxy(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 

@@ -14,7 +14,7 @@ public final class CommandSpec {
     private final @Nullable CommandSpec container;
     private final int arity;
     private final long flags;
-    private final int traits;
+    private final long traits;
     private final int categories;
     private final List<String> databases;
     private final @Nullable EventSpec event;

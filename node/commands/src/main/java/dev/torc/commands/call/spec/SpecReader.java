@@ -74,7 +74,7 @@ final class SpecReader {
         final String fullName;
         int arity;
         long flags;
-        int traits;
+        long traits;
         int categories;
         List<String> databases = List.of();
 

@@ -59,6 +59,19 @@ public enum Trait {
     MAY_REPLICATE,
     /** The command runs at once inside MULTI. */
     NOT_QUEUED,
+    /**
+     * The command may wait for a thread that needs a partition, or for a lock that such a thread holds. So it runs
+     * before or after the locked part of a transaction, and in no script.
+     */
+    WAITS_FOR_THREADS,
+    /** The command names no keys, but its handler locks partitions. A transaction or script with it locks them all. */
+    LOCKS_PARTITIONS,
+    /**
+     * The command tells where the client's writes end in the journal. A transaction knows that when it has unlocked.
+     */
+    TELLS_POSITION,
+    /** The command calls, shows or changes functions. A transaction keeps the order of such commands. */
+    USES_FUNCTIONS,
     /** The command changes the server's role. A replica runs it during a full copy too, as its primary may be lost. */
     CHANGES_ROLE,
 
@@ -73,12 +86,12 @@ public enum Trait {
     /** The command is about one connection or one server, so a proxy refuses it. */
     ONE_SERVER;
 
-    int bit() {
-        return 1 << ordinal();
+    long bit() {
+        return 1L << ordinal();
     }
 
     /** Returns the {@link #bit} of the trait with a name from a spec. */
-    static int bitOf(String name) {
+    static long bitOf(String name) {
         return valueOf(name.toUpperCase(Locale.ROOT)).bit();
     }
 }

@@ -26,6 +26,12 @@ public final class ScriptingCommands {
                 .on("function|delete", Locking.ALL, ClusterChange.around(FunctionCommands::delete))
                 .on("function|flush", Locking.ALL, ClusterChange.around(FunctionCommands::flush))
                 .on("function|restore", Locking.ALL, ClusterChange.around(FunctionCommands::restore))
+                .waitOnlyIf(
+                        call -> ClusterChange.isNeeded(call.server()),
+                        "function|load",
+                        "function|delete",
+                        "function|flush",
+                        "function|restore")
                 .on("function|dump", FunctionCommands::dump)
                 .on("function|list", FunctionCommands::list)
                 .on("function|stats", FunctionCommands::stats)

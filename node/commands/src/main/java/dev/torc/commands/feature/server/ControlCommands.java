@@ -19,7 +19,8 @@ public final class ControlCommands {
                 .on("swapdb", Locking.ALL, ControlCommands::swap)
                 .on("monitor", ControlCommands::monitor)
                 .on("shutdown", ControlCommands::shutdown)
-                .on("debug", DebugCommand::debug);
+                .on("debug", DebugCommand::debug)
+                .waitOnlyIf(DebugCommand::reloads, "debug");
     }
 
     private static void flushAll(Call call) {

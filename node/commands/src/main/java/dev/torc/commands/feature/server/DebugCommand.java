@@ -46,6 +46,11 @@ final class DebugCommand {
         }
     }
 
+    /** Whether the call loads the server's files, for which it waits until all other commands have ended. */
+    static boolean reloads(Call call) {
+        return call.is(1, "reload") || call.is(1, "loadaof");
+    }
+
     private static boolean alone(Call call, String word) {
         switch (word) {
             case "help" -> DebugHelp.reply(call);
