@@ -2,11 +2,11 @@ package dev.torc.coordination;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
+import dev.torc.peers.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,17 +70,7 @@ final class DebianServer implements AutoCloseable {
 
     /** Sends a signal to the process: {@code STOP} or {@code CONT}. */
     void signal(String name) {
-        try {
-            int code = new ProcessBuilder(List.of("kill", "-" + name, Long.toString(process.pid())))
-                    .inheritIO()
-                    .start()
-                    .waitFor();
-            if (code != 0) {
-                throw new IllegalStateException("kill -" + name + " failed: " + code);
-            }
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        Signals.send(name, process.pid());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.torc.replication;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Signals;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
@@ -72,10 +73,8 @@ final class NodeProcess implements AutoCloseable {
     }
 
     /** Stops the process ({@code STOP}) or lets it continue ({@code CONT}). */
-    void signal(String name) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
-                .start()
-                .waitFor();
+    void signal(String name) {
+        Signals.send(name, process.pid());
     }
 
     /** Ends the process like {@code kill -9}. */

@@ -2,6 +2,7 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.Data.Entry;
 import dev.torc.snapshot.rdb.Strings;
@@ -162,6 +163,7 @@ class RdbRedisTest {
     }
 
     private String checkRdb() throws Exception {
+        Programs.require("redis-check-rdb", "redis-tools");
         Process check = new ProcessBuilder("redis-check-rdb", "dump.rdb")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

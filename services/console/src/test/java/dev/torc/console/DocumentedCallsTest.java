@@ -2,6 +2,7 @@ package dev.torc.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Programs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DocumentedCallsTest {
     @Test
     void everyLineOfTheDocsWorks(@TempDir Path directory) throws Exception {
+        Programs.require("curl", "curl");
+        Programs.require("bash", "bash");
         try (RunningConsole console = new RunningConsole(directory, false)) {
             String reply = "";
             int calls = 0;

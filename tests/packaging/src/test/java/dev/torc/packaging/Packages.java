@@ -1,7 +1,5 @@
 package dev.torc.packaging;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +29,7 @@ final class Packages {
 
     private static synchronized Path file(String ending) throws Exception {
         Programs.require("dpkg-deb", "dpkg");
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root can install packages and images");
+        Programs.require(System.getProperty("user.name").equals("root"), "only root can install packages and images");
         requireJars();
         if (printed.isEmpty()) {
             printed = Commands.run(Map.of("TORC_NO_BUILD", "1"), List.of(LAUNCHER, "package", "--deb", "--image"))

@@ -9,6 +9,7 @@ import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.Follower;
 import dev.torc.nodes.Cluster;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Signals;
 import dev.torc.store.Marks;
 import java.io.IOException;
 import java.time.Duration;
@@ -187,8 +188,7 @@ class RecoveryTest {
                     .getFirst();
             ProcessHandle server = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
 
-            assertThat(new ProcessBuilder("kill", "-INT", pid).start().waitFor())
-                    .isZero();
+            Signals.send("INT", server.pid());
             await().atMost(TestCache.PATIENCE).until(() -> !server.isAlive());
 
             cache.set(KEYS);

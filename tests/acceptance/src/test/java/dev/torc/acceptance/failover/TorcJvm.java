@@ -2,11 +2,11 @@ package dev.torc.acceptance.failover;
 
 import dev.torc.acceptance.Project;
 import dev.torc.acceptance.TestedTorc;
+import dev.torc.peers.Signals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** One process of a cluster, run from the test's class path, which can be killed, stopped and started again. */
@@ -86,10 +86,7 @@ final class TorcJvm implements AutoCloseable {
     }
 
     private void signal(String name) throws Exception {
-        Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start();
-        if (!kill.waitFor(30, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-            throw new IOException("kill -" + name + " " + process.pid() + " failed");
-        }
+        Signals.send(name, process.pid());
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
+import dev.torc.peers.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,11 +56,6 @@ class ServerSignalsTest {
         }
     }
 
-    private static void send(String signal, Process process) throws IOException, InterruptedException {
-        Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start();
-        assertThat(kill.waitFor()).isZero();
-    }
-
     private static String restOf(BufferedReader log, Process process) throws Exception {
         StringBuilder rest = new StringBuilder();
         for (String line = log.readLine(); line != null; line = log.readLine()) {
@@ -78,10 +74,10 @@ class ServerSignalsTest {
             assertThat(start).contains("keys are evicted").contains("snapshots to " + directory.resolve("dump.rdb"));
             try (RespConnection client = new RespConnection(HOST, port)) {
                 client.expect("SET", "key", "value");
-                send("HUP", process);
+                Signals.send("HUP", process.pid());
                 client.expect("SET", "other", "value");
             }
-            send("TERM", process);
+            Signals.send("TERM", process.pid());
             assertThat(restOf(log, process)).contains("Saving the last snapshot", "dump.rdb saved");
         }
     }
@@ -94,7 +90,7 @@ class ServerSignalsTest {
             try (RespConnection client = new RespConnection(HOST, port)) {
                 client.expect("DEBUG", "POPULATE", "20000", "key", "10");
             }
-            send("TERM", first);
+            Signals.send("TERM", first.pid());
             restOf(log, first);
         }
         byte[] saved = Files.readAllBytes(directory.resolve("dump.rdb"));
@@ -104,7 +100,7 @@ class ServerSignalsTest {
             while (!isLoading()) {
                 assertThat(second.isAlive()).isTrue();
             }
-            send("TERM", second);
+            Signals.send("TERM", second.pid());
             assertThat(restOf(log, second)).doesNotContain("Exception").contains("Torc has stopped");
         }
         assertThat(Files.readAllBytes(directory.resolve("dump.rdb"))).isEqualTo(saved);

@@ -10,6 +10,7 @@ import dev.torc.acceptance.Project;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
+import dev.torc.peers.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -59,7 +60,7 @@ class ServerStartTest {
             await().until(() -> Files.exists(pid) && Files.readString(pid).equals(process.pid() + "\n"));
             await().until(() -> Files.readString(log).contains("Ready to accept connections"));
             assertThat(Files.readString(log)).contains("starts, pid " + process.pid());
-            send("TERM", process);
+            Signals.send("TERM", process.pid());
             assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(pid).doesNotExist();
             assertThat(Files.readString(log)).contains("Torc has stopped");
@@ -88,9 +89,9 @@ class ServerStartTest {
             try (RespConnection connection = new RespConnection(BIND, port)) {
                 connection.expect("DEBUG", "POPULATE", "5000", "key", "100");
             }
-            send("INT", process);
+            Signals.send("INT", process.pid());
             await().until(() -> !filesInDirectory().isEmpty());
-            send("INT", process);
+            Signals.send("INT", process.pid());
             assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).isEqualTo(1);
             assertThat(filesInDirectory()).isEmpty();
@@ -224,7 +225,7 @@ class ServerStartTest {
             while (next != null) {
                 log.add(next);
                 if (next.contains("Ready to accept connections")) {
-                    send(signal, process);
+                    Signals.send(signal, process.pid());
                 }
                 next = output.readLine();
             }
@@ -234,10 +235,5 @@ class ServerStartTest {
         } finally {
             process.destroyForcibly();
         }
-    }
-
-    private static void send(String signal, Process process) throws IOException, InterruptedException {
-        Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start();
-        assertThat(kill.waitFor()).isZero();
     }
 }

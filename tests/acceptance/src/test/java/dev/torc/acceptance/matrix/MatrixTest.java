@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 /** {@code -Dtorc.paths='sync|warm'} plays only the paths with these names. */
 @Timeout(900)
@@ -42,11 +43,19 @@ class MatrixTest {
         }
         assertThat(plays).as("paths that match " + PATHS).isNotEmpty();
         List<String> failures = new ArrayList<>();
+        List<TestAbortedException> skips = new ArrayList<>();
         for (Future<List<String>> play : plays) {
-            failures.addAll(play.get());
+            if (play.state() == Future.State.FAILED && play.exceptionNow() instanceof TestAbortedException skip) {
+                skips.add(skip);
+            } else {
+                failures.addAll(play.get());
+            }
         }
         if (!failures.isEmpty()) {
             fail("%d cells fail with seed %d:%n%s", failures.size(), SEED, String.join("\n", failures));
+        }
+        if (!skips.isEmpty()) {
+            throw skips.getFirst(); // all other paths have passed
         }
     }
 }

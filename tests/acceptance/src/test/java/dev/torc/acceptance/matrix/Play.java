@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
 
 /**
  * All rows on one path, with or without an SSD. The path starts servers here, and says when clients write. Then
@@ -135,14 +136,26 @@ final class Play {
 
     // ---- the comparison
 
-    /** Returns a line for each row that fails. */
+    /**
+     * Returns a line for each row that fails.
+     *
+     * @throws TestAbortedException if the path needs a program that is missing
+     */
     List<String> run() {
         try {
             Arrival arrival = path.steps().play(this);
             compare(arrival);
+        } catch (TestAbortedException skipped) {
+            throw skipped;
         } catch (Exception | AssertionError e) {
             failures.addFirst("all rows | " + this + " | " + e + " at " + List.of(e.getStackTrace()));
+        } finally {
+            closeAll();
         }
+        return failures;
+    }
+
+    private void closeAll() {
         while (!started.isEmpty()) {
             try {
                 started.pop().close();
@@ -150,7 +163,6 @@ final class Play {
                 failures.add("all rows | " + this + " | at the end: " + e);
             }
         }
-        return failures;
     }
 
     private void compare(Arrival at) {
