@@ -187,12 +187,12 @@ skipped() {
         2>/dev/null | awk '
         BEGIN { RS = "<" }
         /^testcase / { match($0, / classname="[^"]*"/); class = substr($0, RSTART + 12, RLENGTH - 13); sub(/.*\./, "", class) }
-        /^skipped message="Assumption failed: / {
-            match($0, /"[^"]*"/)
-            reason = substr($0, RSTART + 20, RLENGTH - 21)
-            gsub(/&apos;/, "\047", reason)
+        # The first line of the stack trace has the reason. A class that is skipped as a whole has no other message.
+        isSkipped && sub(/^!\[CDATA\[[^ ]*: (Assumption failed: )?/, "") {
+            reason = substr($0, 1, index($0 "\n", "\n") - 1)
             if (!seen[reason, class]++) classes[reason] = classes[reason] " " class
         }
+        { isSkipped = /^skipped .*type="/ }
         END { for (reason in classes) print "torc: skipped, since " reason ":" classes[reason] }' | sort >&2
 }
 
@@ -200,6 +200,7 @@ skipped() {
 run_tests() {
     mkdir -p "$work"
     find_maven
+    . "$home/build/programs.sh"
     # The JVM's second compiler would take a core from the tests.
     export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}"
     : >"$work/tested"

@@ -12,9 +12,10 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    # Beyond the limit that .ci/run sets for the tests.
+    timeout-minutes: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 350 || 120 }}
     env:
-      MAVEN_ARGS: -Dtorc.slow=${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+      MODE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '--night' || '' }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -24,7 +25,7 @@ jobs:
           cache: maven
       - uses: mamba-org/setup-micromamba@v2 # for helm, ruff, seaweedfs and a newer Redis
       # As root, because tests install the Debian package and run the image.
-      - run: sudo -E env "PATH=$PATH" .ci/run
+      - run: sudo -E env "PATH=$PATH" .ci/run "$MODE"
 
   night:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -95,7 +96,7 @@ jobs:
           java-version: 25
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run --programs
+      - run: .ci/run --programs # ./torc test finds them by itself
       - if: matrix.postgresql
         run: |
           micromamba create -y -q -p "$RUNNER_TEMP/postgresql" -c conda-forge postgresql=${{ matrix.postgresql }}

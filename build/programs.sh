@@ -1,0 +1,13 @@
+# Lets tests find the programs that `.ci/run` has installed below .torc/. What the caller has set comes first.
+# shellcheck shell=sh disable=SC2154 # $home is the project's folder
+
+export PATH="$PATH:$home/.torc/programs/bin:$home/.torc/programs-kubernetes/bin"
+
+# Sets a variable to a program below .torc/, if the variable is empty and the program is there.
+offer() {
+    [ -n "$(printenv "$1")" ] || [ ! -x "$home/.torc/$2" ] || export "$1=$home/.torc/$2"
+}
+
+offer TORC_NEWER_REDIS newer-redis/bin/redis-server
+offer TORC_VALKEY valkey/bin/valkey-server
+offer TORC_REDIS_PY redis-py/bin/python
