@@ -38,6 +38,11 @@ managers:
   storage: 1Gi
   storageClass: ""
 
+# Replaces managers and nodes after a change, each only while all others are available: see "Upgrades" in
+# docs/kubernetes.md. It needs a role for these pods. Without it, Kubernetes replaces a pod even if another one is down.
+updater:
+  enabled: true
+
 # One address for clients that know no Redis Cluster. 0: none; clients then use the service of the nodes.
 proxy:
   count: 2

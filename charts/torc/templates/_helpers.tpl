@@ -79,6 +79,18 @@ Is "true" if a job has to make the passwords. That is so where the chart cannot 
 {{- if or (.Values.follow).database (.Values.follow).kafka }}true{{ end }}
 {{- end }}
 
+{{- define "torc.hasUpdater" -}}
+{{- if ne (toString (.Values.updater).enabled) "false" }}true{{ end }}
+{{- end }}
+
+{{- /* How a StatefulSet's pods start and are replaced. The null removes what Kubernetes has set by default. */}}
+{{- define "torc.podManagement" -}}
+podManagementPolicy: Parallel
+{{- if include "torc.hasUpdater" . }}
+updateStrategy: {type: OnDelete, rollingUpdate: null}
+{{- end }}
+{{- end }}
+
 {{- define "torc.size" -}}
 shards={{ int .Values.nodes.shards }} replicas={{ int .Values.nodes.replicas }} pods={{ include "torc.nodes" . }}
 {{- end }}

@@ -149,6 +149,17 @@ volumes:
   {{- end }}
 {{- end }}
 
+{{- /* The volumes of a pod that talks to the API server. Takes $. */}}
+{{- define "torc.accountVolumes" -}}
+- name: account
+  projected:
+    sources:
+      - serviceAccountToken: {path: token, expirationSeconds: 600}
+      - configMap: {name: kube-root-ca.crt}
+- name: tmp
+  emptyDir: {}
+{{- end }}
+
 {{- /* What every container runs, and with which rights. Takes $. */}}
 {{- define "torc.image" -}}
 {{- $image := .Values.image -}}

@@ -27,7 +27,8 @@ spec:
   replicas: {{ .Values.managers.count }}
   # A pod's number is its manager's --id, which begins at 1.
   ordinals: {start: 1}
-  podManagementPolicy: Parallel
+  # All start together, because none gets ready without a majority.
+  {{- include "torc.podManagement" . | nindent 2 }}
   selector:
     matchLabels: {{- $selector | nindent 6 }}
   template:

@@ -23,8 +23,8 @@ metadata: {{- include "torc.metadata" (list . "nodes" $name .Values.nodes) | nin
 spec:
   serviceName: {{ $name }}
   replicas: {{ include "torc.nodes" . }}
-  # All start together, because the cluster begins with all of them. Upgrades still go from one node to the next.
-  podManagementPolicy: Parallel
+  # All start together, because the cluster begins with all of them.
+  {{- include "torc.podManagement" . | nindent 2 }}
   {{- if (.Values.tls).enabled }}
   # Clients reach nodes by name. Their caches must have a new pod's address before the next pod hands over to it.
   minReadySeconds: 30

@@ -73,12 +73,5 @@ spec:
       volumeMounts:
         - {name: account, mountPath: /etc/torc/account, readOnly: true}
         - {name: tmp, mountPath: /tmp}
-  volumes:
-    - name: account
-      projected:
-        sources:
-          - serviceAccountToken: {path: token, expirationSeconds: 600}
-          - configMap: {name: kube-root-ca.crt}
-    - name: tmp
-      emptyDir: {}
+  volumes: {{- include "torc.accountVolumes" . | nindent 4 }}
 {{- end }}

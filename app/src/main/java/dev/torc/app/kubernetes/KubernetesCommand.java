@@ -8,5 +8,5 @@ import picocli.CommandLine.Command;
         name = "kubernetes",
         hidden = true,
         description = "Steps that the pods of Torc's chart run. See docs/kubernetes.md.",
-        subcommands = {PasswordsCommand.class, PrepareCommand.class})
+        subcommands = {PasswordsCommand.class, PrepareCommand.class, UpdateCommand.class})
 public final class KubernetesCommand extends CommandGroup {}

@@ -2,24 +2,13 @@ package dev.torc.app.kubernetes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.torc.console.http.JsonReader;
 import dev.torc.protocol.text.QuotedWords;
-import dev.torc.terminal.Json;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.TerminalCommand;
-import dev.torc.text.TextFile;
-import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -35,7 +24,6 @@ import picocli.CommandLine.Option;
         description = "Add random passwords to a secret that lacks them. Entries that exist are never changed.",
         footer = {"", "The entries are password, cluster-password, and nodes.conf with both as settings."})
 final class PasswordsCommand extends TerminalCommand {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int RANDOM_BYTES = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -55,25 +43,16 @@ final class PasswordsCommand extends TerminalCommand {
 
     @Override
     protected int work() throws InterruptedException {
-        if (!"https".equals(secret.getScheme()) || secret.getHost() == null) {
-            throw terminal.wrongOption("--secret " + secret + " (expected: an address that begins with https://)");
-        }
-        try (HttpClient client = HttpClient.newBuilder()
-                .sslContext(TlsClient.trusting(account.resolve("ca.crt")))
-                .build()) {
-            Map<?, ?> found = send(client, HttpRequest.newBuilder());
-            Map<String, String> added = missing(object(found.get("data")));
+        ApiServer.requireHttps("--secret", secret);
+        try (ApiServer api = new ApiServer(account)) {
+            Map<?, ?> found = api.get(secret);
+            Map<String, String> added = missing(ApiServer.object(found.get("data")));
             if (added.isEmpty()) {
                 terminal.println("The secret has its passwords already.");
             } else {
                 // With the version, the server refuses the change if somebody else has filled the secret meanwhile.
-                String version = String.valueOf(object(found.get("metadata")).get("resourceVersion"));
-                String patch = Json.line(Map.of("metadata", Map.of("resourceVersion", version), "data", added));
-                send(
-                        client,
-                        HttpRequest.newBuilder()
-                                .header("Content-Type", "application/merge-patch+json")
-                                .method("PATCH", BodyPublishers.ofString(patch)));
+                String version = String.valueOf(ApiServer.at(found, "metadata", "resourceVersion"));
+                api.send("PATCH", secret, Map.of("metadata", Map.of("resourceVersion", version), "data", added));
                 terminal.println("The secret has its passwords now.");
             }
             return ExitCode.OK;
@@ -105,20 +84,5 @@ final class PasswordsCommand extends TerminalCommand {
         byte[] bytes = new byte[RANDOM_BYTES];
         RANDOM.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
-    }
-
-    private Map<?, ?> send(HttpClient client, HttpRequest.Builder request) throws IOException, InterruptedException {
-        request.uri(secret)
-                .timeout(PATIENCE)
-                .header("Authorization", "Bearer " + TextFile.password(account.resolve("token")));
-        HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
-        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-            throw new IOException("the API server answers " + response.statusCode() + ": " + response.body());
-        }
-        return object(JsonReader.read(response.body()));
-    }
-
-    private static Map<?, ?> object(@Nullable Object json) {
-        return json instanceof Map<?, ?> members ? members : Map.of();
     }
 }

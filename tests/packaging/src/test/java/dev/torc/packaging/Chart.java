@@ -19,6 +19,9 @@ import org.yaml.snakeyaml.Yaml;
 final class Chart {
     static final Path FOLDER = Commands.ROOT.resolve("charts/torc");
 
+    /** The chart of commit 10c41fa3. */
+    static final Path RELEASED = Commands.ROOT.resolve("tests/packaging/src/test/resources/released-chart");
+
     final Map<String, Map<String, Object>> objects = new TreeMap<>();
 
     Chart(String text) {

@@ -59,6 +59,27 @@ class ChartTest {
     }
 
     @Test
+    void theUpdaterMayTouchOnlyTheManagersAndNodesOfItsRelease() throws Exception {
+        Chart chart = render("managers.count=1,nodes.shards=1");
+
+        assertThat(maps(chart.object("Role shop-torc-updater").get("rules")))
+                .map(rule -> rule.get("resources") + " " + rule.get("resourceNames"))
+                .containsExactly(
+                        "[statefulsets] [shop-torc-managers, shop-torc-nodes]",
+                        "[pods] [shop-torc-managers-1, shop-torc-nodes-0, shop-torc-nodes-1]",
+                        "[pods/eviction] [shop-torc-managers-1, shop-torc-nodes-0, shop-torc-nodes-1]");
+    }
+
+    @Test
+    void withoutTheUpdaterKubernetesReplacesThePods() throws Exception {
+        Chart chart = render("updater.enabled=false");
+
+        assertThat(chart.objects.keySet()).noneMatch(name -> name.endsWith("-updater"));
+        assertThat(map(chart.object(NODES).get("spec"))).doesNotContainKey("updateStrategy");
+        assertThat(map(chart.object(MANAGERS).get("spec"))).doesNotContainKey("updateStrategy");
+    }
+
+    @Test
     void twoRenderingsAreTheSameAndContainNoPassword() throws Exception {
         Chart chart = render(ALL_PARTS);
 
@@ -86,7 +107,7 @@ class ChartTest {
 
     @Test
     void anExistingSecretNeedsNoJobAndNoRights() throws Exception {
-        Chart chart = render("secret=mine");
+        Chart chart = render("secret=mine,updater.enabled=false");
 
         assertThat(chart.objects.keySet()).noneMatch(name -> name.matches("Secret .*|Role.*|.*-passwords.*"));
         assertThat(maps(chart.pod(NODES).get("volumes")))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Programs;
 import dev.torc.terminal.Json;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
@@ -36,7 +37,12 @@ final class ControlPlane implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final HttpClient client;
 
+    /** Skips the test if a program is missing. */
     ControlPlane(Path folder) throws Exception {
+        Programs.requireFromConda("helm", "kubernetes-helm");
+        Programs.requireFromConda("kube-apiserver", "kubernetes-server");
+        Programs.requireFromConda("etcd", "etcd");
+        Programs.require("openssl", "openssl");
         this.folder = folder;
         certificate = folder.resolve("server.crt");
         Commands.run("sh", "-c", """
@@ -81,7 +87,8 @@ final class ControlPlane implements AutoCloseable {
         run("kube-scheduler" + common);
         // Without the controller for nodes, machines that never report count as healthy.
         run("kube-controller-manager" + common + " --root-ca-file=server.crt --controllers=statefulset,deployment,"
-                + "replicaset,job,serviceaccount,root-ca-cert-publisher,persistentvolume-binder,garbagecollector");
+                + "replicaset,job,serviceaccount,root-ca-cert-publisher,persistentvolume-binder,garbagecollector,"
+                + "disruption");
     }
 
     private void run(String line) throws IOException {
@@ -139,6 +146,28 @@ final class ControlPlane implements AutoCloseable {
         call("PATCH", path, new Yaml().dump(object));
     }
 
+    /** Changes an object by a merge patch that is written in YAML. */
+    void patch(String path, String yaml) throws Exception {
+        Map<String, Object> patch = new Yaml().load(yaml);
+        call("PATCH", path, Json.line(patch));
+    }
+
+    void delete(String path) throws Exception {
+        call("DELETE", path, "");
+    }
+
+    /** Starts a workload's pod as a process, with a token of its service account. */
+    Pod play(Chart chart, String workload) throws Exception {
+        String namespace = "/api/v1/namespaces/" + Chart.at(chart.object(workload), "metadata", "namespace");
+        String account = namespace + "/serviceaccounts/" + chart.pod(workload).get("serviceAccountName");
+        Object token = Chart.at(create(account + "/token", "spec: {}"), "status", "token");
+        chart.objects.put("ConfigMap kube-root-ca.crt", get(namespace + "/configmaps/kube-root-ca.crt"));
+        Pod pod =
+                new Pod(Files.createTempDirectory(folder, "pod"), Map.of("kubernetes.default.svc", address), Map.of());
+        Files.writeString(pod.volume("account").resolve("token"), token.toString());
+        return pod.start(chart, workload);
+    }
+
     private Map<String, Object> call(String method, String path, String body) throws Exception {
         HttpResponse<String> response = send(method, path, body);
         assertThat(response.statusCode()).as("%s: %s", path, response.body()).isBetween(200, 299);
@@ -146,9 +175,10 @@ final class ControlPlane implements AutoCloseable {
     }
 
     private HttpResponse<String> send(String method, String path, String body) throws Exception {
+        String patch = path.contains("fieldManager") ? "application/apply-patch+yaml" : "application/merge-patch+json";
         HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + address + path))
                 .header("Authorization", "Bearer " + token)
-                .header("Content-Type", method.equals("PATCH") ? "application/apply-patch+yaml" : "application/json")
+                .header("Content-Type", method.equals("PATCH") ? patch : "application/json")
                 .method(method, BodyPublishers.ofString(body))
                 .timeout(PATIENCE)
                 .build();

@@ -6,15 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.peers.Programs;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,32 +24,18 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 class KubernetesTest {
     private static final String CHART = Chart.FOLDER.toString();
-
-    /** The chart of commit 10c41fa3. */
-    private static final String RELEASED = Commands.ROOT
-            .resolve("tests/packaging/src/test/resources/released-chart")
-            .toString();
+    private static final String RELEASED = Chart.RELEASED.toString();
 
     @TempDir
     static Path folder;
 
+    @AutoClose
     private static ControlPlane cluster;
 
     @BeforeAll
     static void start() throws Exception {
-        Programs.requireFromConda("helm", "kubernetes-helm");
-        Programs.requireFromConda("kube-apiserver", "kubernetes-server");
-        Programs.requireFromConda("etcd", "etcd");
-        Programs.require("openssl", "openssl");
         cluster = new ControlPlane(folder);
         cluster.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     /** The scheduler prefers the large machine, unless it is told to spread the pods. */
@@ -108,7 +92,8 @@ class KubernetesTest {
         assertThat(claims("kept")).isEqualTo(claims);
         assertThat(cluster.list("/apis/rbac.authorization.k8s.io/v1/namespaces/kept/roles"))
                 .as("helm needs no job, and no rights for one")
-                .isEmpty();
+                .map(role -> at(role, "metadata", "name"))
+                .containsExactly("shop-torc-updater");
     }
 
     /** Argo CD applies what {@code helm template} prints, again and again. */
@@ -164,15 +149,8 @@ class KubernetesTest {
                 .until(() -> !cluster.list(
                                 "/api/v1/namespaces/default/pods?labelSelector=job-name%3D" + job.substring(4))
                         .isEmpty());
-        String account =
-                "/api/v1/namespaces/default/serviceaccounts/" + chart.pod(job).get("serviceAccountName");
-        Object token = at(cluster.create(account + "/token", "spec: {}"), "status", "token");
-        chart.objects.put(
-                "ConfigMap kube-root-ca.crt", cluster.get("/api/v1/namespaces/default/configmaps/kube-root-ca.crt"));
-        Path home = Files.createTempDirectory(folder, "job");
-        try (Pod pod = new Pod(home, Map.of("kubernetes.default.svc", cluster.address), Map.of())) {
-            Files.writeString(pod.volume("account").resolve("token"), token.toString());
-            assertThat(pod.start(chart, job).awaitEnd()).as(pod::log).isZero();
+        try (Pod pod = cluster.play(chart, job)) {
+            assertThat(pod.awaitEnd()).as(pod::log).isZero();
             return pod.log();
         }
     }
