@@ -571,8 +571,10 @@ public final class ReplicationNode implements ServerReplication {
     @Override
     public boolean isReady() {
         PrimaryLink current = role.link();
+        ClusterRole inCluster = clusterRole;
+        boolean isOutdated = inCluster != null && inCluster.reads().isOutdated();
         return !restarted.isRecovering() && role.isPrimary()
-                || current != null && !current.isCopying() && current.state() != Link.SYNC;
+                || current != null && !current.isCopying() && current.state() != Link.SYNC && !isOutdated;
     }
 
     @Override

@@ -24,11 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The roles of these servers are decided by a cluster. */
 class ClusterRoleTest {
     private static final class InCluster implements TorcServer.Surroundings {
+        private @Nullable ReplicationNode node;
         private @Nullable ClusterRole role;
 
         @Override
         public ServerReplication replication(TorcServer server) {
-            ReplicationNode node = new ReplicationNode(server, new SocketConnector(server));
+            node = new ReplicationNode(server, new SocketConnector(server));
             role = node.joinCluster();
             return node;
         }
@@ -79,6 +80,25 @@ class ClusterRoleTest {
 
             FollowTest.awaitTrue(role::isLinked);
             assertThat(keyspace.mayDelete()).isFalse();
+        }
+    }
+
+    /** An upgrade takes a primary away only while its replicas are ready. */
+    @Test
+    void aReplicaIsReadyOnlyWhileItAnswersReads() throws IOException {
+        InCluster cluster = new InCluster();
+        try (Node primary = new Node(directory, "primary");
+                Node replica = new Node(directory, "replica", cluster)) {
+            ClusterRole role = Objects.requireNonNull(cluster.role);
+            ServerReplication replication = Objects.requireNonNull(cluster.node);
+            role.follow("127.0.0.1", primary.port, 0);
+            FollowTest.awaitTrue(role::isLinked);
+            long nowNs = replica.server().state().nanoTime();
+
+            role.readUntil(nowNs + TimeUnit.HOURS.toNanos(1), Long.MAX_VALUE / 2);
+            assertThat(replication.isReady()).isTrue();
+            role.readUntil(nowNs, Long.MAX_VALUE / 2);
+            assertThat(replication.isReady()).isFalse();
         }
     }
 

@@ -10,7 +10,7 @@ public interface ServerReplication extends Replication, AutoCloseable {
     /** Called when the files are loaded and clients are served. */
     void start();
 
-    /** Whether reads can be answered. They cannot during a full copy. */
+    /** Whether reads can be answered. They cannot during a full copy, nor by a cluster's replica that is too old. */
     boolean isReady();
 
     /** Ends all links. The event loops still run. */
