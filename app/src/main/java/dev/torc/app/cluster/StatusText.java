@@ -126,7 +126,12 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
     }
 
     private void explain(Shard shard, List<String> lines) {
-        if (report.state(shard) == ShardState.REVIEW) {
+        List<Node> inSync = report.inSync(shard);
+        if (report.state(shard) == ShardState.REVIEW && !inSync.isEmpty()) {
+            lines.add("");
+            lines.add(shard.id() + " is not served. " + inSync.getFirst().address()
+                    + " is in sync, but no manager reaches it. Mend the network between them, and it takes over.");
+        } else if (report.state(shard) == ShardState.REVIEW) {
             lines.add("");
             lines.add(
                     shard.id()

@@ -176,6 +176,14 @@ class StatusTextTest {
     }
 
     @Test
+    void offersNoLossOfDataBesideAReplicaThatIsInSync() {
+        assertThat(text(report(Shard.State.REVIEW, Map.of("b", pulse("b.1", 0, 5_100)))))
+                .contains("1 of 1")
+                .contains("10.0.0.2:6379 is in sync, but no manager reaches it.")
+                .doesNotContain("torc cluster continue", "No running node is known");
+    }
+
+    @Test
     void jsonHasTheSame() {
         String json = Json.indented(new ReportData(report(Shard.State.REVIEW, Map.of("b", pulse("b.2", 0, 3_766))))
                 .status("the \"shop\""));

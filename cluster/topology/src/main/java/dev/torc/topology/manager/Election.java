@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * whatever managers decide is committed by compare-and-set.
  *
  * <p>The active one renews a value each second. Who has seen the same version for the time of a lease takes its place.
+ * So does a manager that reaches the nodes better ({@link Lookout}).
  */
 final class Election {
     private final Coordination coordination;
@@ -50,7 +51,8 @@ final class Election {
         return steadySinceNanos;
     }
 
-    void tick(long now) {
+    /** @param takesOver whether this manager takes the place of an active one that still renews */
+    void tick(long now, boolean takesOver) {
         if (active && now - renewedNanos > timing.leaseNanos()) {
             active = false;
         }
@@ -61,28 +63,28 @@ final class Election {
         if (active) {
             write(now);
         } else {
-            look();
+            look(takesOver);
         }
     }
 
-    private void look() {
+    private void look(boolean takesOver) {
         busy = true;
         coordination.read(Paths.MANAGER, (outcome, found) -> {
             busy = false;
             if (outcome == Outcome.DONE) {
-                found(found, clocks.nanos());
+                found(found, takesOver, clocks.nanos());
             }
         });
     }
 
-    private void found(Coordination.@Nullable Versioned found, long now) {
+    private void found(Coordination.@Nullable Versioned found, boolean takesOver, long now) {
         int there = found == null ? -1 : found.version();
         if (there != version) {
             version = there;
             seenNanos = now;
         }
         boolean isSelf = found != null && Arrays.equals(found.value(), self);
-        if (found == null || isSelf || now - seenNanos >= timing.leaseNanos()) {
+        if (found == null || isSelf || takesOver || now - seenNanos >= timing.leaseNanos()) {
             write(now);
         }
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One of a cluster's managers. The {@link Election} keeps one active; that one watches all shards and nodes, and
- * commits what it decides.
+ * commits what it decides. Each of the others keeps a {@link Lookout}, and takes over if it reaches the nodes better.
  *
  * <p>Each turn collects its decisions in a {@link Draft}. Leases and topology change in one commit, each with the
  * version that the decision was made on, so a decision on old knowledge changes nothing. After a conflict the next
@@ -50,6 +50,10 @@ public final class Manager {
     /** What the active manager knows of the tree; null while another manager is active. */
     private @Nullable View view;
 
+    /** Null while there is a view. */
+    private @Nullable Lookout lookout;
+
+    private boolean reachesMore;
     private long activeNanos;
     private boolean busy;
     private int maxChanges = MAX_CHANGES;
@@ -93,6 +97,7 @@ public final class Manager {
             view.close();
             view = null;
         }
+        closeLookout();
         guards.clear();
         timing = next;
         election = new Election(coordination, clocks, timing, id);
@@ -111,14 +116,15 @@ public final class Manager {
         if (!settings.isLoaded()) {
             return;
         }
-        election.tick(now);
+        election.tick(now, reachesMore);
         if (!election.isActive()) {
             rest(now);
             return;
         }
         activeNanos = now;
         if (view == null) {
-            log.accept("this manager is active");
+            log.accept("this manager is active" + (reachesMore ? ": it reaches nodes that the last one does not" : ""));
+            closeLookout();
             census = new FormatCensus(peers);
             repair = new MachineRepair(timing);
             view = new View(coordination, clocks, timing, log);
@@ -144,6 +150,20 @@ public final class Manager {
             view = null;
             guards.clear();
         }
+        if (view == null) {
+            if (lookout == null) {
+                lookout = new Lookout(coordination, peers, clocks, timing, log);
+            }
+            reachesMore = lookout.tick(now);
+        }
+    }
+
+    private void closeLookout() {
+        if (lookout != null) {
+            lookout.close();
+            lookout = null;
+        }
+        reachesMore = false;
     }
 
     private void work(View view, long now) {

@@ -135,7 +135,7 @@ final class Chaos {
     /** Causes one fault. Most faults end by themselves after a while. */
     void fault() {
         String node = anyNode();
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(17)) {
             case 0, 1 -> killAndRestart(node);
             case 2 -> {
                 world.kill(node);
@@ -151,6 +151,7 @@ final class Chaos {
                 world.coordination.slowDown(SECOND);
                 later(() -> world.coordination.slowDown(0));
             }
+            case 16 -> blindManagers(node);
             case 7 -> jumpClock(node);
             case 8, 9 -> cutLinks(node);
             case 10 -> cutCoordination(node);
@@ -245,6 +246,27 @@ final class Chaos {
         if (all && random.nextBoolean()) {
             cutCoordination(id);
         }
+        later(() -> {
+            world.trace("world", "links are healed");
+            world.network.heal();
+        });
+    }
+
+    /** Cuts each manager from other nodes, for long enough that another one takes over. Often a node ends, too. */
+    private void blindManagers(String victim) {
+        for (SimulatedManager manager : world.managers()) {
+            for (String node : world.nodeIds()) {
+                if (random.nextInt(manager.manager.isActive() ? 2 : 6) == 0) {
+                    world.trace("world", manager.name + " does not reach " + node);
+                    world.network.cut(manager.name, node);
+                    world.network.cut(node, manager.name);
+                }
+            }
+        }
+        if (random.nextBoolean()) {
+            killAndRestart(victim);
+        }
+        world.run(random.nextLong(10 * SECOND));
         later(() -> {
             world.trace("world", "links are healed");
             world.network.heal();

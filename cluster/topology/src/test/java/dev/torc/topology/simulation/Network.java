@@ -31,6 +31,11 @@ final class Network {
         }
     }
 
+    /** Returns whether messages pass in both directions. */
+    boolean joins(String one, String other) {
+        return !isCut(one, other) && !isCut(other, one);
+    }
+
     private boolean isCut(String from, String to) {
         return !cut.isEmpty() && cut.contains(from + ">" + to);
     }
