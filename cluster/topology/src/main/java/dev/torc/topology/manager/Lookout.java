@@ -107,7 +107,10 @@ final class Lookout {
         leases.tick(now);
         List<Lease> stalled = stalled(leases, missedThere, now);
         List<List<String>> ranks = List.of(
-                stalled.stream().flatMap(lease -> lease.inSync().stream()).map(Node::idOf).toList(),
+                stalled.stream()
+                        .flatMap(lease -> lease.inSync().stream())
+                        .map(Node::idOf)
+                        .toList(),
                 stalled.stream().map(Lease::primary).map(Node::idOf).toList(),
                 cluster.shards().stream().map(Shard::primary).toList(),
                 cluster.nodes().stream().map(Node::id).toList());

@@ -114,7 +114,8 @@ class BlindManagerTest {
             }
             String primary = shard(world, SHARD).primary();
             String replica = replicaOf(world, SHARD);
-            boolean isReached = world.managers().stream().anyMatch(manager -> world.network.joins(manager.name, replica));
+            boolean isReached =
+                    world.managers().stream().anyMatch(manager -> world.network.joins(manager.name, replica));
             world.kill(primary);
             world.run(40 * SECOND);
             assertThat(shard(world, SHARD).primary()).isEqualTo(isReached ? replica : primary);
