@@ -56,8 +56,8 @@ final class NodePlace implements Membership {
     }
 
     @Override
-    public boolean hasFailed(String node) {
-        return failed.ids().contains(node);
+    public boolean hasEnded(Node node) {
+        return EndedNodes.hasEnded(node, topology, failed);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +31,19 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
      * How long things may take.
      *
      * @param managersMs how long a new process waits for the managers before it trusts its copy, and a change too
-     * @param nodesMs how long a change waits until each node has it, or is known to have failed
+     * @param nodesMs how long a change waits until each node has it, or is known to have ended
      */
     public record Patience(long managersMs, long nodesMs) {
         public static final Patience DEFAULT = new Patience(5_000, 10_000);
+
+        /** Returns how long a change waits for the nodes if its event loop stands still meanwhile. */
+        long nodesAtOnceMs() {
+            return nodesMs / 10;
+        }
     }
+
+    /** An error that further changes get without a wait, or else a long transaction would stop its loop for long. */
+    private record Unconfirmed(String error, Deadline valid) {}
 
     private static final long TICK_MS = 100;
     private static final long CLOSING_MS = 1_000;
@@ -49,6 +58,10 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     private volatile @Nullable LocalEdition local;
     private volatile @Nullable Following following;
     private volatile @Nullable Thread thread;
+
+    /** The last wait of an event loop that was in vain. */
+    private volatile @Nullable Unconfirmed unconfirmed;
+
     private String lastProblem = "";
 
     /** Lets no client in from now on, until the users are known. */
@@ -127,7 +140,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         Thread.ofVirtual().name("torc-definition").start(() -> {
             String reply = "-ERR internal error";
             try {
-                reply = change(edit, true);
+                reply = make(edit, (followers, made) -> awaitNodes(followers, made, patience.nodesMs()));
             } catch (RuntimeException e) {
                 server.log().error("A change of users or functions failed", e);
             } finally {
@@ -138,10 +151,21 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
 
     @Override
     public String changeAtOnce(Edit edit) {
-        return change(edit, false);
+        return make(edit, (followers, made) -> {
+            Unconfirmed last = unconfirmed;
+            if (last != null && !last.valid.isOver()) {
+                return last.error;
+            }
+            String reply = awaitNodes(followers, made, patience.nodesAtOnceMs());
+            if (reply.startsWith("-")) {
+                unconfirmed = new Unconfirmed(reply, new Deadline(patience.nodesAtOnceMs()));
+            }
+            return reply;
+        });
     }
 
-    private String change(Edit edit, boolean awaitsNodes) {
+    /** @param confirm returns the reply to a change that the managers have */
+    private String make(Edit edit, BiFunction<Followers, Following.Made, String> confirm) {
         Deadline deadline = new Deadline(patience.managersMs());
         String refusal = "-CLUSTERDOWN nothing was changed: this node has not joined its cluster";
         do {
@@ -153,8 +177,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
             try {
                 Following.Made made = managers == null ? null : attempt(managers, edit, deadline);
                 if (managers != null && made != null) {
-                    boolean waits = awaitsNodes && !made.reply().startsWith("-");
-                    return waits ? awaitNodes(managers.followers(), made) : made.reply();
+                    return made.reply().startsWith("-") ? made.reply() : confirm.apply(managers.followers(), made);
                 }
                 refusal = managers == null ? refusal : "-TRYAGAIN nothing was changed: other changes came first";
             } catch (DefinitionTree.UncertainException e) {
@@ -176,8 +199,8 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         }
     }
 
-    private String awaitNodes(Followers followers, Following.Made made) {
-        Deadline deadline = new Deadline(patience.nodesMs());
+    private String awaitNodes(Followers followers, Following.Made made, long ms) {
+        Deadline deadline = new Deadline(ms);
         List<String> nodes =
                 membership.topology().nodes().stream().map(Node::id).toList();
         while (deadline.pause()) {
@@ -186,18 +209,21 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
             } catch (IOException e) {
                 continue; // the managers may be back before the deadline
             }
-            nodes = nodes.stream()
-                    .filter(node ->
-                            !membership.hasFailed(node) && membership.topology().node(node) != null)
-                    .toList();
+            // Asking for a node's end takes time, and one node that may run is reason enough to wait.
+            nodes = nodes.stream().dropWhile(this::isGone).toList();
             if (nodes.isEmpty()) {
                 return made.reply();
             }
         }
         Node first = nodes.isEmpty() ? null : membership.topology().node(nodes.getFirst());
         return "-PARTIAL the managers have the change, but " + nodes.size() + " nodes did not confirm it in time"
-                + (first == null ? "" : ", among them " + first.host() + ":" + first.port())
+                + (first == null ? "" : ", among them " + first.address())
                 + ". It holds there as soon as they reach the managers";
+    }
+
+    private boolean isGone(String id) {
+        Node node = membership.topology().node(id);
+        return node == null || membership.hasEnded(node);
     }
 
     @Override

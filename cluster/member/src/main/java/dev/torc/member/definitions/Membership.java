@@ -1,5 +1,6 @@
 package dev.torc.member.definitions;
 
+import dev.torc.topology.Node;
 import dev.torc.topology.Topology;
 
 /** What this node knows of its place in the cluster. Any thread. */
@@ -7,8 +8,8 @@ public interface Membership {
     /** Returns the topology that the managers have told, or {@link Topology#EMPTY}. */
     Topology topology();
 
-    /** Returns whether the managers have found that a node does not answer. */
-    boolean hasFailed(String node);
+    /** Returns whether a node's process is known to have ended. Silence does not show that. May block for a moment. */
+    boolean hasEnded(Node node);
 
     /** Returns whether this server has loaded its files. */
     boolean isLoaded();

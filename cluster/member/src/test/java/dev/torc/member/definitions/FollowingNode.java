@@ -19,6 +19,7 @@ import dev.torc.settings.Settings;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
+import dev.torc.topology.Node;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -153,8 +154,8 @@ final class FollowingNode implements Membership, ServerCluster {
     }
 
     @Override
-    public boolean hasFailed(String node) {
-        return failed.contains(node);
+    public boolean hasEnded(Node node) {
+        return failed.contains(node.id());
     }
 
     @Override

@@ -154,6 +154,28 @@ class UsersAndFunctionsTest {
     }
 
     @Test
+    void aChangeNamesANodeThatRunsWithoutAnsweringTheManagers() throws Exception {
+        int replica = cluster.members(1).getLast();
+        int port = cluster.clientPorts().get(replica);
+        int primary = primary(0);
+        assertThat(asAdmin(primary, "ACL", "SETUSER", "ann", "on")).isEqualTo("+OK");
+        cluster.node(replica).pause();
+        try (RespConnection admin = connect(primary, "admin")) {
+            await("the managers miss the replica")
+                    .until(() -> say(admin, "CLUSTER NODES")
+                            .lines()
+                            .anyMatch(line -> line.contains(":" + port) && line.contains("fail")));
+            assertThat(say(admin, "ACL DELUSER ann")).startsWith("-PARTIAL").contains(":" + port);
+            admin.expect("MULTI");
+            admin.call("FUNCTION", "LOAD", library("queued", 1));
+            assertThat(say(admin, "EXEC")).startsWith("*1 -PARTIAL");
+        } finally {
+            cluster.node(replica).kill();
+        }
+        assertThat(asAdmin(primary, "FUNCTION", "DELETE", "queued")).isEqualTo("+OK");
+    }
+
+    @Test
     void aSpareHasTheUsersOfItsCluster() throws Exception {
         try (RespConnection stranger = connect(sparePort)) {
             assertThat(say(stranger, "ACL SETUSER guest on >pw ~* +@all")).startsWith("-NOAUTH");

@@ -42,8 +42,8 @@ public interface Definitions {
     void change(Edit edit, Consumer<String> answer);
 
     /**
-     * Makes a change on the calling thread, which holds no partition's lock. Returns the edit's reply or an error when
-     * the managers and this node have the change; the other nodes follow by themselves.
+     * Makes a change on the calling thread, which holds no partition's lock. Returns what {@link #change} would answer,
+     * but waits less for the other nodes.
      */
     String changeAtOnce(Edit edit);
 }
