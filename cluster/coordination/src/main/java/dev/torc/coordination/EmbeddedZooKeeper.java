@@ -230,6 +230,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     }
 
     private final class Peer extends QuorumPeer {
+        private final ElectionLinks election = new ElectionLinks(this);
+
         Peer() throws SaslException {}
 
         // After a failed write, the next file must not follow a torn record, because the next start would not read
@@ -251,6 +253,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         @Override
         public synchronized void start() {
             super.start();
+            election.watch();
             started.complete(this);
         }
 
@@ -267,6 +270,11 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                         }
                     }
                 }
+            }
+            if (state == ServerState.LOOKING) {
+                election.watch();
+            } else {
+                election.rest();
             }
             super.setPeerState(state);
         }

@@ -23,6 +23,12 @@ final class ServerProperties {
      */
     private static final int TICKS_OF_SILENCE = 3;
 
+    /** Longest pause before a server without a leader repeats its vote. ZooKeeper's own grows to a minute. */
+    private static final int VOTE_MILLIS = 400;
+
+    /** Time limit of one attempt to connect for votes. In a longer one, TCP's pauses would grow. */
+    private static final int CONNECT_MILLIS = 1_000;
+
     private static final int MAX_CLIENTS_OF_ONE_HOST = 1_000;
 
     /**
@@ -52,6 +58,8 @@ final class ServerProperties {
         put(properties, "authProvider.x509", ZooKeeperTls.CheckedClients.class.getName());
         put(properties, "preAllocSize", KILOBYTES_AHEAD);
         put(properties, "leaderConnectDelayDuringRetryMs", RETRY_MILLIS);
+        put(properties, "fastleader.maxNotificationInterval", VOTE_MILLIS);
+        put(properties, "cnxTimeout", CONNECT_MILLIS);
         properties.put(
                 "serverCnxnFactory",
                 "org.apache.zookeeper.server." + (tls == null ? "NIOServerCnxnFactory" : "NettyServerCnxnFactory"));

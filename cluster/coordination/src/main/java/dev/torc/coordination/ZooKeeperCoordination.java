@@ -43,7 +43,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperCoordination.class);
     private static final int MAX_KILOBYTES_IN_FLIGHT = 16 * 1024;
     private static final int FIRST_PAUSE_MILLIS = 20;
-    private static final int MAX_PAUSE_MILLIS = 1_000;
+    private static final int MAX_PAUSE_MILLIS = 500;
     private static final double GROWTH = 1.3;
 
     /**
@@ -337,6 +337,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
         int failures = 0;
         long lostNanos = System.nanoTime();
         while (closed.getCount() > 0) {
+            long triedNanos = System.nanoTime();
             if (keepSession(servers.next(), failures)) {
                 failures = 0;
                 lostNanos = System.nanoTime();
@@ -345,7 +346,9 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
             if (problem == null && System.nanoTime() - lostNanos > START_NANOS) {
                 report("ZooKeeper does not answer at " + settings.addresses());
             }
-            pause(Math.min(MAX_PAUSE_MILLIS, (long) (FIRST_PAUSE_MILLIS * Math.pow(GROWTH, failures))));
+            long pauseMillis = Math.min(MAX_PAUSE_MILLIS, (long) (FIRST_PAUSE_MILLIS * Math.pow(GROWTH, failures)));
+            // An attempt that has waited for a silent server counts as the pause.
+            pause(pauseMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - triedNanos));
             failures++;
         }
     }

@@ -9,7 +9,7 @@ import java.net.Socket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Connects as the server's settings say: encrypted with {@code tls-replication}. */
+/** Opens {@linkplain ClientSockets#link links} to other servers, encrypted with {@code tls-replication}. */
 public final class SocketConnector implements Connector {
     private final TorcServer server;
     private @Nullable TlsConfig settings;
@@ -22,7 +22,7 @@ public final class SocketConnector implements Connector {
     @Override
     public Socket connect(String host, int port) throws IOException {
         SSLSocketFactory tls = server.state().settings().tls.replication.isOn() ? sockets() : null;
-        return ClientSockets.connect(host, port, tls, CONNECT_MS, CONNECT_MS);
+        return ClientSockets.link(host, port, tls, CONNECT_MS, CONNECT_MS);
     }
 
     /** Keeps the factory while the settings stay, because it has the last valid files while new ones are written. */

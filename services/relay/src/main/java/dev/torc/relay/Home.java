@@ -20,7 +20,7 @@ record Home(Cluster cluster) {
     }
 
     NodeClient connect(Node node) throws IOException {
-        return cluster.access().connect(node, ANSWER_MS);
+        return cluster.access().link(node, ANSWER_MS);
     }
 
     /** @throws IOException if the cluster is not reached, or is in another region */

@@ -30,6 +30,13 @@ public record KafkaAccess(String brokers, Properties given) {
     private static final int BUFFER_BYTES = 64 << 20;
     private static final String RELAY = "torc-relay";
 
+    /** With Kafka's own limits of 30 s, work would go on only long after a cut of the network has ended. */
+    private static final Map<String, Object> SHORT_WAITS = Map.of(
+            "reconnect.backoff.max.ms", 1_000,
+            "socket.connection.setup.timeout.ms", 2_500,
+            "socket.connection.setup.timeout.max.ms", 5_000,
+            "request.timeout.ms", 10_000);
+
     /** @param file in the form of Java's properties, with the names of Kafka's clients */
     public static KafkaAccess of(String brokers, @Nullable Path file) throws IOException {
         Properties given = file == null ? new Properties() : KafkaProperties.read(file);
@@ -42,7 +49,8 @@ public record KafkaAccess(String brokers, Properties given) {
 
     private Properties with(Map<String, Object> defaults, Map<String, Object> musts) {
         Properties all = new Properties();
-        all.putAll(Map.of("client.id", RELAY, "reconnect.backoff.max.ms", 2_000));
+        all.put("client.id", RELAY);
+        all.putAll(SHORT_WAITS);
         all.put("ssl.engine.factory.class", KafkaTls.class);
         all.putAll(defaults);
         all.putAll(given);
@@ -61,9 +69,7 @@ public record KafkaAccess(String brokers, Properties given) {
      */
     public Admin admin(String client) throws IOException {
         try {
-            return Admin.create(with(
-                    Map.of("client.id", client, "request.timeout.ms", 10_000, "default.api.timeout.ms", 20_000),
-                    Map.of()));
+            return Admin.create(with(Map.of("client.id", client, "default.api.timeout.ms", 20_000), Map.of()));
         } catch (KafkaException e) {
             StringBuilder reasons = new StringBuilder("--kafka or --kafka-config");
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
@@ -94,7 +100,6 @@ public record KafkaAccess(String brokers, Properties given) {
                                 "buffer.memory", BUFFER_BYTES,
                                 "max.block.ms", 20_000,
                                 "metadata.max.age.ms", 10_000,
-                                "request.timeout.ms", 10_000,
                                 "delivery.timeout.ms", 20_000,
                                 "max.request.size", EVENT_BYTES_MAX + 4_096),
                         Map.of("acks", "all", "enable.idempotence", true)),
@@ -115,7 +120,7 @@ public record KafkaAccess(String brokers, Properties given) {
                         "metadata.max.age.ms",
                         10_000,
                         "fetch.max.bytes",
-                        32 << 20,
+                        8 << 20,
                         "max.poll.records",
                         5_000),
                 Map.of("group.id", group, "enable.auto.commit", false, "auto.offset.reset", reset));

@@ -61,9 +61,15 @@ final class FeedSource implements FeedListener {
     }
 
     /** @throws NoFeedException if the server has no feed, or this user may not read it */
-    static void run(SourceServer server, NodeClient client, Copy copy) throws IOException {
+    static void run(SourceServer server, Copy copy) throws IOException {
+        try (NodeClient client = server.link()) {
+            run(server, client, copy);
+        }
+    }
+
+    private static void run(SourceServer server, NodeClient client, Copy copy) throws IOException {
         String position = start(client, copy.position());
-        try (NodeClient link = copy.job().from().access().connect(server.node(), ReplicaLink.SILENCE_MS);
+        try (NodeClient link = server.link();
                 FeedReader feed = FeedReader.open(link, position, FeedReader.DEAD_KEYS);
                 KeyFetch fetch = new KeyFetch(client, false)) {
             if (!feed.slots().equals(SlotSet.of(copy.slots()))) {

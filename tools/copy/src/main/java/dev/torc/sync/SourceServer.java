@@ -81,6 +81,11 @@ final class SourceServer {
         return !node.equals(primary);
     }
 
+    /** Opens a connection to a Torc server that fails soon on a silent network, because the feed can go on later. */
+    NodeClient link() throws IOException {
+        return access.link(node, ReplicaLink.SILENCE_MS);
+    }
+
     /** Opens a connection that can read keys. */
     NodeClient connect() throws IOException {
         NodeClient client = access.connect(node);

@@ -101,7 +101,7 @@ final class SourceSync {
             boolean isTorc = client.info("server").isTorc();
             try {
                 if (isTorc) {
-                    FeedSource.run(server, client, copy);
+                    FeedSource.run(server, copy);
                 } else {
                     replica.run(server, client);
                 }

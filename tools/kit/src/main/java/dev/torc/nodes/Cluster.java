@@ -130,7 +130,7 @@ public final class Cluster {
 
     /** Asks a node by CLUSTER SLOTS. This is the usual {@link Lookup}. */
     public static SlotMap ask(NodeAccess access, Node node) throws IOException {
-        try (NodeClient client = access.connect(node, ANSWER_MS)) {
+        try (NodeClient client = access.link(node, ANSWER_MS)) {
             try {
                 return SlotMap.of(client.call("CLUSTER", "SLOTS"), node);
             } catch (RefusedException e) {

@@ -4,6 +4,7 @@ import dev.torc.protocol.client.RespClient;
 import dev.torc.text.TextFile;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.Node;
+import dev.torc.transport.ClientSockets;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
@@ -136,6 +137,20 @@ public record NodeAccess(
      * @param replyBytesMax memory that one reply may take; a longer one breaks the connection
      */
     public NodeClient connect(Node node, int answerMillis, long replyBytesMax) throws IOException {
+        return open(node, answerMillis, replyBytesMax, false);
+    }
+
+    /**
+     * Opens a connection that fails soon on a silent network, and logs in. It is for work that goes on with a new
+     * connection: see {@link ClientSockets#link}.
+     *
+     * @param answerMillis time limit for each reply
+     */
+    public NodeClient link(Node node, int answerMillis) throws IOException {
+        return open(node, answerMillis, RespClient.REPLY_MAX, true);
+    }
+
+    private NodeClient open(Node node, int answerMillis, long replyBytesMax, boolean isLink) throws IOException {
         boolean encrypted = tls != null && node.tlsPort() != 0;
         if (!encrypted && node.port() == 0) {
             throw new IOException(node.host() + ":" + node.tlsPort()
@@ -147,6 +162,7 @@ public record NodeAccess(
                 encrypted ? tls : null,
                 this,
                 answerMillis,
-                replyBytesMax);
+                replyBytesMax,
+                isLink);
     }
 }

@@ -47,6 +47,7 @@ public final class NodeClient implements AutoCloseable {
      *
      * @param answerMillis time limit for each reply
      * @param replyBytesMax memory that one reply may take
+     * @param isLink whether it is a {@linkplain ClientSockets#link link}
      */
     NodeClient(
             String host,
@@ -54,12 +55,15 @@ public final class NodeClient implements AutoCloseable {
             @Nullable SSLSocketFactory tls,
             NodeAccess login,
             int answerMillis,
-            long replyBytesMax)
+            long replyBytesMax,
+            boolean isLink)
             throws IOException {
         this.address = host + ":" + port;
         Socket socket = null;
         try {
-            socket = ClientSockets.connect(host, port, tls, CONNECT_MS, answerMillis);
+            socket = isLink
+                    ? ClientSockets.link(host, port, tls, CONNECT_MS, answerMillis)
+                    : ClientSockets.connect(host, port, tls, CONNECT_MS, answerMillis);
             client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, replyBytesMax);
             logIn(login);
         } catch (IOException e) {

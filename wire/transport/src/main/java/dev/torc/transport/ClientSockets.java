@@ -5,26 +5,50 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Opens blocking connections for clients. */
 public final class ClientSockets {
+    /** TCP repeats its request for a connection after one second, and then doubles the pause. */
+    private static final int ATTEMPT_MILLIS = 1_500;
+
     private ClientSockets() {}
 
     /**
-     * Connects, with TLS if a factory is given. Small packets are sent at once.
+     * Connects, with TLS if a factory is given. Small packets are sent at once. The connection outlasts a cut of the
+     * network, but then stays silent for up to as long again.
      *
-     * @param silenceMillis time after which a read gives up with a {@link java.net.SocketTimeoutException}; 0 for never
+     * @param connectMillis time after which connecting gives up; 0 for the system's limit
+     * @param silenceMillis time after which a read gives up with a {@link SocketTimeoutException}; 0 for never
      * @throws ConnectException if the address refuses the connection
      */
     public static Socket connect(
             String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis)
             throws IOException {
-        Socket plain = new Socket();
+        return open(host, port, tls, connectMillis, silenceMillis, false);
+    }
+
+    /**
+     * Connects like {@link #connect}, for a caller that connects again after a failure. The connection fails when the
+     * network has been silent for four seconds. So work goes on within about three seconds after a cut of any length.
+     */
+    public static Socket link(
+            String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis)
+            throws IOException {
+        return open(host, port, tls, connectMillis, silenceMillis, true);
+    }
+
+    private static Socket open(
+            String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis, boolean isLink)
+            throws IOException {
+        Socket plain = dial(new InetSocketAddress(host, port), connectMillis);
         try {
-            plain.connect(new InetSocketAddress(host, port), connectMillis);
+            if (isLink) {
+                SilenceLimit.set(plain);
+            }
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(silenceMillis);
             if (tls == null) {
@@ -36,6 +60,22 @@ public final class ClientSockets {
         } catch (IOException | RuntimeException e) {
             plain.close();
             throw e;
+        }
+    }
+
+    /** Makes short attempts until the time is over. */
+    private static Socket dial(InetSocketAddress address, int millis) throws IOException {
+        for (int left = millis; ; left -= ATTEMPT_MILLIS) {
+            Socket socket = new Socket();
+            try {
+                socket.connect(address, Math.min(left, ATTEMPT_MILLIS));
+                return socket;
+            } catch (IOException | RuntimeException e) {
+                socket.close();
+                if (!(e instanceof SocketTimeoutException) || left <= ATTEMPT_MILLIS) {
+                    throw e;
+                }
+            }
         }
     }
 

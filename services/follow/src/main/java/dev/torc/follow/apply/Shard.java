@@ -58,7 +58,7 @@ final class Shard implements AutoCloseable {
 
     /** Connects, and reads the token, the slots and the marks. */
     void open() throws IOException {
-        client = cluster.access().connect(primary, ANSWER_MS);
+        client = cluster.access().link(primary, ANSWER_MS);
         if (isClosed) {
             close();
         }
