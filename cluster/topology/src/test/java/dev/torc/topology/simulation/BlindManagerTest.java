@@ -66,7 +66,8 @@ class BlindManagerTest {
             cut(world, active(world), replica);
             cut(world, standby(world), world.primary(SHARD).id);
             world.primary(SHARD).coordination.cut();
-            world.await("a failover", 15 * SECOND, world.running(replica).replication::leads);
+            // The replica also keeps its promise to the old primary, which still reaches it.
+            world.await("a failover", 17 * SECOND, world.running(replica).replication::leads);
         });
     }
 
