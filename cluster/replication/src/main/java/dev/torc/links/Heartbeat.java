@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *         only in a cluster, from format level 4 on:
  * 32   8  the replica's monotonic time for which the primary vouches
  * 40   8  epoch of the primary's topology
- * 48   8  1 if the primary asks for a promise, else 0
+ * 48   8  number of changes of the cluster's users and functions that the primary knows
+ * 56   8  1 if the primary asks for a promise, else 0
  * </pre>
  */
 public record Heartbeat(
@@ -24,16 +25,17 @@ public record Heartbeat(
         long sentNs,
         @Nullable Reads reads) {
     private static final int BYTES = 32;
-    private static final int BYTES_WITH_READS = 56;
+    private static final int BYTES_WITH_READS = 64;
 
     /**
      * What primary and replica need to answer reads in a cluster.
      *
      * @param vouchedNs every write that was acknowledged before this time of the replica lies before the heartbeat's
      *     position; {@link #NO_TIME} if the primary cannot tell
+     * @param definitions how many changes of the cluster's users and functions the primary knows
      * @param asksForPromise whether the replica shall promise not to lead for a while
      */
-    public record Reads(long vouchedNs, long topologyEpoch, boolean asksForPromise) {
+    public record Reads(long vouchedNs, long topologyEpoch, long definitions, boolean asksForPromise) {
         public static final long NO_TIME = Long.MIN_VALUE;
     }
 
@@ -45,6 +47,7 @@ public record Heartbeat(
         if (reads != null) {
             to.appendLong(reads.vouchedNs);
             to.appendLong(reads.topologyEpoch);
+            to.appendLong(reads.definitions);
             to.appendLong(reads.asksForPromise ? 1 : 0);
         }
     }
@@ -58,7 +61,11 @@ public record Heartbeat(
         MemoryRange body = new MemoryRange().set(address, length);
         Reads reads = length == BYTES
                 ? null
-                : new Reads(body.getLong(address + 32), body.getLong(address + 40), body.getLong(address + 48) != 0);
+                : new Reads(
+                        body.getLong(address + 32),
+                        body.getLong(address + 40),
+                        body.getLong(address + 48),
+                        body.getLong(address + 56) != 0);
         return new Heartbeat(
                 body.getLong(address),
                 body.getLong(address + 8),

@@ -2,10 +2,10 @@ package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
-import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.links.Heartbeat;
+import dev.torc.links.Knowledge;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.replication.replica.Target;
 import dev.torc.settings.BooleanSetting;
@@ -163,9 +163,10 @@ final class ReadGate {
      */
     Heartbeat.Reads vouchFor(long replicasNs) {
         Cluster cluster = server.cluster();
-        ClusterView view = cluster == null ? null : cluster.view();
-        boolean vouches = leads(server.wallMs()) && (view == null || !view.hasFrozen());
-        return new Heartbeat.Reads(
-                vouches ? replicasNs : Heartbeat.Reads.NO_TIME, view == null ? 0 : view.epoch(), asksForPromises);
+        boolean vouches =
+                leads(server.wallMs()) && (cluster == null || !cluster.view().hasFrozen());
+        Knowledge known = Knowledge.of(server);
+        long vouchedNs = vouches ? replicasNs : Heartbeat.Reads.NO_TIME;
+        return new Heartbeat.Reads(vouchedNs, known.topologyEpoch(), known.definitions(), asksForPromises);
     }
 }

@@ -61,11 +61,12 @@ class MessagesTest {
 
     @Test
     void aHeartbeatInAClusterHasAPartAboutReads() throws IOException {
-        Heartbeat.Reads reads = new Heartbeat.Reads(-9, 12, true);
+        Heartbeat.Reads reads = new Heartbeat.Reads(-9, 12, 3, true);
         byte[] message = heartbeat(reads);
 
         assertThat(HexFormat.of().formatHex(message))
-                .endsWith("fbffffffffffffff" + "f7ffffffffffffff" + "0c00000000000000" + "0100000000000000");
+                .endsWith("fbffffffffffffff" + "f7ffffffffffffff" + "0c00000000000000" + "0300000000000000"
+                        + "0100000000000000");
         try (Inbox inbox = new Inbox(new ByteArrayInputStream(message), pages)) {
             inbox.next();
             assertThat(Heartbeat.read(inbox.body(), inbox.length()).reads()).isEqualTo(reads);

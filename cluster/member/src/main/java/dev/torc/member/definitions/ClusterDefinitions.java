@@ -164,6 +164,12 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         });
     }
 
+    @Override
+    public long changeCount() {
+        LocalEdition edition = local;
+        return edition == null ? 0 : edition.shown().head().count();
+    }
+
     /** @param confirm returns the reply to a change that the managers have */
     private String make(Edit edit, BiFunction<Followers, Following.Made, String> confirm) {
         Deadline deadline = new Deadline(patience.managersMs());

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The definitions that this node's clients see. They are the managers' if those are complete. Otherwise they are the
- * copy on the disk, and without a copy the shard's notes. Not thread-safe.
+ * copy on the disk, and without a copy the shard's notes. Other threads may only call {@link #shown}.
  */
 final class LocalEdition {
     private final ServerState server;
     private final StoredEdition file;
     private final DefinitionNotes notes;
     private final @Nullable Edition copy;
-    private Edition shown = Edition.NONE;
+    private volatile Edition shown = Edition.NONE;
     private @Nullable List<Notes.Note> shownNotes;
 
     LocalEdition(ServerState server, Path directory) {

@@ -1,7 +1,6 @@
 package dev.torc.replication.replica;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.call.environment.Replication.Primary;
 import dev.torc.journal.BadFrameException;
@@ -10,6 +9,7 @@ import dev.torc.links.Connector;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.Heartbeat;
 import dev.torc.links.Inbox;
+import dev.torc.links.Knowledge;
 import dev.torc.links.LinkException;
 import dev.torc.links.Login;
 import dev.torc.links.MessageType;
@@ -407,8 +407,7 @@ public final class PrimaryLink {
     private void heartbeat(Heartbeat beat) {
         long nowNs = server.nanoTime();
         lag.heartbeat(beat, applied(), !data.isPartial());
-        Cluster cluster = server.cluster();
-        vouchers.heartbeat(beat, cluster == null ? 0 : cluster.view().epoch(), nowNs);
+        vouchers.heartbeat(beat, Knowledge.of(server), nowNs);
         Heartbeat.Reads reads = beat.reads();
         reportsClock = reads != null;
         if (reads != null && reads.asksForPromise() && promises.give(nowNs)) {

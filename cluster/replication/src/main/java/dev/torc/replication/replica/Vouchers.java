@@ -1,6 +1,7 @@
 package dev.torc.replication.replica;
 
 import dev.torc.links.Heartbeat;
+import dev.torc.links.Knowledge;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +26,14 @@ public final class Vouchers {
     private final Deque<Voucher> waiting = new ArrayDeque<>();
     private volatile @Nullable Voucher reached;
 
-    /** @param topologyEpoch the topology that this server knows */
-    void heartbeat(Heartbeat beat, long topologyEpoch, long nowNs) {
+    /** Takes a heartbeat's voucher, unless this server has older users than its primary. */
+    void heartbeat(Heartbeat beat, Knowledge own, long nowNs) {
         Heartbeat.Reads reads = beat.reads();
         if (reads == null) { // an older primary does not vouch, so its heartbeat has to do
-            add(new Voucher(beat.position(), nowNs, topologyEpoch));
-        } else if (reads.vouchedNs() != Heartbeat.Reads.NO_TIME && reads.vouchedNs() <= nowNs) {
+            add(new Voucher(beat.position(), nowNs, own.topologyEpoch()));
+        } else if (reads.vouchedNs() != Heartbeat.Reads.NO_TIME
+                && reads.vouchedNs() <= nowNs
+                && reads.definitions() <= own.definitions()) {
             add(new Voucher(beat.position(), reads.vouchedNs(), reads.topologyEpoch()));
         }
     }

@@ -113,6 +113,22 @@ class OldValuesTest {
     }
 
     @Test
+    void aReplicaThatMissesTheDeletionOfAUserGivesItNoData() throws Exception {
+        awaitReply(primary, "OK", "ACL", "SETUSER", "bob", "on", "nopass", "~*", "+@all");
+        try (RespConnection bob = cluster.connect(replica)) {
+            bob.expect("AUTH", "bob", "any");
+            bob.expect("READONLY");
+            cut(nodeName(replica), MANAGER);
+            try (RespConnection admin =
+                    new RespConnection(TestCluster.HOST, cluster.clientPorts().get(primary), 60_000)) {
+                assertThat(admin.call("ACL", "DELUSER", "bob").text()).startsWith("PARTIAL ");
+            }
+
+            assertThat(bob.call("GET", "k").text()).startsWith("MOVED ");
+        }
+    }
+
+    @Test
     void bothAnswerWhileTheManagersAreAway() throws Exception {
         cut(nodeName(primary), MANAGER);
         cut(nodeName(replica), MANAGER);

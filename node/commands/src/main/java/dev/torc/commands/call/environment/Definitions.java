@@ -46,4 +46,9 @@ public interface Definitions {
      * but waits less for the other nodes.
      */
     String changeAtOnce(Edit edit);
+
+    /** Returns how many changes the definitions have had that this node's clients see. */
+    default long changeCount() {
+        return 0;
+    }
 }
