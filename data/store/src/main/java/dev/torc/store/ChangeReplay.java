@@ -100,7 +100,10 @@ public final class ChangeReplay {
                 patterns.wasMissing(db, key);
             }
         }
-        long extension = change.extension();
+        if (hasEndedOnlyHere(partition, key, change)) {
+            return;
+        }
+        long extension = partition.extensions().checked(change.extension());
         long covering = partition.tags().ending(extension);
         if (covering == 0) {
             applyToKey(partition, key, change, extension, nowMs);
@@ -112,6 +115,17 @@ public final class ChangeReplay {
             retagged.retag(covering);
             applyToKey(partition, key, change, retagged.write(living.address()), nowMs);
         }
+    }
+
+    /**
+     * Returns whether a change builds on a value that is missing here, because an invalidation holds that a wrong
+     * number made useless at the origin.
+     */
+    private static boolean hasEndedOnlyHere(Partition partition, Key key, Change change) {
+        return partition.keyspace.invalidations().mayEndMoreThanOrigin()
+                && (change.effect() == Change.Effect.EDIT || change.effect() == Change.Effect.SET_RANGE)
+                && change.sizeBefore() >= 0
+                && partition.find(partition.keyspace.inner(change.db()), key, NO_EXPIRY, Partition.Access.PEEK) == 0;
     }
 
     private static void applyToKey(Partition partition, Key key, Change change, long extension, long nowMs) {

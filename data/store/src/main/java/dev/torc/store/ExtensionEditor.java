@@ -1,5 +1,8 @@
 package dev.torc.store;
 
+import dev.torc.memory.NativeBuffer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Changes the {@link Extension} of records: the tags, number and mark of a value.
  *
@@ -10,6 +13,9 @@ public final class ExtensionEditor {
     private final Partition partition;
     private boolean isRepeating;
 
+    /** Holds the result of {@link #checked}. Made when the first wrong number comes. */
+    private @Nullable NativeBuffer corrected;
+
     ExtensionEditor(Partition partition) {
         this.partition = partition;
     }
@@ -18,9 +24,10 @@ public final class ExtensionEditor {
      * Replaces a key's {@link Extension}.
      *
      * @param record result of {@link Partition#find}, not 0
-     * @param extension address of the extension's bytes, which must not lie in the record; 0 for none
+     * @param given address of the extension's bytes, which must not lie in the record; 0 for none
      */
-    public void set(int db, Key key, long record, long extension) {
+    public void set(int db, Key key, long record, long given) {
+        long extension = checked(given);
         extend(db, key, record, extension);
         partition.reporter.setExtension(db, key, extension);
         deleteIfInvalidated(db, key, extension);
@@ -59,6 +66,22 @@ public final class ExtensionEditor {
         Record.removeExtension(target);
         Record.extend(target, Record.layout(target), extension);
         return target;
+    }
+
+    /**
+     * Returns an extension that may be stored: the same one, or a copy with the number 0 in place of a
+     * {@linkplain Invalidations wrong one}. The copy is valid until the next wrong number comes.
+     */
+    long checked(long extension) {
+        if (extension == 0 || !partition.keyspace.invalidations().refusesNumberOf(extension)) {
+            return extension;
+        }
+        if (corrected == null) {
+            corrected = NativeBuffer.automatic(Extension.BYTES_MAX);
+        }
+        Extension oldest = new Extension().read(extension);
+        oldest.retag(0);
+        return oldest.write(corrected.address());
     }
 
     /** Says whether changes come from another server's journal, which has all invalidations in their order. */

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * {@link #saw} learns numbers from elsewhere. So invalidations need not be saved or copied: dead entries are left out
  * of every copy, and live ones get higher numbers than all invalidations before.
  *
+ * <p><b>A wrong number</b> is negative, or beyond the {@link Horizon}. Earlier versions have learnt and stored such
+ * numbers. It is never learnt here, and its replacement errs towards a miss: an entry counts as older than all
+ * invalidations, and an invalidation as later than all entries.
+ *
  * <p><b>Three tables</b> lie outside the Java heap and count as data. None has a ceiling at which entries end.
  *
  * <pre>
@@ -43,6 +47,7 @@ public final class Invalidations {
     public record Replicated(KeyFilter keys, LongSupplier lateMs) {}
 
     private final Keyspace keyspace;
+    private final Horizon horizon;
     private final TagMemory memory;
     private final UsedTags used;
     private final RecentTags recent;
@@ -52,15 +57,20 @@ public final class Invalidations {
     private final AtomicLong last = new AtomicLong();
     private final AtomicLong voidedLeases = new AtomicLong();
     private final AtomicLong refusedValues = new AtomicLong();
+    private final AtomicLong replacedNumbers = new AtomicLong();
     private volatile @Nullable Replicated replicated;
 
     /** The {@link #last} number when all data was replaced. */
     private volatile long clearedAt;
 
+    /** Whether an entry had a wrong number, so that its origin may keep it longer than this keyspace. */
+    private volatile boolean hadWrongEntry;
+
     /** Whether a restart or a failover may have lost invalidations that other regions have heard. */
     private volatile boolean mayBeBehind = true;
 
-    Invalidations(Keyspace keyspace) {
+    Invalidations(Keyspace keyspace, Horizon horizon) {
+        this.horizon = horizon;
         this.keyspace = keyspace;
         this.memory = new TagMemory(keyspace.pages(), keyspace.memory());
         this.used = new UsedTags(memory);
@@ -95,6 +105,7 @@ public final class Invalidations {
                 recent.dropped(),
                 voidedLeases.get(),
                 refusedValues.get(),
+                replacedNumbers.get(),
                 keyspace.memory().tagBytes());
     }
 
@@ -105,11 +116,77 @@ public final class Invalidations {
         return last.get();
     }
 
-    /** Learns a number from elsewhere. Entries that get tags from now on outlive invalidations with that number. */
-    public void saw(long number) {
+    /**
+     * Learns a number from elsewhere. Entries that get tags from now on outlive invalidations with that number.
+     *
+     * @return false if the number is wrong, and was not learnt
+     */
+    public boolean saw(long number) {
+        if (isWrong(number)) {
+            return false;
+        }
+        raise(number);
+        return true;
+    }
+
+    /** Learns a number that was made or checked here. */
+    void raise(long number) {
         if (number > last.get()) {
             last.accumulateAndGet(number, Math::max);
         }
+    }
+
+    private boolean isWrong(long number) {
+        return number < 0 || number > last.get() && horizon.isBefore(number >>> COUNT_BITS);
+    }
+
+    /** Returns the number with which another server's invalidation is applied. */
+    long checked(long number) {
+        return isWrong(number) ? replaced(last.get() + 1) : number;
+    }
+
+    /** Returns the number that a note gets. One that tells of an invalidation gets the present for a wrong time. */
+    long checkedNote(String text, long number) {
+        if (text.equals(Notes.PAST_TAGS)) {
+            return isWrong(number) ? replaced(next(horizon.nowMs())) : number;
+        }
+        boolean isPattern = text.startsWith(Notes.MATCH) || text.startsWith(Notes.PAST_MATCH);
+        return isPattern && horizon.isBefore(number) ? replaced(horizon.nowMs()) : number;
+    }
+
+    /** Returns whether an extension's number is wrong. Counts it if so: the caller replaces it. */
+    boolean refusesNumberOf(long extension) {
+        if (!Extension.hasTags(extension) || !isWrong(Extension.tagged(extension))) {
+            return false;
+        }
+        hadWrongEntry = true;
+        replacedNumbers.incrementAndGet();
+        return true;
+    }
+
+    /** Returns whether keys may have ended here that live at their origin, because they had wrong numbers there. */
+    boolean mayEndMoreThanOrigin() {
+        return hadWrongEntry && invalidator.hits() > 0;
+    }
+
+    /**
+     * Gives a client's entry the last number if its own is negative or in the future. So no client moves the numbers.
+     *
+     * @return whether the extension has changed
+     */
+    public boolean adopt(Extension restored, long nowMs) {
+        long number = restored.tagged();
+        boolean isKept =
+                restored.tagCount() == 0 || number >= 0 && (number <= last.get() || number >>> COUNT_BITS <= nowMs);
+        if (!isKept) {
+            restored.retag(replaced(last.get()));
+        }
+        return !isKept;
+    }
+
+    private long replaced(long by) {
+        replacedNumbers.incrementAndGet();
+        return by;
     }
 
     void mayBeBehind() {
@@ -122,7 +199,7 @@ public final class Invalidations {
      */
     public void catchUp(long nowMs) {
         if (mayBeBehind) {
-            saw((nowMs << COUNT_BITS) - 1);
+            raise((nowMs << COUNT_BITS) - 1);
             mayBeBehind = false;
         }
     }
@@ -177,7 +254,7 @@ public final class Invalidations {
         Runnable run = () -> invalidator.run(
                 i -> InvalidatedTags.tag(effect, i),
                 InvalidatedTags.count(effect),
-                Math.max(1, effect.number()),
+                Math.max(1, checked(effect.number())),
                 InvalidatedTags.reach(effect),
                 isLocked ? TagReach.ALL : 0,
                 effect.cause(),

@@ -52,10 +52,12 @@ final class Invalidator {
 
     /** Repeats an earlier version's effect that ends all tagged entries. All partitions are locked. */
     void endAll(Change effect) {
-        invalidations.saw(effect.number());
+        long number = invalidations.checked(effect.number());
+        invalidations.raise(number);
+        hits.incrementAndGet();
         invalidations.sweeps().hit();
         for (int p = 0; p < keyspace.partitions(); p++) {
-            keyspace.partition(p).tags().dead().addAll(effect.number());
+            keyspace.partition(p).tags().dead().addAll(number);
         }
         keyspace.partition(0).reporter.invalidatedWithin(TagReach.ALL);
         ChangeSink sink = keyspace.sink();
@@ -67,11 +69,12 @@ final class Invalidator {
     /**
      * Invalidates tags.
      *
-     * @param number the number that they have from elsewhere, or 0 for a new one
+     * @param told the number that they have from elsewhere, or 0 for a new one
      * @param within the reach to which the invalidation is limited
      * @param held the areas whose locks the caller holds
      */
-    void run(IntToLongFunction all, int total, long number, int within, int held, Cause cause, long nowMs) {
+    void run(IntToLongFunction all, int total, long told, int within, int held, Cause cause, long nowMs) {
+        long number = told == 0 ? 0 : invalidations.checked(told);
         invalidations.noteNeeds(nowMs);
         for (int first = 0; first < total; first += BATCH) {
             count = Math.min(BATCH, total - first);
@@ -89,7 +92,7 @@ final class Invalidator {
             lock(taken);
             try {
                 long number = given != 0 ? given : invalidations.next(nowMs);
-                invalidations.saw(number);
+                invalidations.raise(number);
                 int reach = lookUp(number, within);
                 if ((TagReach.areas(reach) & ~(areas | held)) == 0) {
                     end(number, reach);

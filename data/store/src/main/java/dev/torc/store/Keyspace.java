@@ -35,7 +35,8 @@ public final class Keyspace {
     private final KeyspaceWalks walks;
     private final CurveSampler curve;
     private final Invalidations invalidations;
-    private final UniqueNumbers uniqueNumbers = new UniqueNumbers();
+    private final Horizon horizon = new Horizon();
+    private final UniqueNumbers uniqueNumbers = new UniqueNumbers(horizon);
     private final Notes notes = new Notes();
     private volatile @Nullable WaitingPatterns patterns;
     private volatile LongWait longWait = LongWait.NOBODY;
@@ -72,7 +73,7 @@ public final class Keyspace {
         this.hasher = new Hasher(random.getAsLong());
         this.partitions = new Partition[partitions];
         this.memory = new KeyspaceMemory(this, this.partitions);
-        this.invalidations = new Invalidations(this);
+        this.invalidations = new Invalidations(this, horizon);
         this.walks = new KeyspaceWalks(this);
         this.curve = new CurveSampler(new StoreFigures(this), pages, nowMs);
         for (int i = 0; i < partitions; i++) {
@@ -149,6 +150,15 @@ public final class Keyspace {
 
     public UniqueNumbers uniqueNumbers() {
         return uniqueNumbers;
+    }
+
+    /**
+     * Sets the clock against which numbers from elsewhere are checked. Tools that only pass entries on set none.
+     *
+     * @param wallMs returns Unix milliseconds, on any thread
+     */
+    public void clock(LongSupplier wallMs) {
+        horizon.clock(wallMs);
     }
 
     /** Returns the object that invalidates tags. */
@@ -378,7 +388,8 @@ public final class Keyspace {
     }
 
     /** Like the other method of this name. Relays tell other regions only of the notes that a command has caused. */
-    public boolean note(int db, String text, long number, Cause cause) {
+    public boolean note(int db, String text, long told, Cause cause) {
+        long number = invalidations.checkedNote(text, told);
         boolean isNewPattern = text.startsWith(Notes.MATCH) && number != 0 && notes.numberOf(db, text) != number;
         if (!notes.put(db, text, number)) {
             return false;

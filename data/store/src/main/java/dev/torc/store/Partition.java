@@ -374,8 +374,9 @@ public final class Partition extends PartitionLock {
             long expireAtMs,
             long extension,
             long nowMs) {
-        store(db, key, type, encoding, value, valueLength, expireAtMs, extension, nowMs);
-        extensions.deleteIfInvalidated(db, key, extension);
+        long checked = extensions.checked(extension);
+        store(db, key, type, encoding, value, valueLength, expireAtMs, checked, nowMs);
+        extensions.deleteIfInvalidated(db, key, checked);
     }
 
     private long store(
@@ -421,8 +422,9 @@ public final class Partition extends PartitionLock {
             setExtended(db, key, type, encoding, base, length, expireAtMs, extension, nowMs);
             return;
         }
-        largeWriter.copy(db, key, type, encoding, value, expireAtMs, extension, nowMs);
-        extensions.deleteIfInvalidated(db, key, extension);
+        long checked = extensions.checked(extension);
+        largeWriter.copy(db, key, type, encoding, value, expireAtMs, checked, nowMs);
+        extensions.deleteIfInvalidated(db, key, checked);
     }
 
     /**

@@ -10,6 +10,7 @@ package dev.torc.store;
  * @param dropped invalidated tags that were dropped early for lack of memory
  * @param voidedLeases leases whose value was refused only because of that
  * @param refusedValues values of other regions that were dropped only because of that
+ * @param replacedNumbers wrong numbers of invalidations that came with entries or from other servers
  * @param bytes memory of all tables of tags
  */
 public record TagFigures(
@@ -20,4 +21,5 @@ public record TagFigures(
         long dropped,
         long voidedLeases,
         long refusedValues,
+        long replacedNumbers,
         long bytes) {}

@@ -8,10 +8,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * thread may use the object.
  */
 public final class UniqueNumbers {
-    /** The numbers count microseconds, and reach this in the year 2112. */
-    private static final long CLOCK_MAX = 1L << 52;
+    private final Horizon horizon;
 
+    /** The numbers count microseconds. */
     private final AtomicLong last = new AtomicLong();
+
+    UniqueNumbers(Horizon horizon) {
+        this.horizon = horizon;
+    }
 
     public long next(long nowMs) {
         return last.updateAndGet(before -> Math.max(before + 1, nowMs * 1000));
@@ -22,9 +26,9 @@ public final class UniqueNumbers {
         return Long.compareUnsigned(unique, Math.max(last.get(), nowMs * 1000)) <= 0;
     }
 
-    /** Learns the number of an entry. A number that a client has chosen far beyond all clocks is ignored. */
+    /** Learns the number of an entry. A number that a client has chosen beyond the {@link Horizon} is ignored. */
     void saw(long unique) {
-        if (unique > last.getPlain() && unique < CLOCK_MAX) {
+        if (unique > last.getPlain() && !horizon.isBefore(unique / 1000)) {
             last.accumulateAndGet(unique, Math::max);
         }
     }

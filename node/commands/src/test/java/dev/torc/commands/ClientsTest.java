@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Clients;
+import dev.torc.commands.call.client.Shortages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
@@ -11,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLogger;
 
 final class ClientsTest {
     private static final int ROUNDS = 2_000;
@@ -20,7 +22,7 @@ final class ClientsTest {
     void ofLoopsThatAcceptAtATimeOneGetsTheLastPlace() throws Exception {
         try (ExecutorService loops = Executors.newFixedThreadPool(LOOPS)) {
             for (int round = 0; round < ROUNDS; round++) {
-                Clients clients = new Clients();
+                Clients clients = new Clients(new Shortages(NOPLogger.NOP_LOGGER, () -> 0));
                 CyclicBarrier together = new CyclicBarrier(LOOPS);
                 List<Future<Boolean>> added = new ArrayList<>();
                 for (int i = 0; i < LOOPS; i++) {

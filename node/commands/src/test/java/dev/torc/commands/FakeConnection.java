@@ -7,6 +7,8 @@ import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Push;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A connection without a network, which remembers what commands did with it. */
@@ -16,11 +18,27 @@ public final class FakeConnection implements ClientConnection {
     /** All connections belong to one event loop, which delivers at once. */
     private static final Mailbox MAILBOX = new Mailbox(Runnable::run, () -> true, new MailBudget());
 
-    private final String remoteAddress = "127.0.0.1:" + PORTS.getAndIncrement();
+    private final String remoteAddress;
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final StringBuilder pushed = new StringBuilder();
     private final ArenaPool memory = new ArenaPool();
     private boolean killed;
     private boolean resumed;
+
+    public FakeConnection() {
+        this("127.0.0.1");
+    }
+
+    public FakeConnection(String host) {
+        remoteAddress = host + ":" + PORTS.getAndIncrement();
+    }
+
+    /** Runs what waits for the connection's event loop, as the loop does between two turns. */
+    public void runTasks() {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
 
     /** Returns everything that was pushed, as Latin-1. */
     public String pushed() {
@@ -133,7 +151,7 @@ public final class FakeConnection implements ClientConnection {
 
     @Override
     public void onLoop(Runnable task) {
-        task.run();
+        tasks.add(task);
     }
 
     @Override

@@ -4,6 +4,8 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Clients;
 import dev.torc.commands.call.client.MailBudget;
 import dev.torc.commands.call.client.Pause;
+import dev.torc.commands.call.client.Shortage;
+import dev.torc.commands.call.client.Shortages;
 import dev.torc.commands.call.client.WaitingClients;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Persistence;
@@ -52,7 +54,7 @@ public final class ServerState {
     private final Settings settings;
     private final World world;
     private final Logger log;
-    private final Clients clients = new Clients();
+    private final Clients clients;
     private final MailBudget mail = new MailBudget();
     private final Pause pause = new Pause();
     private final WaitingClients waitingForRoom = new WaitingClients();
@@ -73,6 +75,9 @@ public final class ServerState {
         this.world = world;
         this.log = log;
         this.random = world::random;
+        this.clients = new Clients(new Shortages(log, world::wallMs));
+        mail.whenFull(() -> clients.shortages().count(Shortage.REJECTED_MESSAGES));
+        keyspace.clock(world::wallMs);
     }
 
     public Keyspace keyspace() {

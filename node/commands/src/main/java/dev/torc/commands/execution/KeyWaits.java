@@ -7,6 +7,7 @@ import dev.torc.commands.call.KeyWaiting;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Holder;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
@@ -18,6 +19,7 @@ import dev.torc.commands.feature.interest.LockSet;
 import dev.torc.commands.feature.interest.Outcome;
 import dev.torc.commands.feature.interest.ValueLoader;
 import dev.torc.commands.feature.interest.WaitQueue;
+import dev.torc.commands.feature.share.FairShare;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
@@ -42,7 +44,7 @@ public final class KeyWaits implements KeyWaiting {
     private final ServerState server;
 
     /** Limits the heap memory for keys that clients wait for. */
-    private final HeapShare share;
+    private final FairShare share;
 
     private final Call call;
     private final Execution execution;
@@ -76,21 +78,23 @@ public final class KeyWaits implements KeyWaiting {
         for (int i = firstKey; i < firstKey + keys; i++) {
             heapBytes += HeapShare.bytesOf(call.length(i));
         }
-        if (!share.take(heapBytes)) {
+        FairShare.Claim claim = share.claim(
+                Holder.of(client), () -> client.connection().onLoop(() -> BlockedCommand.endIfLost(client)));
+        if (!claim.take(heapBytes)) {
             call.reply().error(Errors.TOO_MANY_AWAITED);
             return;
         }
         long request = KeptRequest.copy(client.connection().memory(), call, call.spec());
         if (request == 0) {
-            share.give(heapBytes);
+            claim.keep(0);
             call.reply().error(Errors.NO_ROOM_TO_WAIT);
             return;
         }
         long timeoutNs = timeoutMs == 0 || timeoutMs > NEVER_NS / NS_PER_MS ? NEVER_NS : timeoutMs * NS_PER_MS;
         LockSet locks = execution.locksOfKeys();
         long deadlineNs = server.nanoTime() + timeoutNs;
-        BlockedCommand command = new BlockedCommand(
-                call, waiter, type, request, heapBytes, locks, deadlineNs, BlockedClients.of(server));
+        BlockedCommand command =
+                new BlockedCommand(call, waiter, type, request, claim, locks, deadlineNs, BlockedClients.of(server));
         for (int i = firstKey; i < firstKey + keys; i++) {
             Key key = call.key(i);
             Partition partition = call.partition(key);
@@ -258,6 +262,5 @@ public final class KeyWaits implements KeyWaiting {
         byDeadline.remove(command);
         timed.remove(command);
         command.close();
-        share.give(command.heapBytes);
     }
 }

@@ -1,7 +1,9 @@
 package dev.torc.server.admin;
 
+import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.feature.server.info.InfoText;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Maps INFO's fields to the names of redis_exporter, so that its dashboards and alerts work. */
 final class InfoMetrics {
@@ -174,7 +176,13 @@ final class InfoMetrics {
             counter("tags_dropped_early", "tags_dropped_early_total", "Invalidated tags forgotten for lack of memory"),
             counter("tag_voided_leases", "tag_voided_leases_total", "Leases void because tags were forgotten"),
             counter("tag_refused_values", "tag_refused_values_total", "Replicated values dropped for doubtful tags"),
+            counter("tag_numbers_replaced", "tag_numbers_replaced_total", "Wrong numbers of invalidations replaced"),
+            counter("evicted_scripts", "evicted_scripts_total", "Scripts forgotten to make room for others"),
             gauge("tag_memory", "tag_memory_bytes", "Bytes of the tables of tags"));
+
+    private static final List<Field> SHORTAGES = Stream.of(Shortage.values())
+            .map(shortage -> counter(shortage.field(), shortage.field() + "_total", shortage.description()))
+            .toList();
 
     private InfoMetrics() {}
 
@@ -189,6 +197,7 @@ final class InfoMetrics {
     static void write(InfoText info, Exposition out) {
         write("redis_", FIELDS, info, out);
         write("torc_", OWN_FIELDS, info, out);
+        write("torc_", SHORTAGES, info, out);
     }
 
     private static void write(String prefix, List<Field> fields, InfoText info, Exposition out) {

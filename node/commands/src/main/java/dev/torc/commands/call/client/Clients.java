@@ -13,6 +13,17 @@ public final class Clients {
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong evicted = new AtomicLong();
 
+    private final Shortages shortages;
+
+    public Clients(Shortages shortages) {
+        this.shortages = shortages;
+    }
+
+    /** Returns how often clients had to give way to others. */
+    public Shortages shortages() {
+        return shortages;
+    }
+
     /** Returns an id for a new client, greater than all before. */
     public long nextId() {
         return nextId.getAndIncrement();
@@ -74,6 +85,7 @@ public final class Clients {
     }
 
     public void resetCounters() {
+        shortages.reset();
         evicted.set(0);
         accepted.set(0);
         refused.set(0);

@@ -12,15 +12,22 @@ public final class MailBudget {
 
     private final AtomicLong held = new AtomicLong();
     private volatile Runnable relieved = () -> {};
+    private volatile Runnable full = () -> {};
 
     /** Sets a task that lets publishers continue. It must be cheap if none waits. */
     public void whenRelieved(Runnable action) {
         relieved = action;
     }
 
+    /** Sets a task that hears of each message without room. */
+    public void whenFull(Runnable action) {
+        full = action;
+    }
+
     boolean take(long bytes) {
         if (held.addAndGet(bytes) > BYTES_MAX) {
             held.addAndGet(-bytes);
+            full.run();
             return false;
         }
         return true;

@@ -188,7 +188,7 @@ final class Dumps {
             @Nullable CollectionBuffer collection,
             long value,
             int length,
-            long extension,
+            long told,
             Options options,
             long expireAtMs) {
         Partition partition = call.partition(key);
@@ -200,16 +200,29 @@ final class Dumps {
             }
             return;
         }
-        if (collection == null) {
-            partition.setExtended(db, key, Record.STRING, 0, value, length, expireAtMs, extension, call.nowMs());
-        } else {
-            collection.store(db, key, partition, expireAtMs, extension, call.nowMs());
+        try (NativeBuffer adopted = adopted(call, told)) {
+            long extension = adopted == null ? told : adopted.address();
+            if (collection == null) {
+                partition.setExtended(db, key, Record.STRING, 0, value, length, expireAtMs, extension, call.nowMs());
+            } else {
+                collection.store(db, key, partition, expireAtMs, extension, call.nowMs());
+            }
         }
         if (options.idleSeconds != NONE) {
             History.restore(partition, db, key, History.ofIdleSeconds(options.idleSeconds), call.nowMs());
         } else if (options.frequency != NONE) {
             History.restore(partition, db, key, History.ofFrequency((int) options.frequency), call.nowMs());
         }
+    }
+
+    /** Returns a payload's extension with a number of this server, or null if it may keep its own. */
+    private static @Nullable NativeBuffer adopted(Call call, long told) {
+        if (told == 0) {
+            return null;
+        }
+        Extension extension = new Extension().read(told);
+        boolean isChanged = call.keyspace().invalidations().adopt(extension, call.nowMs());
+        return isChanged ? NativeBuffer.copyOf(extension.toArray()) : null;
     }
 
     /** Returns how many bytes a payload's value has beyond the payload, once decompressed. */

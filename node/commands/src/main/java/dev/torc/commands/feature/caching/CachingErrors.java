@@ -6,7 +6,8 @@ import dev.torc.protocol.reply.ErrorReply;
 final class CachingErrors {
     private CachingErrors() {}
 
-    static final ErrorReply BAD_NUMBER = ErrorReply.of("ERR number of an invalidation (expected: from 0 to 2^60 - 1)");
+    static final ErrorReply BAD_NUMBER =
+            ErrorReply.of("ERR number of an invalidation (expected: from 0 to that of a clock that is a week ahead)");
     static final ErrorReply BAD_TAG_COUNT =
             ErrorReply.of("ERR number of tags (expected: 1 to 50, and as many tags behind it)");
 
@@ -20,6 +21,9 @@ final class CachingErrors {
 
     static final ErrorReply NOT_DELETED_YET = ErrorReply.of(
             "STALE INVALIDATE MATCH has outdated a key, which cannot be deleted while writes are paused or refused");
+
+    static final ErrorReply NO_ROOM_FOR_PATTERN =
+            ErrorReply.of("ERR no room for another pattern (expected: fewer functions)");
 
     static final ErrorReply TOO_MANY_PATTERNS =
             ErrorReply.of("ERR 100 patterns are waiting already. INVALIDATE STATUS shows them.");

@@ -1,10 +1,12 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.client.Holder;
 import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Invalidations;
+import dev.torc.store.Notes;
 import dev.torc.store.TagHash;
 import java.util.List;
 
@@ -44,21 +46,23 @@ final class Invalidate {
 
     /** TORC SAW number: learns the number of an invalidation on another shard, and replies with the last one here. */
     static void saw(Call call) {
-        if (!call.isInteger(2) || !Invalidations.isNumber(call.integer(2))) {
-            call.reply().error(CachingErrors.BAD_NUMBER);
-            return;
-        }
         Invalidations invalidations = call.keyspace().invalidations();
-        invalidations.saw(call.integer(2));
-        call.reply().integer(invalidations.last());
+        if (call.isInteger(2) && invalidations.saw(call.integer(2))) {
+            call.reply().integer(invalidations.last());
+        } else {
+            call.reply().error(CachingErrors.BAD_NUMBER);
+        }
     }
 
     /** INVALIDATE MATCH. Deletes keys in the background. All partitions are locked. */
     static void match(Call call) {
         if (call.length(2) > PatternInvalidations.PATTERN_MAX) {
             call.reply().error(CachingErrors.PATTERN_TOO_LONG);
-        } else if (PatternInvalidations.of(call.server()).add(call.db(), call.bytes(2), call.nowMs())) {
+        } else if (PatternInvalidations.of(call.server())
+                .add(Holder.of(call.client()), call.db(), call.bytes(2), call.nowMs())) {
             call.reply().ok();
+        } else if (call.keyspace().notes().of(Notes.MATCH).size() < PatternSenders.OF_ANYBODY) {
+            call.reply().error(CachingErrors.NO_ROOM_FOR_PATTERN);
         } else {
             call.reply().error(CachingErrors.TOO_MANY_PATTERNS);
         }

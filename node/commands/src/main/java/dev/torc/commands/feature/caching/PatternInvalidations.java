@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.interest.Leases;
@@ -20,14 +22,17 @@ import dev.torc.store.WaitingPatterns;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 
 /**
- * INVALIDATE MATCH: deletes the keys whose names match patterns, in short slices while commands go on. Patterns take
- * turns. {@link OutdatedKeys} deletes the keys that commands name before the walk is there, and spares new values.
+ * INVALIDATE MATCH: deletes the keys whose names match patterns, in short slices while commands go on. The pattern that
+ * came longest ago is walked first, so one that comes again and again holds up no other. {@link OutdatedKeys} deletes
+ * the keys that commands name before the walk is there, and spares new values.
  *
  * <p>Where nothing may be deleted, as on a replica, the store hides these keys from reads. Waiting patterns are
  * {@link Notes}, and their {@link SparedKeys} travel with the journal and with copies. After a restart or a failover
@@ -44,9 +49,6 @@ public final class PatternInvalidations implements WaitingPatterns {
 
     /** Most bytes of a pattern. */
     public static final int PATTERN_MAX = 500 - WORD.length();
-
-    /** Most patterns that may wait. */
-    private static final int PATTERNS_MAX = 100;
 
     private static final Waiting NONE = new Waiting(List.of(), List.of());
 
@@ -91,6 +93,7 @@ public final class PatternInvalidations implements WaitingPatterns {
     private final Keyspace keyspace;
     private final Leases leases;
     private final Logger log;
+    private final PatternSenders senders = new PatternSenders();
     private volatile Waiting known = NONE;
 
     /** The patterns that ended last. Guarded by itself. */
@@ -111,7 +114,16 @@ public final class PatternInvalidations implements WaitingPatterns {
     /**
      * Adds a pattern of at most {@link #PATTERN_MAX} bytes. Returns false if too many wait. All partitions are locked.
      */
-    public boolean add(int db, byte[] pattern, long nowMs) {
+    boolean add(Holder sender, int db, byte[] pattern, long nowMs) {
+        boolean isAdded =
+                senders.admit(sender, db, text(pattern), keyspace.notes().of(WORD)) && add(db, pattern, nowMs);
+        if (!isAdded) {
+            server.clients().shortages().count(Shortage.REJECTED_PATTERNS, sender);
+        }
+        return isAdded;
+    }
+
+    private boolean add(int db, byte[] pattern, long nowMs) {
         // The current walk may have passed new keys, so a waiting note gets another number.
         long waitingMs = keyspace.notes().numberOf(db, text(pattern));
         SparedKeys before = keyspace.notes().spared().of(db, text(pattern));
@@ -168,7 +180,7 @@ public final class PatternInvalidations implements WaitingPatterns {
     private boolean begin(int db, byte[] pattern, long asOfMs, Cause cause, long nowMs) {
         String text = text(pattern);
         boolean hasRoom = keyspace.notes().numberOf(db, text) != 0
-                || keyspace.notes().of(WORD).size() < PATTERNS_MAX;
+                || keyspace.notes().of(WORD).size() < PatternSenders.PATTERNS_MAX;
         if (!hasRoom || !keyspace.note(db, text, asOfMs, cause)) {
             return false;
         }
@@ -313,7 +325,7 @@ public final class PatternInvalidations implements WaitingPatterns {
         if (walks.isEmpty() || !keyspace.mayDelete()) {
             return false;
         }
-        PatternWalk walk = walks.getFirst();
+        PatternWalk walk = Collections.min(walks, Comparator.comparingLong(each -> each.note.number()));
         if (walk.cursor == 0 && !walk.isInStamps) {
             walk.isIncomplete = false;
         }
@@ -376,7 +388,7 @@ public final class PatternInvalidations implements WaitingPatterns {
         }
         synchronized (ended) {
             ended.add(new Ended(new Pattern(walk.note.db(), walk.pattern), nowMs));
-            if (ended.size() > PATTERNS_MAX) {
+            if (ended.size() > PatternSenders.PATTERNS_MAX) {
                 ended.remove();
             }
         }

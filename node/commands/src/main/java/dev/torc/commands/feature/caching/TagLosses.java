@@ -3,13 +3,14 @@ package dev.torc.commands.feature.caching;
 import dev.torc.commands.call.ServerState;
 import dev.torc.store.TagFigures;
 
-/** Says in the log that values were refused because invalidated tags were forgotten. One thread. */
+/** Says in the log that values were refused because of their tags, or that wrong numbers came. One thread. */
 public final class TagLosses {
     private static final long PAUSE_MS = 60_000;
 
     private final ServerState server;
     private long voidedLeases;
     private long refusedValues;
+    private long replacedNumbers;
     private long quietUntilMs;
 
     public TagLosses(ServerState server) {
@@ -19,7 +20,19 @@ public final class TagLosses {
     /** Logs what was refused since the last line, at most once a minute. */
     public void log(long nowMs) {
         TagFigures now = server.keyspace().invalidations().figures();
-        if (nowMs < quietUntilMs || now.voidedLeases() == voidedLeases && now.refusedValues() == refusedValues) {
+        if (nowMs < quietUntilMs) {
+            return;
+        }
+        if (now.replacedNumbers() != replacedNumbers) {
+            server.log()
+                    .warn(
+                            "{} numbers of invalidations lay in the future and were replaced. They came with RESTORE,"
+                                    + " a file or another server. If this goes on, check the clocks",
+                            now.replacedNumbers() - replacedNumbers);
+            replacedNumbers = now.replacedNumbers();
+            quietUntilMs = nowMs + PAUSE_MS;
+        }
+        if (now.voidedLeases() == voidedLeases && now.refusedValues() == refusedValues) {
             return;
         }
         server.log()

@@ -41,7 +41,7 @@ final class PartitionWatch implements KeyListener {
     void remember(Client client, long hash, long key, int length) {
         long record = partition.findDeadOrAlive(client.db(), read.set(key, length, hash));
         extension.read(record == 0 ? 0 : Record.extension(record, Record.layout(record)));
-        tracking.remember(tracked, client, hash, key, length, extension);
+        tracking.remember(partition, tracked, client, hash, key, length, extension);
     }
 
     void forget(SlotSet slots) {

@@ -6,6 +6,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.client.PendingCommand;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.share.FairShare;
 import dev.torc.protocol.reply.Errors;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +41,8 @@ public final class BlockedCommand implements PendingCommand {
     /** Bytes of network memory that the request takes. */
     public final long requestBytes;
 
-    /** Heap memory that the names of the keys take, in bytes. */
-    public final long heapBytes;
+    /** The heap memory that the names of the keys take. */
+    private final FairShare.Claim claim;
 
     /** The partitions of all its keys. */
     final LockSet locks;
@@ -60,7 +61,7 @@ public final class BlockedCommand implements PendingCommand {
             KeyWaiter waiter,
             int type,
             long request,
-            long heapBytes,
+            FairShare.Claim claim,
             LockSet locks,
             long deadlineNs,
             BlockedClients all) {
@@ -70,7 +71,7 @@ public final class BlockedCommand implements PendingCommand {
         this.type = type;
         this.request = request;
         this.requestBytes = client.connection().memory().capacity(request);
-        this.heapBytes = heapBytes;
+        this.claim = claim;
         this.locks = locks;
         this.deadlineNs = deadlineNs;
         this.muted = call.reply().output().discarding();
@@ -82,6 +83,14 @@ public final class BlockedCommand implements PendingCommand {
     /** Returns the command of a client that waits, or null. */
     public static @Nullable BlockedCommand of(Client client) {
         return (BlockedCommand) client.blocked();
+    }
+
+    /** Ends a client's wait with an error if its claim was lost. On the client's loop. */
+    public static void endIfLost(Client client) {
+        BlockedCommand command = of(client);
+        if (command != null && command.claim.isLost()) {
+            command.end(new Outcome.Refused(Errors.TOO_MANY_AWAITED, false));
+        }
     }
 
     /** Notes that a queue has this command now. */
@@ -194,5 +203,6 @@ public final class BlockedCommand implements PendingCommand {
             last.close();
         }
         client.connection().memory().release(request);
+        claim.keep(0);
     }
 }

@@ -2,7 +2,12 @@ package dev.torc.commands.feature.interest;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.Shortage;
+import dev.torc.commands.call.client.Shortages;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.share.Holding;
+import dev.torc.commands.feature.share.Holdings;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.Change.Cause;
@@ -13,10 +18,13 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.PartitionTags;
 import dev.torc.store.SlotSet;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,27 +36,32 @@ import org.jspecify.annotations.Nullable;
  * a slow loader never replaces a new value by an old one. If the client disconnects, the next one that asks gets the
  * lease.
  *
+ * <p>When all leases take too much memory, the oldest ones of the {@linkplain Holdings largest holder} end early. Their
+ * values are refused, and the clients that wait for them may load.
+ *
  * <p>Leases are in memory only: after a restart or a failover no token is valid. Callers hold the lock of the key's
  * partition.
  */
 public final class Leases {
     /** One client's right to load a key's value. */
-    private final class Lease implements KeyObserver {
+    private final class Lease extends Holding implements KeyObserver {
         private final KeyInterest key;
         private final long client;
         private final long token;
         private final long endMs;
         private final long invalidation;
+        private final long number = granted.incrementAndGet();
 
         /**
-         * @param client id of the client that has the lease
+         * @param client the client that has the lease
          * @param token identifies the lease when the client stores the value
          * @param endMs Unix milliseconds
          * @param invalidation number of the last invalidation when loading began
          */
-        Lease(KeyInterest key, long client, long token, long endMs, long invalidation) {
+        Lease(KeyInterest key, Holder client, long token, long endMs, long invalidation) {
+            super(client);
             this.key = key;
-            this.client = client;
+            this.client = client.connection();
             this.token = token;
             this.endMs = endMs;
             this.invalidation = invalidation;
@@ -68,25 +81,45 @@ public final class Leases {
         }
     }
 
-    private static final StateKey<ServerState, Leases> KEY = new StateKey<>(
-            server -> new Leases(server.random(), server.keyspace().partitions()));
+    private static final StateKey<ServerState, Leases> KEY = new StateKey<>(Leases::new);
+
+    /** How far below their share the leases are brought, so that the largest holder is seldom searched. */
+    private static final long ROOM_BYTES = 64 << 10;
+
+    /** How far leases may exceed their share while other threads have the partitions of those that must end. */
+    private static final long SURPLUS_BYTES = 8 << 20;
+
+    /** Most leases of one holder that end before the largest holder is searched again. */
+    private static final int ENDED_AT_ONCE = 64;
+
+    private static final Comparator<Lease> BY_END =
+            Comparator.<Lease>comparingLong(lease -> lease.endMs).thenComparingLong(lease -> lease.number);
 
     private final LongSupplier random;
 
-    /** Limits the memory of leases. Beyond it, clients get tokens that are never valid, and load for themselves. */
-    private final HeapShare share = new HeapShare();
+    private final Shortages shortages;
+    private final Holdings<Lease> holdings = new Holdings<>();
 
     /** The leases of each partition, in the order in which they were granted. */
     private final List<LinkedHashSet<Lease>> byPartition;
 
+    /** The leases of each partition, in the order in which their time is over. */
+    private final List<TreeSet<Lease>> byEnd;
+
     private final AtomicInteger count = new AtomicInteger();
+    private final AtomicLong granted = new AtomicLong();
 
     public static Leases of(ServerState server) {
         return server.states().get(KEY);
     }
 
-    private Leases(LongSupplier random, int partitions) {
-        this.random = random;
+    private Leases(ServerState server) {
+        int partitions = server.keyspace().partitions();
+        this.random = server.random();
+        this.shortages = server.clients().shortages();
+        this.byEnd =
+                Stream.generate(() -> new TreeSet<>(BY_END)).limit(partitions).toList();
+        server.whenForgotten(holdings::close);
         this.byPartition =
                 Stream.generate(LinkedHashSet<Lease>::new).limit(partitions).toList();
     }
@@ -105,20 +138,71 @@ public final class Leases {
             return 0;
         }
         long token = random.getAsLong() >>> 1 | 1;
-        if (share.take(HeapShare.bytesOf(key.length()))) {
-            byte[] name = Memory.toArray(key.address(), key.length());
-            if (held != null) {
-                end(held);
-            }
-            KeyInterest interest = KeyInterests.open(call.partition(key), call.db(), key.hash(), name);
-            long invalidation = call.keyspace().invalidations().last();
-            Lease lease = new Lease(interest, call.client().id(), token, call.nowMs() + ms, invalidation);
-            interest.add(Leases.class, lease);
-            leasesOf(interest.partition).add(lease);
-            noteOldest(interest.partition);
-            count.incrementAndGet();
+        Holder holder = Holder.of(call.client());
+        if (held != null) {
+            end(held);
+        }
+        long bytes = HeapShare.bytesOf(key.length());
+        if (bytes > HeapShare.BYTES_MAX) {
+            shortages.count(Shortage.EVICTED_LEASES, holder);
+            return token; // it is void from the start, and the name is never copied to the heap
+        }
+        byte[] name = Memory.toArray(key.address(), key.length());
+        KeyInterest interest = KeyInterests.open(call.partition(key), call.db(), key.hash(), name);
+        long invalidation = call.keyspace().invalidations().last();
+        Lease lease = new Lease(interest, holder, token, call.nowMs() + ms, invalidation);
+        interest.add(Leases.class, lease);
+        leasesOf(interest.partition).add(lease);
+        byEnd.get(interest.partition.number()).add(lease);
+        noteOldest(interest.partition);
+        count.incrementAndGet();
+        if (holdings.add(lease, bytes) > HeapShare.BYTES_MAX) {
+            makeRoom(lease);
         }
         return token;
+    }
+
+    /** Ends the oldest leases of the largest holders. Ends the new one if too few of those can be reached. */
+    private void makeRoom(Lease added) {
+        boolean hasEnded = true;
+        while (hasEnded && isCrowded()) {
+            hasEnded = false;
+            List<Lease> oldest = holdings.ofLargest(added.holder(), 2 * ENDED_AT_ONCE);
+            for (Lease lease : oldest.subList(0, (oldest.size() + 1) / 2)) {
+                hasEnded |= isCrowded() && evict(lease, added.key.partition);
+            }
+        }
+        if (holdings.total() > HeapShare.BYTES_MAX + SURPLUS_BYTES) {
+            evict(added, added.key.partition);
+        }
+    }
+
+    private boolean isCrowded() {
+        return holdings.total() > HeapShare.BYTES_MAX - ROOM_BYTES;
+    }
+
+    /**
+     * Ends a lease early. Returns false if its partition is taken: to wait for it out of order could deadlock.
+     *
+     * @param locked the partition that the caller holds
+     */
+    private boolean evict(Lease lease, Partition locked) {
+        Partition partition = lease.key.partition;
+        boolean isOther = partition.number() != locked.number();
+        if (isOther && !partition.tryLock()) {
+            return false;
+        }
+        try {
+            if (leasesOf(partition).contains(lease)) {
+                lease.outdated();
+                shortages.count(Shortage.EVICTED_LEASES, lease.holder());
+            }
+            return true;
+        } finally {
+            if (isOther) {
+                partition.unlock();
+            }
+        }
     }
 
     /** Returns when the key's lease ends, Unix milliseconds; -1 if it has none. */
@@ -198,7 +282,8 @@ public final class Leases {
         leasesOf(lease.key.partition).remove(lease);
         noteOldest(lease.key.partition);
         count.decrementAndGet();
-        share.give(HeapShare.bytesOf(lease.key.name.length));
+        byEnd.get(lease.key.partition.number()).remove(lease);
+        holdings.remove(lease);
         KeyInterests.tidy(lease.key);
     }
 
@@ -226,7 +311,7 @@ public final class Leases {
         if (count.get() == 0) {
             return;
         }
-        SequencedSet<Lease> leases = leasesOf(partition);
+        SequencedSet<Lease> leases = byEnd.get(partition.number());
         while (!leases.isEmpty() && leases.getFirst().endMs < nowMs) {
             end(leases.getFirst());
         }

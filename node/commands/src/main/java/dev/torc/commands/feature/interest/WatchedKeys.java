@@ -3,7 +3,9 @@ package dev.torc.commands.feature.interest;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientState;
+import dev.torc.commands.call.client.Holder;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.share.FairShare;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Partition;
 import java.util.ArrayList;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that a client watches, and whether any has changed. Other threads report changes, each with the key's
- * partition locked.
+ * partition locked. If the client has to give way to others, its keys count as changed.
  */
 public final class WatchedKeys implements ClientState {
     /** A watched key. */
@@ -66,14 +68,17 @@ public final class WatchedKeys implements ClientState {
 
     private static final StateKey<ServerState, AtomicInteger> DISTINCT = new StateKey<>(server -> new AtomicInteger());
 
-    private final HeapShare share;
+    private final FairShare.Claim claim;
     private final AtomicInteger distinct;
     private final List<Watch> watches = new ArrayList<>();
     private volatile boolean changed;
     private volatile long bytes;
 
-    private WatchedKeys(ServerState server) {
-        this.share = HeapShare.ofWatchedKeys(server);
+    private WatchedKeys(ServerState server, Client client) {
+        this.claim = HeapShare.ofWatchedKeys(server).claim(Holder.of(client), () -> {
+            changed = true;
+            client.connection().onLoop(this::forget);
+        });
         this.distinct = server.states().get(DISTINCT);
     }
 
@@ -86,7 +91,7 @@ public final class WatchedKeys implements ClientState {
     public static WatchedKeys open(ServerState server, Client client) {
         WatchedKeys known = of(client);
         if (known == null) {
-            known = new WatchedKeys(server);
+            known = new WatchedKeys(server, client);
             client.states().set(KEY, known);
         }
         return known;
@@ -128,7 +133,7 @@ public final class WatchedKeys implements ClientState {
 
     /**
      * Watches a key whose partition is locked, unless it is watched already. Returns false if all clients' watched keys
-     * take too much memory.
+     * take too much memory, and this client the most.
      */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only its client's loop writes
     public boolean add(Partition partition, int db, long hash, byte[] key, long nowMs) {
@@ -140,7 +145,7 @@ public final class WatchedKeys implements ClientState {
             return true;
         }
         long more = HeapShare.bytesOf(key.length);
-        if (!share.take(more)) {
+        if (!claim.take(more)) {
             KeyInterests.tidy(interest);
             return false;
         }
@@ -184,7 +189,7 @@ public final class WatchedKeys implements ClientState {
             }
         }
         watches.clear();
-        share.give(bytes);
+        claim.keep(0);
         bytes = 0;
     }
 }

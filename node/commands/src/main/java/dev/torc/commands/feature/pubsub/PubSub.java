@@ -2,12 +2,13 @@ package dev.torc.commands.feature.pubsub;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.share.FairShare;
 import dev.torc.protocol.reply.Push;
 import dev.torc.protocol.text.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
@@ -29,13 +30,18 @@ public final class PubSub {
     private final Topics patterns = new Topics(name -> Push.head(4, ascii("pmessage"), name.bytes()));
     private final Topics shardChannels = new Topics(name -> SHARD_MESSAGE);
     private final Topics relays = new Topics(name -> name.equals(MESSAGES) ? MESSAGE : SHARD_MESSAGE);
-    private final AtomicLong bytes = new AtomicLong();
+    private final FairShare share;
 
     private static final StateKey<ServerState, PubSub> KEY = new StateKey<>(server -> {
-        PubSub made = new PubSub();
+        PubSub made = new PubSub(server);
         server.whenForgotten(made::forget);
         return made;
     });
+
+    private PubSub(ServerState server) {
+        this.share = new FairShare(
+                BYTES_MAX, server.clients().shortages(), Shortage.EVICTED_SUBSCRIBERS, Shortage.REJECTED_SUBSCRIBERS);
+    }
 
     public static PubSub of(ServerState server) {
         return server.states().get(KEY);
@@ -112,8 +118,8 @@ public final class PubSub {
     // ---- subscribing
 
     /**
-     * Subscribes a client. Returns false if all subscriptions take too much memory. A relay always gets its two small
-     * ones, so subscribers cannot cut servers off from each other.
+     * Subscribes a client. Returns false if all subscriptions take too much memory, and this client's the most. A
+     * relay's two small ones do not count, so subscribers cannot cut servers off from each other.
      */
     public boolean subscribe(Client client, Kind kind, byte[] channel) {
         Name name = new Name(channel);
@@ -121,9 +127,7 @@ public final class PubSub {
         if (own.of(kind).contains(name)) {
             return true;
         }
-        long more = Subscriptions.bytesOf(name);
-        if (bytes.addAndGet(more) > BYTES_MAX && kind != Kind.RELAY) {
-            bytes.addAndGet(-more);
+        if (kind != Kind.RELAY && !own.claim(share, client).take(Subscriptions.bytesOf(name))) {
             return false;
         }
         own.add(kind, name);
@@ -150,7 +154,6 @@ public final class PubSub {
             Subscriptions own = Subscriptions.of(client);
             own.remove(kind, name);
             client.subscribed(own.isAny());
-            bytes.addAndGet(-Subscriptions.bytesOf(name));
             topics(kind).unsubscribe(client, name);
         }
     }

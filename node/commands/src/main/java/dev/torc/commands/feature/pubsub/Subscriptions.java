@@ -1,11 +1,15 @@
 package dev.torc.commands.feature.pubsub;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.ClientState;
+import dev.torc.commands.call.client.Holder;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.share.FairShare;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The subscriptions of one client. Belongs to the client's event loop; other threads may read the numbers. */
 public final class Subscriptions implements ClientState {
@@ -22,6 +26,7 @@ public final class Subscriptions implements ClientState {
     private final Set<Name> shardChannels = new LinkedHashSet<>();
     private final Set<Name> relayed = new LinkedHashSet<>();
     private volatile long bytes;
+    private FairShare.@Nullable Claim claim;
 
     private Subscriptions() {}
 
@@ -37,6 +42,17 @@ public final class Subscriptions implements ClientState {
 
     static long bytesOf(Name name) {
         return SUBSCRIPTION_BYTES + (long) name.bytes().length;
+    }
+
+    /**
+     * Returns the client's claim. If that is lost, the connection ends, so the client knows that it misses messages.
+     */
+    FairShare.Claim claim(FairShare share, Client client) {
+        if (claim == null) {
+            ClientConnection connection = client.connection();
+            claim = share.claim(Holder.of(client), () -> connection.onLoop(connection::kill));
+        }
+        return claim;
     }
 
     Set<Name> of(Kind kind) {
@@ -85,5 +101,8 @@ public final class Subscriptions implements ClientState {
 
     synchronized void remove(Kind kind, Name name) {
         bytes -= of(kind).remove(name) ? bytesOf(name) : 0;
+        if (claim != null) {
+            claim.keep(bytes);
+        }
     }
 }

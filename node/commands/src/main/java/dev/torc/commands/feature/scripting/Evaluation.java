@@ -71,7 +71,7 @@ enum Evaluation implements ScriptHandler {
                 throw new CommandException(Errors.ARGUMENTS_TOO_LONG.text());
             }
             byte[] argument = Memory.toArray(call.address(1), call.length(1));
-            found = new Found(this, argument, lookUp(ScriptCache.of(call.server()), argument));
+            found = new Found(this, argument, lookUp(call, argument));
             last.found = new WeakReference<>(found);
         }
         return found.entry.use();
@@ -81,9 +81,10 @@ enum Evaluation implements ScriptHandler {
         return bytes.length == call.length(1) && Memory.startsWith(call.address(1), bytes);
     }
 
-    private ScriptCache.Entry lookUp(ScriptCache cache, byte[] argument) {
+    private ScriptCache.Entry lookUp(Call call, byte[] argument) {
+        ScriptCache cache = ScriptCache.of(call.server());
         if (this == BY_TEXT) {
-            return cache.evaluate(LuaString.wrap(argument));
+            return cache.evaluate(LuaString.wrap(argument), call.client());
         }
         ScriptCache.Entry entry =
                 argument.length == SHA1_LENGTH ? cache.find(new String(argument, StandardCharsets.ISO_8859_1)) : null;

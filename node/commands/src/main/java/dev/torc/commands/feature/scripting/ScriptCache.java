@@ -1,10 +1,15 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Holder;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.share.Holding;
+import dev.torc.commands.feature.share.Holdings;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.script.value.LuaString;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
@@ -14,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The scripts that clients have sent, until a restart or SCRIPT FLUSH. Of those that only EVAL has sent, the last 500
- * are kept, as in Redis. All together have a heap budget. The scripts go first whose last use is the longest time ago.
- * Clients then get NOSCRIPT and send the text again, as after a restart.
+ * are kept, as in Redis. All together have a heap budget. The scripts of the {@linkplain Holdings largest holder} go
+ * first, and among them those whose last use is the longest time ago. Clients then get NOSCRIPT and send the text
+ * again, as after a restart.
  */
 final class ScriptCache {
     static final StateKey<ServerState, ScriptCache> KEY = new StateKey<>(ScriptCache::new);
@@ -29,7 +35,7 @@ final class ScriptCache {
     private static final int EVALUATED_MAX = 500;
 
     /** A script with the age of its last use. */
-    final class Entry {
+    final class Entry extends Holding {
         private final Script script;
         private volatile long used = clock;
         private volatile boolean cached = true;
@@ -38,7 +44,8 @@ final class ScriptCache {
         /** The last use that the order of {@link #evaluated} knows. */
         private long ranked = added;
 
-        private Entry(Script script) {
+        private Entry(Script script, Holder sender) {
+            super(sender);
             this.script = script;
         }
 
@@ -68,7 +75,7 @@ final class ScriptCache {
     /** Counts the scripts that were added. It orders uses as finely as an eviction needs. */
     private volatile long clock;
 
-    private long heapBytes;
+    private final Holdings<Entry> holdings = new Holdings<>();
 
     /** Bytes of the scripts that were removed since the cache last had garbage collected. */
     private long removedBytes;
@@ -79,6 +86,7 @@ final class ScriptCache {
     private ScriptCache(ServerState server) {
         this.server = server;
         this.keys = new KeyUse(server.commands().table());
+        server.whenForgotten(holdings::close);
     }
 
     static ScriptCache of(ServerState server) {
@@ -90,9 +98,9 @@ final class ScriptCache {
      *
      * @throws CommandException if the script is invalid
      */
-    Entry evaluate(LuaString source) {
+    Entry evaluate(LuaString source, Client sender) {
         Entry known = bySource.get(source);
-        return known != null ? known : add(Script.compile(source, keys), false);
+        return known != null ? known : add(Script.compile(source, keys), sender, false);
     }
 
     /**
@@ -100,9 +108,9 @@ final class ScriptCache {
      *
      * @throws CommandException if the script is invalid
      */
-    Script load(LuaString source) {
+    Script load(LuaString source, Client sender) {
         Entry known = bySource.get(source);
-        return add(known != null ? known.script : Script.compile(source, keys), true)
+        return add(known != null ? known.script : Script.compile(source, keys), sender, true)
                 .use();
     }
 
@@ -123,7 +131,7 @@ final class ScriptCache {
         return evaluated.first();
     }
 
-    private synchronized Entry add(Script script, boolean isLoaded) {
+    private synchronized Entry add(Script script, Client sender, boolean isLoaded) {
         Entry known = bySource.get(script.source());
         if (known != null) {
             if (isLoaded) {
@@ -132,20 +140,21 @@ final class ScriptCache {
             return known;
         }
         if (!isLoaded && evaluated.size() == EVALUATED_MAX) {
-            remove(oldestEvaluated());
+            evict(oldestEvaluated());
         }
-        while (heapBytes + script.heapBytes() > HEAP_BYTES_MAX && !bySha1.isEmpty()) {
-            removeOldestTenth();
+        Holder holder = Holder.of(sender);
+        while (holdings.total() + script.heapBytes() > HEAP_BYTES_MAX && !bySha1.isEmpty()) {
+            evictOldestTenth(holdings.ofLargest(holder, Integer.MAX_VALUE));
         }
         collectGarbage();
-        Entry entry = new Entry(script);
+        Entry entry = new Entry(script, holder);
         clock = entry.used + 1;
         if (!isLoaded) {
             evaluated.add(entry);
         }
         bySource.put(script.source(), entry);
         bySha1.put(script.sha1(), entry);
-        heapBytes += script.heapBytes();
+        holdings.add(entry, script.heapBytes());
         return entry;
     }
 
@@ -161,17 +170,19 @@ final class ScriptCache {
     }
 
     /** Removes many scripts at once, so that a client who sends a new text each time seldom pays for the search. */
-    private void removeOldestTenth() {
+    private void evictOldestTenth(List<Entry> entries) {
         record Use(Entry entry, long at) {}
-        bySha1.values().stream()
+        entries.stream()
                 .map(entry -> new Use(entry, entry.used))
                 .sorted(Comparator.comparingLong(Use::at))
-                .limit(1 + bySha1.size() / 10)
+                .limit(1 + entries.size() / 10)
                 .toList()
-                .forEach(use -> {
-                    remove(use.entry());
-                    Activity.of(server).count(Activity.Event.SCRIPT_EVICTED);
-                });
+                .forEach(use -> evict(use.entry()));
+    }
+
+    private void evict(Entry entry) {
+        remove(entry);
+        Activity.of(server).count(Activity.Event.SCRIPT_EVICTED);
     }
 
     private void remove(Entry entry) {
@@ -179,7 +190,7 @@ final class ScriptCache {
         entry.cached = false;
         bySource.remove(entry.script.source());
         bySha1.remove(entry.script.sha1());
-        heapBytes -= entry.script.heapBytes();
+        holdings.remove(entry);
         removedBytes += entry.script.heapBytes();
     }
 
@@ -191,7 +202,7 @@ final class ScriptCache {
         return bySha1.size();
     }
 
-    synchronized long heapBytes() {
-        return heapBytes;
+    long heapBytes() {
+        return holdings.total();
     }
 }

@@ -9,7 +9,7 @@ final class ScriptCommand {
     private ScriptCommand() {}
 
     static void load(Call call) {
-        Script script = ScriptCache.of(call.server()).load(LuaString.wrap(call.bytes(2)));
+        Script script = ScriptCache.of(call.server()).load(LuaString.wrap(call.bytes(2)), call.client());
         call.reply().bulk(script.sha1());
     }
 

@@ -7,6 +7,7 @@ import dev.torc.memory.PageHeap;
 import dev.torc.store.Extension;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.LongToIntFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -42,12 +43,19 @@ public final class TrackedKeys {
 
     private static final int BUCKETS_MIN = 64;
 
+    /** A key takes one more place of the table's limit for so many bytes of its name. */
+    private static final int PLACE_BYTES = 1 << 10;
+
+    /** Most readers of a key that {@link #lowest} asks about. */
+    private static final int READERS_RANKED = 4;
+
     private final Heap heap;
     private final TrackedTags tags;
     private long[] keyBuckets = new long[BUCKETS_MIN];
     private long[] readerBuckets = new long[BUCKETS_MIN];
     private int keys;
     private int readers;
+    private long places;
 
     /** The bucket where {@link #someEntry} continues. */
     private int hand;
@@ -64,6 +72,15 @@ public final class TrackedKeys {
 
     int keys() {
         return keys;
+    }
+
+    /** Returns how many places of the table's limit the keys take. Other threads get a slightly old number. */
+    long places() {
+        return places;
+    }
+
+    static int placesOf(int keyLength) {
+        return 1 + keyLength / PLACE_BYTES;
     }
 
     /**
@@ -123,6 +140,7 @@ public final class TrackedKeys {
         Memory.copy(key, entry + BYTES, length);
         link(keyBuckets, keyBucket(hash), entry);
         keys++;
+        places += placesOf(length);
         return entry;
     }
 
@@ -198,6 +216,7 @@ public final class TrackedKeys {
     private void removeKey(long entry) {
         tags.remove(Memory.getLong(entry + TAGS));
         unlink(keyBuckets, keyBucket(hash(entry)), entry);
+        places -= placesOf(keyLength(entry));
         heap.free(entry, Heap.OTHER);
         keys--;
     }
@@ -235,6 +254,17 @@ public final class TrackedKeys {
         return entries.build().distinct().toArray();
     }
 
+    /** Returns the lowest rank among a key's last readers. */
+    static int lowest(long entry, LongToIntFunction rankOfClient) {
+        int lowest = Integer.MAX_VALUE;
+        long reader = Memory.getLong(entry + LAST_READER);
+        for (int i = 0; reader != 0 && i < READERS_RANKED; i++) {
+            lowest = Math.min(lowest, rankOfClient.applyAsInt(Memory.getLong(reader + CLIENT)));
+            reader = Memory.getLong(reader + BEFORE);
+        }
+        return lowest;
+    }
+
     static long hash(long entry) {
         return Memory.getLong(entry + HASH);
     }
@@ -254,6 +284,7 @@ public final class TrackedKeys {
         keyBuckets = new long[BUCKETS_MIN];
         readerBuckets = new long[BUCKETS_MIN];
         keys = 0;
+        places = 0;
         readers = 0;
     }
 

@@ -2,6 +2,11 @@ package dev.torc.commands.feature.tracking;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Clients;
+import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.Shortage;
+import dev.torc.commands.call.client.Shortages;
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.share.FairShare;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Push;
 import dev.torc.protocol.reply.PushText;
@@ -9,6 +14,7 @@ import dev.torc.protocol.text.Glob;
 import dev.torc.settings.NumberSetting;
 import dev.torc.store.Extension;
 import dev.torc.store.Hasher;
+import dev.torc.store.Partition;
 import dev.torc.store.SlotSet;
 import dev.torc.store.TagReach;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +24,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** All clients that track keys, and the messages to them. Any thread. */
+/**
+ * All clients that track keys, and the messages to them. Any thread.
+ *
+ * <p>A full table forgets the key of a few samples whose readers {@linkplain ReaderRanks hold the most}. The samples
+ * come from the reader's partition and from the fullest one, because one client's keys may all lie in one partition.
+ */
 public final class Tracking {
     /** The longest key that is remembered. A client that reads a longer one is told at once to forget it. */
     private static final int KEY_BYTES_MAX = 16 << 10;
@@ -28,6 +39,20 @@ public final class Tracking {
 
     /** Most bytes of the heap for the prefixes of all clients. */
     private static final long PREFIX_BYTES_MAX = 32 << 20;
+
+    /** So many readers take as much memory as the longest name that counts as one key. */
+    private static final int READERS_A_PLACE = 32;
+
+    /** How many keys of a partition are compared for one eviction. */
+    private static final int SAMPLES = 6;
+
+    private static final StateKey<Client, FairShare.Claim> PREFIXES = new StateKey<>();
+
+    /** A partition with its tracked keys. */
+    private record Table(Partition partition, TrackedKeys keys) {}
+
+    /** A tracked key with the rank of its readers. */
+    private record Sample(TrackedKeys in, long entry, int rank) {}
 
     private static final byte[] INVALIDATE = Push.head(2, ascii("invalidate"));
     private static final byte[] INVALIDATE_BY_MESSAGE = Push.head(3, ascii("message"), ascii("__redis__:invalidate"));
@@ -39,12 +64,23 @@ public final class Tracking {
     private final AtomicInteger tracking = new AtomicInteger();
     private final AtomicLong keys = new AtomicLong();
     private final AtomicLong items = new AtomicLong();
-    private final AtomicLong prefixBytes = new AtomicLong();
+
+    /** How many more places than one the keys with long names take. */
+    private final AtomicLong extraPlaces = new AtomicLong();
+
+    private final FairShare prefixes;
+    private final ReaderRanks ranks;
+    private final Shortages shortages;
+    private volatile @Nullable Table fullest;
 
     /** @param keysMax how many keys are remembered; 0 for any number */
     public Tracking(Clients clients, NumberSetting keysMax) {
         this.clients = clients;
         this.keysMax = keysMax;
+        this.shortages = clients.shortages();
+        this.prefixes = new FairShare(
+                PREFIX_BYTES_MAX, shortages, Shortage.EVICTED_PREFIX_TRACKERS, Shortage.REJECTED_PREFIX_TRACKERS);
+        this.ranks = new ReaderRanks(clients);
     }
 
     private static byte[] ascii(String text) {
@@ -75,12 +111,13 @@ public final class Tracking {
 
     // ---- who tracks
 
-    /** Begins to track keys for a client, who keeps its prefixes. Returns false if all take too much memory. */
+    /**
+     * Begins to track keys for a client, who keeps its prefixes. Returns false if all prefixes take too much memory,
+     * and this client's the most.
+     */
     public boolean begin(Client client, ClientTracking how) {
         ClientTracking before = ClientTracking.of(client);
-        long more = how.prefixBytes();
-        if (prefixBytes.addAndGet(more) > PREFIX_BYTES_MAX && more > 0) {
-            prefixBytes.addAndGet(-more);
+        if (how.prefixBytes() > 0 && !claim(client).take(how.prefixBytes())) {
             return false;
         }
         how.prefixes().forEach(prefix -> broadcasts.add(client, prefix));
@@ -93,11 +130,28 @@ public final class Tracking {
         return true;
     }
 
+    /**
+     * Returns a client's claim for prefixes. If that is lost, the client hears that all keys changed, and is closed.
+     */
+    private FairShare.Claim claim(Client client) {
+        FairShare.Claim claim = client.states().find(PREFIXES);
+        if (claim == null) {
+            claim = prefixes.claim(
+                    Holder.of(client),
+                    () -> client.connection().onLoop(() -> {
+                        invalidateAll(client); // its messages may go to another connection
+                        client.connection().kill();
+                    }));
+            client.states().set(PREFIXES, claim);
+        }
+        return claim;
+    }
+
     /** Ends a client's tracking. The keys that it has read are forgotten when they change. */
     public void end(Client client) {
         ClientTracking how = ClientTracking.of(client);
         if (how != null) {
-            prefixBytes.addAndGet(-how.prefixBytes());
+            claim(client).keep(0);
             tracking.decrementAndGet();
             ClientTracking.set(client, null);
             how.prefixes().forEach(prefix -> broadcasts.remove(client, prefix));
@@ -111,12 +165,14 @@ public final class Tracking {
      *
      * @param extension the key's, with its tags
      */
-    public void remember(TrackedKeys in, Client client, long hash, long key, int length, Extension extension) {
+    public void remember(
+            Partition partition, TrackedKeys in, Client client, long hash, long key, int length, Extension extension) {
         int keysBefore = in.keys();
+        long placesBefore = in.places();
         int itemsBefore = in.entries();
         try {
             if (length > KEY_BYTES_MAX) {
-                invalidate(client.id(), encode(key, length), null);
+                invalidate(client, encode(key, length), null);
                 return;
             }
             int readers = in.add(hash, key, length, extension, client.id());
@@ -126,20 +182,75 @@ public final class Tracking {
             }
             if (readers > 0) {
                 items.addAndGet(in.entries() - itemsBefore);
-                keys.addAndGet(in.keys() - keysBefore);
+                count(in, keysBefore, placesBefore);
+                ReaderRanks.count(client, TrackedKeys.placesOf(length));
+                Table known = fullest;
+                if (known == null || in.places() > known.keys.places()) {
+                    fullest = new Table(partition, in);
+                }
                 keepLimit(in);
             }
         } catch (MemoryExhaustedException e) {
-            invalidate(client.id(), encode(key, length), null);
+            invalidate(client, encode(key, length), null);
         }
     }
 
     /** Forgets keys of a partition until there are no more than allowed, or none is left in it. */
     public void keepLimit(TrackedKeys in) {
         long most = keysMax.longValue();
-        while (most > 0 && keys.get() > most && in.entries() > 0) {
-            long other = in.someEntry();
-            forget(in, TrackedKeys.hash(other), TrackedKeys.key(other), TrackedKeys.keyLength(other), null);
+        while (most > 0 && places() > most && in.entries() > 0) {
+            evict(in);
+        }
+    }
+
+    /** Returns how much of the limit is used: by the keys and their names, or by their readers if those take more. */
+    private long places() {
+        return Math.max(keys.get() + extraPlaces.get(), Math.ceilDiv(items.get(), READERS_A_PLACE));
+    }
+
+    private void evict(TrackedKeys in) {
+        ReaderRanks.Ranks now = ranks.next();
+        Sample own = sample(in, now);
+        Table other = fullest;
+        // To wait for another partition out of order could deadlock. The attempt also fails for the caller's own.
+        if (own.rank == ReaderRanks.GONE || other == null || !other.partition.tryLock()) {
+            evict(own);
+            return;
+        }
+        try {
+            Sample theirs = other.keys.keys() == 0 ? own : sample(other.keys, now);
+            evict(theirs.rank > own.rank ? theirs : own);
+        } finally {
+            other.partition.unlock();
+        }
+    }
+
+    /** Returns the key with the highest rank among a few. There must be one. */
+    private static Sample sample(TrackedKeys in, ReaderRanks.Ranks ranks) {
+        long best = 0;
+        int highest = -1;
+        for (int i = Math.min(SAMPLES, in.keys()); i > 0 && highest != ReaderRanks.GONE; i--) {
+            long entry = in.someEntry();
+            int rank = TrackedKeys.lowest(entry, ranks::of);
+            if (rank > highest) {
+                best = entry;
+                highest = rank;
+            }
+        }
+        return new Sample(in, best, highest);
+    }
+
+    private void evict(Sample key) {
+        forget(key.in, TrackedKeys.hash(key.entry), TrackedKeys.key(key.entry), TrackedKeys.keyLength(key.entry), null);
+        shortages.count(Shortage.EVICTED_TRACKED_KEYS);
+    }
+
+    /** Adds the change of a partition's keys to the sums. */
+    private void count(TrackedKeys in, int keysBefore, long placesBefore) {
+        int more = in.keys() - keysBefore;
+        keys.addAndGet(more);
+        if (in.places() - placesBefore != more) {
+            extraPlaces.addAndGet(in.places() - placesBefore - more);
         }
     }
 
@@ -148,12 +259,17 @@ public final class Tracking {
         if (in.entries() == 0) {
             return;
         }
-        int before = in.keys();
-        in.remove(hash, key, length, client -> {
+        int keysBefore = in.keys();
+        long placesBefore = in.places();
+        in.remove(hash, key, length, id -> {
             items.decrementAndGet();
-            invalidate(client, encode(key, length), by);
+            Client client = clients.get(id);
+            if (client != null) {
+                ReaderRanks.count(client, -TrackedKeys.placesOf(length));
+                invalidate(client, encode(key, length), by);
+            }
         });
-        keys.addAndGet(in.keys() - before);
+        count(in, keysBefore, placesBefore);
     }
 
     /** Forgets all keys with an invalidated tag and tells their readers. */
@@ -186,8 +302,11 @@ public final class Tracking {
 
     /** Forgets all keys of a partition without telling anybody. */
     public void clear(TrackedKeys in) {
-        items.addAndGet(-in.entries());
+        if (items.addAndGet(-in.entries()) == 0 && in.entries() > 0) {
+            ranks.clear();
+        }
         keys.addAndGet(-in.keys());
+        extraPlaces.addAndGet(in.keys() - in.places());
         in.clear();
     }
 
@@ -197,10 +316,9 @@ public final class Tracking {
 
     // ---- messages
 
-    private void invalidate(long id, byte[] encoded, @Nullable Client by) {
-        Client client = clients.get(id);
-        ClientTracking how = client == null ? null : ClientTracking.of(client);
-        if (client != null && how != null && !how.broadcast && !(how.noLoop && by != null && id == by.id())) {
+    private void invalidate(Client client, byte[] encoded, @Nullable Client by) {
+        ClientTracking how = ClientTracking.of(client);
+        if (how != null && !how.broadcast && !(how.noLoop && by != null && client.id() == by.id())) {
             send(client, encoded);
         }
     }

@@ -31,11 +31,11 @@ class HeapShareTest {
     void keysThatCommandsWaitForHaveAShare() {
         try (CommandFixture commands = new CommandFixture()) {
             Client first = commands.newClient();
-            assertThat(commands.run(first, "blpop", name(0), name(1), name(2), name(4), "0"))
-                    .isEmpty();
-            assertThat(commands.run("blpop", name(3), "0")).isEqualTo("-ERR clients wait for too many keys\r\n");
+            assertThat(commands.run(first, "blpop", name(0), name(1), "0")).isEmpty();
+            String[] more = {"blpop", name(2), name(3), name(4), "0"};
+            assertThat(commands.run(more)).isEqualTo("-ERR clients wait for too many keys\r\n");
             commands.disconnect(first);
-            assertThat(commands.run("blpop", name(3), "0")).isEmpty();
+            assertThat(commands.run(more)).isEmpty();
             commands.run(commands.newClient(), "rpush", name(3), "v");
             assertThat(commands.heard(commands.client())).endsWith("$1\r\nv\r\n");
             assertThat(HeapShare.ofAwaitedKeys(commands.server()).used()).isZero();
@@ -45,11 +45,11 @@ class HeapShareTest {
     @Test
     void prefixesOfTrackingClientsHaveAShare() {
         try (CommandFixture commands = new CommandFixture()) {
-            for (int i = 0; i < 2; i++) {
-                assertThat(commands.run("client", "tracking", "on", "bcast", "prefix", name(i)))
-                        .isEqualTo(OK);
-            }
+            assertThat(commands.run("client", "tracking", "on", "bcast", "prefix", name(0)))
+                    .isEqualTo(OK);
             Client other = commands.newClient();
+            assertThat(commands.run(other, "client", "tracking", "on", "bcast", "prefix", name(1)))
+                    .isEqualTo(OK);
             String[] more = {"client", "tracking", "on", "bcast", "prefix", name(2)};
             assertThat(commands.run(other, more)).isEqualTo("-ERR clients track too many prefixes\r\n");
             commands.run("client", "tracking", "off");

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.server.info;
 
+import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.pubsub.Kind;
@@ -87,6 +88,9 @@ final class StatsSection {
         eventLoops(totals, rates, out);
         refusals(Users.of(now.server()).log(), out);
         out.field("lock_waits", totals.overPartitions(PartitionStats::lockWaits));
+        for (Shortage shortage : Shortage.values()) {
+            out.field(shortage.field(), now.server().clients().shortages().times(shortage));
+        }
     }
 
     static void hotKeys(InfoSource now, InfoText out) {

@@ -8,7 +8,10 @@ final class TagsSection {
 
     static void tags(InfoSource now, InfoText out) {
         TagFigures figures = now.server().keyspace().invalidations().figures();
-        if (figures.invalidated() == 0 && figures.used() == 0 && figures.refusedValues() == 0) {
+        if (figures.invalidated() == 0
+                && figures.used() == 0
+                && figures.refusedValues() == 0
+                && figures.replacedNumbers() == 0) {
             return;
         }
         out.section("Tags");
@@ -19,6 +22,7 @@ final class TagsSection {
                 .field("tags_dropped_early", figures.dropped())
                 .field("tag_voided_leases", figures.voidedLeases())
                 .field("tag_refused_values", figures.refusedValues())
+                .field("tag_numbers_replaced", figures.replacedNumbers())
                 .field("tag_memory", figures.bytes());
     }
 }
