@@ -72,6 +72,7 @@ public final class ProxyServer implements AutoCloseable {
         this.settings = settings;
         budget = new NetworkMemory.Budget(settings.memoryBytes());
         state = new ProxyState(settings.clients(), this::suspectTopology);
+        state.budgets().memory(settings.memoryBytes());
         topology = source.apply(this::moveTo);
         moveTo(topology.first());
         users = new AskedUsers(login(settings), state::placement, state.users()::haveClients, state::users);
@@ -182,6 +183,7 @@ public final class ProxyServer implements AutoCloseable {
         }
         users.login(login);
         budget.limit(now.memoryBytes());
+        state.budgets().memory(now.memoryBytes());
         state.settings(now.clients());
         loops.forEach((loop, clients) -> loop.execute(clients::settingsChanged));
         if (source != null) {

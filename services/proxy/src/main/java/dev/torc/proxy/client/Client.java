@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.share.FairShare;
 import dev.torc.commands.feature.users.User;
 import dev.torc.nodes.RateLimit;
 import dev.torc.protocol.reply.ErrorReply;
@@ -40,6 +41,9 @@ class Client implements ConnectionHandler {
     /** Most unread messages of a subscriber in bytes. A slower one is disconnected, as by Redis. */
     private static final int MESSAGES_MAX = 32 << 20;
 
+    /** Unfinished requests of up to so many bytes do not count in the {@link Budgets}, so most take no lock. */
+    private static final int UNCOUNTED_BYTES = 4 << 10;
+
     private final ClientLoop loop;
     private final Connection connection;
     private final long id;
@@ -79,6 +83,10 @@ class Client implements ConnectionHandler {
 
     private final RateLimit rate = new RateLimit(0);
 
+    /** The memory of its unfinished requests; null while they have always been small. */
+    private FairShare.@Nullable Claim unfinished;
+
+    private long claimedBytes;
     private boolean closing;
     private boolean broken;
 
@@ -208,6 +216,26 @@ class Client implements ConnectionHandler {
                 turn();
             }
         }
+        claimUnfinished();
+    }
+
+    /** Counts the memory of requests that are incomplete or queued by MULTI. */
+    private void claimUnfinished() {
+        long owned = (long) input.capacity() + transaction.queuedCapacity();
+        long bytes = broken || owned <= UNCOUNTED_BYTES ? 0 : owned;
+        if (bytes == claimedBytes) {
+            return;
+        }
+        if (unfinished == null) {
+            unfinished = loop.proxy().budgets().ofUnfinished(this);
+        }
+        long more = bytes - claimedBytes;
+        claimedBytes = bytes;
+        if (more < 0) {
+            unfinished.keep(bytes);
+        } else if (!unfinished.take(more)) {
+            breakOff("its unfinished requests take the most memory");
+        }
     }
 
     @Override
@@ -234,6 +262,7 @@ class Client implements ConnectionHandler {
     @Override
     public void turn() {
         input.drop(execute(input.first(), input.length()));
+        claimUnfinished();
     }
 
     /** Runs the complete requests. Returns how many bytes of input are finished. */
@@ -478,6 +507,7 @@ class Client implements ConnectionHandler {
         tracking.close();
         input.release();
         output.release();
+        claimUnfinished();
         loop.closed(this);
     }
 }

@@ -100,6 +100,10 @@ final class Encoder {
         return bytes.first();
     }
 
+    int capacity() {
+        return bytes.capacity();
+    }
+
     int length() {
         return bytes.length();
     }

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.feature.server.info.InfoCommand;
 import dev.torc.proxy.topology.Shard;
 import java.util.Collection;
@@ -44,6 +45,13 @@ record InfoText(ClientLoop loop) {
                 count(clients, client -> client.transaction().isWatching()));
         fields.put("total_connections_received", proxy.lastClientId());
         fields.put("total_commands_processed", proxy.requests());
+        fields.put("evicted_clients", proxy.budgets().evictedClients.sum());
+        fields.put(
+                Shortage.EVICTED_SUBSCRIBERS.field(),
+                proxy.budgets().evictedSubscribers.sum());
+        fields.put(
+                Shortage.REJECTED_SUBSCRIBERS.field(),
+                proxy.budgets().rejectedSubscribers.sum());
         fields.put("maxmemory", 0);
         fields.put("maxmemory_human", "0B");
         fields.put("maxmemory_policy", "unknown"); // job queues warn unless the policy is noeviction

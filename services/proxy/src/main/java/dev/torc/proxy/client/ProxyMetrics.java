@@ -41,6 +41,7 @@ public record ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, LongS
                 "torc_proxy_slow_requests_total",
                 "Requests that SLOWLOG got.",
                 state.slow().count());
+        addBudgets(page);
         addTimes(page);
         addNodes(page);
         return page.text();
@@ -48,6 +49,22 @@ public record ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, LongS
 
     private long sum(ToLongFunction<LoopStats> value) {
         return loops.stream().map(ClientLoop::stats).mapToLong(value).sum();
+    }
+
+    private void addBudgets(Exposition page) {
+        Budgets budgets = state.budgets();
+        page.counter(
+                "torc_proxy_evicted_clients_total",
+                "Clients closed because unfinished requests took too much memory.",
+                budgets.evictedClients.sum());
+        page.counter(
+                "torc_proxy_evicted_subscribers_total",
+                "Clients closed because subscriptions took too much memory.",
+                budgets.evictedSubscribers.sum());
+        page.counter(
+                "torc_proxy_rejected_subscribers_total",
+                "Subscriptions refused because they took too much memory.",
+                budgets.rejectedSubscribers.sum());
     }
 
     private void addTimes(Exposition page) {

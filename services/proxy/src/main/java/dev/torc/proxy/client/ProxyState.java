@@ -38,7 +38,7 @@ public final class ProxyState {
     private final SlowRequests slow = new SlowRequests();
     private final Pause pause = new Pause();
     private final AtomicInteger databases = new AtomicInteger(1);
-    private final AtomicLong subscriptionBytes = new AtomicLong();
+    private final Budgets budgets = new Budgets();
     private final List<LoopStats> loops = new CopyOnWriteArrayList<>();
     private volatile @Nullable KeylessProcess process;
     private volatile WholeDatabases whole = WholeDatabases.NONE;
@@ -52,14 +52,8 @@ public final class ProxyState {
         this.topologyHint = topologyHint;
     }
 
-    /** Whether the names that clients subscribe to still fit an eighth of the heap, with so many bytes more. */
-    boolean hasRoomForSubscriptions(long bytes) {
-        return subscriptionBytes.get() + bytes <= Runtime.getRuntime().maxMemory() / 8;
-    }
-
-    /** Counts the memory of subscriptions that begin or, if negative, end. */
-    void subscriptionsTake(long bytes) {
-        subscriptionBytes.addAndGet(bytes);
+    public Budgets budgets() {
+        return budgets;
     }
 
     /** Sets what INFO describes, before the first client of Redis's protocol connects. */

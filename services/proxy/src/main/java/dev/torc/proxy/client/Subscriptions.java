@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.share.FairShare;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.client.Subscription.Kind;
@@ -39,6 +40,10 @@ final class Subscriptions {
     private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
 
     private int hearingEvents;
+    private long confirmedBytes;
+
+    /** The heap of the confirmed subscriptions and of those in the latest command; null before the first. */
+    private FairShare.@Nullable Claim claim;
 
     /** The names in the client's latest command that are not confirmed yet. */
     private final Queue<Subscription> changing = new ArrayDeque<>(0);
@@ -113,7 +118,7 @@ final class Subscriptions {
         for (int i = 1; i < words.count(); i++) {
             bytes += Subscription.heapBytes(words.length(i));
         }
-        if (subscribes && !loop.proxy().hasRoomForSubscriptions(bytes)) {
+        if (subscribes && !claim().take(bytes)) {
             client.refuse("OOM too many subscriptions (expected: a larger heap of the proxy)");
             return;
         }
@@ -130,6 +135,13 @@ final class Subscriptions {
         client.waitForNode();
         loop.subscribers().add(this);
         doubt(List.copyOf(changing));
+    }
+
+    private FairShare.Claim claim() {
+        if (claim == null) {
+            claim = loop.proxy().budgets().ofSubscriptions(client);
+        }
+        return claim;
     }
 
     /** Checks all subscriptions, because the placement has changed. */
@@ -197,6 +209,7 @@ final class Subscriptions {
             }
             tell(next.kind(), next.name());
             if (changing.isEmpty()) {
+                claim().keep(confirmedBytes);
                 client.nodeIsReady();
             }
         }
@@ -205,9 +218,7 @@ final class Subscriptions {
     private void recount(Subscription subscription, int more) {
         counts.merge(subscription.kind(), more, Integer::sum);
         hearingEvents += subscription.hearsEvents() ? more : 0;
-        loop.proxy()
-                .subscriptionsTake(
-                        more * Subscription.heapBytes(subscription.name().length()));
+        confirmedBytes += more * Subscription.heapBytes(subscription.name().length());
     }
 
     private void tell(Kind kind, @Nullable String name) {
@@ -231,6 +242,7 @@ final class Subscriptions {
             client.breakOff("a subscription could not follow the cluster: " + error);
         } else if (changing.contains(subscription)) {
             changing.clear();
+            claim().keep(confirmedBytes);
             client.message(Answer.error(error));
             client.nodeIsReady();
             doubt(List.of()); // the command's other names end where they have begun
@@ -266,6 +278,9 @@ final class Subscriptions {
     /** Ends all subscriptions. */
     void close() {
         confirmed.forEach(each -> recount(each, -1));
+        if (claim != null) {
+            claim.keep(0);
+        }
         confirmed.clear();
         changing.clear();
         unsettled.clear();

@@ -96,6 +96,11 @@ final class Transaction {
         return commands.length();
     }
 
+    /** Returns the memory that the queued commands take. */
+    int queuedCapacity() {
+        return commands.capacity();
+    }
+
     /** Remembers that a command was refused instead of queued. EXEC will then fail. */
     void refused() {
         refused |= open;

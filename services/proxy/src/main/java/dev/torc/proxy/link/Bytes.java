@@ -23,6 +23,11 @@ public final class Bytes {
         return end - start;
     }
 
+    /** Returns the bytes of memory that it owns. */
+    public int capacity() {
+        return capacity;
+    }
+
     public boolean isEmpty() {
         return end == start;
     }
