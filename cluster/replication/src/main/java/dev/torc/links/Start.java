@@ -31,7 +31,7 @@ public record Start(Mode mode, long process, long seed, long position, long keys
         RESUME
     }
 
-    /** Maximum number of an epoch. Later epochs need numbers, too. */
+    /** Maximum number of an epoch, and maximum position. Later ones need numbers, too. */
     private static final long NUMBER_MAX = 1L << 62;
 
     private static final int FIXED = 48;
@@ -62,9 +62,9 @@ public record Start(Mode mode, long process, long seed, long position, long keys
         }
         long mode = body.getLong(address);
         long position = body.getLong(address + 24);
-        if (mode < 1 || mode > MODES.length || position < 0) {
+        if (mode < 1 || mode > MODES.length || position < 0 || position > NUMBER_MAX) {
             throw new LinkException("start in mode " + mode + " at position " + position + " (expected: mode 1 to "
-                    + MODES.length + ", a position from 0)");
+                    + MODES.length + ", a position from 0 to " + NUMBER_MAX + ")");
         }
         List<EpochTable.Entry> entries = new ArrayList<>();
         for (long at = address + FIXED; at < address + length; at += ENTRY) {
