@@ -23,6 +23,9 @@ public final class FormatLevel {
     /** In a cluster, a primary vouches for the age of its replicas' data, and they promise not to lead. */
     public static final int BOUNDED_READS = 4;
 
+    /** The level from which functions leave room for other {@link Notes}. */
+    public static final int ROOM_FOR_NOTES = BOUNDED_READS;
+
     /** The level of this version. */
     public static final int CURRENT = BOUNDED_READS;
 

@@ -391,7 +391,8 @@ public final class Keyspace {
     public boolean note(int db, String text, long told, Cause cause) {
         long number = invalidations.checkedNote(text, told);
         boolean isNewPattern = text.startsWith(Notes.MATCH) && number != 0 && notes.numberOf(db, text) != number;
-        if (!notes.put(db, text, number)) {
+        boolean decides = !isHeld(Hold.REPLICA) && !isHeld(Hold.LOADING);
+        if (number != 0 && decides && notes.overflowsOlderServers(db, text) || !notes.put(db, text, number)) {
             return false;
         }
         if (isNewPattern) {

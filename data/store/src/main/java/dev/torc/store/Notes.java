@@ -41,13 +41,22 @@ public final class Notes {
     public static final String HEARD = "heard ";
 
     /** Maximum number of notes. */
-    public static final int COUNT_MAX = 1_000;
+    public static final int COUNT_MAX = 2_000;
 
     /** Maximum length of a text, in characters of one byte each. A snapshot writes a text in one piece. */
     public static final int TEXT_MAX = 250_000;
 
     /** Maximum length of all texts together. A snapshot starts with them and has memory for this much. */
-    public static final int CHARACTERS_MAX = 4 << 20;
+    public static final int CHARACTERS_MAX = 5 << 20;
+
+    /**
+     * Maximum number of functions' libraries and users, so that they leave room for patterns and marks. Below
+     * {@link FormatLevel#ROOM_FOR_NOTES} it limits all notes together.
+     */
+    public static final int DEFINITIONS_MAX = 1_000;
+
+    /** Maximum length of the notes that {@link #DEFINITIONS_MAX} counts. */
+    public static final int DEFINITION_CHARACTERS_MAX = 4 << 20;
 
     /** @param text text in Latin-1, so that each character is one byte */
     public record Note(int db, String text, long number) {}
@@ -60,6 +69,9 @@ public final class Notes {
     private final SparedNotes spared = new SparedNotes();
 
     private int characters;
+    private int definitions;
+    private int definitionCharacters;
+    private volatile boolean mustFitOlderServers;
     private volatile int patterns;
 
     /** The notes as readers get them, or null after a change. */
@@ -122,10 +134,10 @@ public final class Notes {
         boolean isKnown = byName.containsKey(name);
         if (number == 0) {
             byName.remove(name);
-            characters -= isKnown ? text.length() : 0;
+            count(text, isKnown ? -1 : 0);
         } else if (isKnown || hasRoomFor(text)) {
             byName.put(name, new Note(db, text, number));
-            characters += isKnown ? 0 : text.length();
+            count(text, isKnown ? 0 : 1);
         } else {
             return false;
         }
@@ -137,7 +149,39 @@ public final class Notes {
         return true;
     }
 
+    private void count(String text, int more) {
+        characters += more * text.length();
+        if (isDefinition(text)) {
+            definitions += more;
+            definitionCharacters += more * text.length();
+        }
+    }
+
+    private static boolean isDefinition(String text) {
+        return text.startsWith(FUNCTION) || text.startsWith(USER);
+    }
+
     private boolean hasRoomFor(String text) {
-        return byName.size() < COUNT_MAX && text.length() <= TEXT_MAX && characters + text.length() <= CHARACTERS_MAX;
+        return byName.size() < COUNT_MAX
+                && text.length() <= TEXT_MAX
+                && characters + text.length() <= CHARACTERS_MAX
+                && (!isDefinition(text) || fitsDefinitions(definitions, definitionCharacters, text));
+    }
+
+    private static boolean fitsDefinitions(int count, int length, String text) {
+        return count < DEFINITIONS_MAX && length + text.length() <= DEFINITION_CHARACTERS_MAX;
+    }
+
+    /** Says whether a replica or node is below {@link FormatLevel#ROOM_FOR_NOTES}. Any thread may call this. */
+    public void mustFitOlderServers(boolean must) {
+        mustFitOlderServers = must;
+    }
+
+    /** Returns whether an older server would drop this text for lack of room. */
+    synchronized boolean overflowsOlderServers(int db, String text) {
+        return mustFitOlderServers
+                && !text.startsWith(SPARED)
+                && !byName.containsKey(new Name(db, text))
+                && !fitsDefinitions(byName.size(), characters, text);
     }
 }

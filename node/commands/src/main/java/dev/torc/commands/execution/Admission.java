@@ -122,7 +122,7 @@ final class Admission {
             return Verdict.POSTPONED; // its slots are frozen
         }
         if (refusal == null && !isForOthersToo(client, spec)) {
-            if (server.cluster() != null && server.pause().holds(client, spec, mayWrite(spec), nowMs)) {
+            if (isHeldForCluster(client, spec, nowMs)) {
                 return Verdict.POSTPONED; // another node is becoming primary: check the command again afterwards
             }
             if (client.isArrival()
@@ -134,6 +134,9 @@ final class Admission {
                 return Verdict.POSTPONED;
             }
             refusal = refusalNow(client, spec, nowMs);
+            if (refusal != null && isHeldForCluster(client, spec, nowMs)) {
+                return Verdict.POSTPONED; // the hold began with the refusal's reason, just after the first look
+            }
         }
         if (refusal == null && isForOthersToo(client, spec)) {
             return runEverywhere(client, spec);
@@ -147,6 +150,11 @@ final class Admission {
         return waits(client, spec, writes, nowMs, writes ? journaledBytes(spec) : 0) || awaitsValues(client, spec)
                 ? Verdict.POSTPONED
                 : Verdict.RUN;
+    }
+
+    /** Whether the client is postponed by a pause, as while its shard changes primaries. */
+    private boolean isHeldForCluster(Client client, CommandSpec spec, long nowMs) {
+        return server.cluster() != null && server.pause().holds(client, spec, mayWrite(spec), nowMs);
     }
 
     /** Looks ahead at a command that runs after the one for whose values the client waits. */
@@ -257,6 +265,10 @@ final class Admission {
                 values.add(spec, client.db());
             }
             refusal = refusal(spec, nowMs);
+            if (refusal != null && isHeldForCluster(client, spec, nowMs)) {
+                call.request(outer);
+                return Verdict.POSTPONED;
+            }
             neededBytes += neededBytes(spec);
             deniesOom |= neededBytes(spec) > 0;
             if (mayWrite(spec)) {

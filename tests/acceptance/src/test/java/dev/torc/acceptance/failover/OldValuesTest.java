@@ -166,6 +166,11 @@ class OldValuesTest {
             if (read.isError() ? !read.text().startsWith("MOVED ") : isReplaced) {
                 wrong.add(read.toString());
             }
+            atLast.callAll(List.of(List.of("MULTI"), List.of("GET", "count")));
+            RespReply exec = atLast.call("EXEC");
+            if (exec.text().contains("CLUSTERDOWN")) {
+                wrong.add(exec.toString());
+            }
         }
         return wrong;
     }

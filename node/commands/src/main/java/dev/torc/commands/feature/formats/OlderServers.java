@@ -3,17 +3,21 @@ package dev.torc.commands.feature.formats;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.FormatLevel;
+import dev.torc.store.Notes;
 
 /** The format levels of this server's replicas and of its cluster's nodes. Thread-safe. */
 public final class OlderServers {
-    private static final StateKey<ServerState, OlderServers> KEY = new StateKey<>(server -> new OlderServers());
+    private static final StateKey<ServerState, OlderServers> KEY = new StateKey<>(OlderServers::new);
 
+    private final Notes notes;
     private FormatLimit replicas = FormatLimit.NONE;
     private FormatLimit nodes = FormatLimit.NONE;
     private volatile FormatLimit limit = FormatLimit.NONE;
     private volatile int levelOfAllNodes;
 
-    private OlderServers() {}
+    private OlderServers(ServerState server) {
+        this.notes = server.keyspace().notes();
+    }
 
     public static OlderServers of(ServerState server) {
         return server.states().get(KEY);
@@ -39,12 +43,17 @@ public final class OlderServers {
 
     public synchronized void replicas(FormatLimit lowest) {
         replicas = lowest;
-        limit = replicas.lower(nodes);
+        combine();
     }
 
     public synchronized void nodes(FormatLimit lowest, int levelOfAll) {
         nodes = lowest;
-        limit = replicas.lower(nodes);
+        combine();
         levelOfAllNodes = levelOfAll;
+    }
+
+    private void combine() {
+        limit = replicas.lower(nodes);
+        notes.mustFitOlderServers(limit.level() < FormatLevel.ROOM_FOR_NOTES);
     }
 }

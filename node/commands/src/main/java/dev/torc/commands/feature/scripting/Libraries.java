@@ -188,7 +188,7 @@ public final class Libraries {
                 deletedElsewhere.add(name);
             }
         }
-        while (deletedElsewhere.size() > Notes.COUNT_MAX) {
+        while (deletedElsewhere.size() > Notes.DEFINITIONS_MAX) {
             deletedElsewhere.removeFirst();
         }
         if (changed) {

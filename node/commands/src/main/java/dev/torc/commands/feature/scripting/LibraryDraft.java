@@ -82,7 +82,9 @@ final class LibraryDraft {
         }
         add(library);
         added.put(library.name(), library);
-        if (size(library) > Notes.TEXT_MAX || bytes > Notes.CHARACTERS_MAX || byName.size() > Notes.COUNT_MAX) {
+        if (size(library) > Notes.TEXT_MAX
+                || bytes > Notes.DEFINITION_CHARACTERS_MAX
+                || byName.size() > Notes.DEFINITIONS_MAX) {
             throw new CommandException(noRoom(library.name()));
         }
     }

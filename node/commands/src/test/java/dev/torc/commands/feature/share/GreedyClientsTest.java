@@ -8,7 +8,10 @@ import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.interest.Leases;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import java.util.ArrayList;
@@ -390,12 +393,27 @@ class GreedyClientsTest {
                 .isEqualTo(301);
     }
 
-    @Test
-    void aPatternForWhichFunctionsLeaveNoRoomGetsTheReason() {
-        for (int i = 0; i < Notes.COUNT_MAX; i++) {
-            String library = "#!lua name=l%d\nredis.register_function('f%d', function() end)";
-            commands.run("function", "load", library.formatted(i, i));
+    private void loadAllLibraries() {
+        String library = "#!lua name=l%d\nredis.register_function('f%d', function() end)";
+        for (int i = 0; i < Notes.DEFINITIONS_MAX; i++) {
+            assertThat(commands.run("function", "load", library.formatted(i, i)))
+                    .contains("l" + i);
         }
+        assertThat(commands.run("function", "load", library.formatted(5_000, 5_000)))
+                .contains("no room");
+    }
+
+    @Test
+    void functionsLeaveRoomForPatterns() {
+        loadAllLibraries();
+
+        assertThat(commands.run("invalidate", "match", "k*")).contains("OK");
+    }
+
+    @Test
+    void aPatternForWhichAnOlderReplicaHasNoRoomGetsTheReason() {
+        loadAllLibraries();
+        OlderServers.of(commands.server()).replicas(new FormatLimit(FormatLevel.ANNOUNCED, "a replica"));
 
         assertThat(commands.run("invalidate", "match", "k*")).contains("fewer functions");
         assertThat(info("rejected_patterns")).isEqualTo(1);
