@@ -63,7 +63,19 @@ bundle_with_java() {
     copy_torc "$stage/bundle"
     "$jdk/bin/jlink" --add-modules "$java_modules" --no-header-files --no-man-pages --compress zip-0 \
         --output "$stage/bundle/runtime/java"
+    unpack_netty "$stage/bundle/runtime"
     train_copy "$stage/bundle" "$stage/bundle/runtime/java"
+}
+
+# Puts Netty's native libraries for this processor beside Java's own, in the runtime folder $1. Otherwise Netty would
+# copy them to the temporary folder at each start, and that may be read-only or forbid programs.
+unpack_netty() {
+    mkdir "$stage/netty"
+    for jar in "$1"/lib/netty-*-linux-"$(uname -m | sed s/aarch64/aarch_64/)".jar; do
+        [ -f "$jar" ] || continue
+        (cd "$stage/netty" && "$jdk/bin/jar" --extract --file "$jar" META-INF/native)
+        mv "$stage"/netty/META-INF/native/*.so "$1/java/lib"
+    done
 }
 
 # ---- the archive -----------------------------------------------------------------------------------------------------

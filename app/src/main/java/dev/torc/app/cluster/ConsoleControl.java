@@ -17,6 +17,7 @@ import dev.torc.topology.Topology;
 import dev.torc.topology.operator.Draining;
 import dev.torc.topology.operator.Resizing;
 import dev.torc.topology.operator.Resizing.Growth;
+import dev.torc.transport.TlsPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,13 +45,18 @@ public final class ConsoleControl implements ClusterControl {
     /**
      * Connects to the managers that a node names.
      *
-     * @param settings of the node, from {@code cluster-managers} on
+     * @param settings of the node, those of its cluster and of its ciphers
      */
     public static ClusterControl open(Map<String, String> settings, NodeAccess nodes) throws IOException {
         String password = settings.getOrDefault("cluster-password", "");
         String keys = settings.getOrDefault("cluster-tls-keys", "");
         String trusted = settings.getOrDefault("cluster-tls-trusted", "");
-        TlsFiles tls = keys.isEmpty() || trusted.isEmpty() ? null : TlsFiles.of(Path.of(keys), Path.of(trusted));
+        TlsPolicy policy = new TlsPolicy(
+                settings.getOrDefault("tls-protocols", ""),
+                settings.getOrDefault("tls-ciphers", ""),
+                settings.getOrDefault("tls-ciphersuites", ""));
+        TlsFiles tls =
+                keys.isEmpty() || trusted.isEmpty() ? null : TlsFiles.of(Path.of(keys), Path.of(trusted), () -> policy);
         CoordinationSettings managers = new CoordinationSettings(
                 settings.getOrDefault("cluster-managers", ""),
                 settings.getOrDefault("cluster-name", ManagerAccess.DEFAULT_NAME),

@@ -53,7 +53,12 @@ public final class ServerConsole implements HttpHandler, AutoCloseable {
             known = new Console(new Console.Options(
                     new Cluster(
                             ServerAddress.parse((isAny ? "127.0.0.1" : host) + ":" + port),
-                            new NodeAccess(null, isPlain ? null : TlsClient.sockets(server.outgoingTls()))),
+                            new NodeAccess(
+                                    null,
+                                    isPlain
+                                            ? null
+                                            : TlsClient.context(server.outgoingTls(), server::tlsPolicy)
+                                                    .getSocketFactory())),
                     new HashSet<>(List.of(
                             settings.network.adminBind.value().toLowerCase(Locale.ROOT),
                             settings.cluster.announceHostname.value().toLowerCase(Locale.ROOT))),

@@ -25,6 +25,7 @@ import dev.torc.settings.TextSetting;
 import dev.torc.terminal.Quantity;
 import dev.torc.text.TextFile;
 import dev.torc.transport.TlsConfig;
+import dev.torc.transport.TlsPolicy;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -291,6 +292,30 @@ final class ProxyOptions {
     private boolean clientCertificates;
 
     @Option(
+            names = "--tls-protocols",
+            paramLabel = "LIST",
+            description = "versions for clients, nodes and managers (default: 'TLSv1.2 TLSv1.3')")
+    private String protocols = "";
+
+    @Option(
+            names = "--tls-ciphers",
+            paramLabel = "LIST",
+            description = "ciphers of TLS 1.2 for them, in OpenSSL's notation")
+    private String ciphers = "";
+
+    @Option(
+            names = "--tls-ciphersuites",
+            paramLabel = "LIST",
+            description = "cipher suites of TLS 1.3 for them, separated by colons")
+    private String cipherSuites = "";
+
+    @Option(
+            names = "--tls-library",
+            paramLabel = "NAME",
+            description = "what encrypts clients' connections: auto, boringssl or java (default: auto)")
+    private String library = "auto";
+
+    @Option(
             names = "--cluster-tls-keys",
             paramLabel = "FILE",
             description = "PEM file with a certificate and its key, for managers that use TLS")
@@ -442,7 +467,21 @@ final class ProxyOptions {
         return TlsConfig.of(certificate, key)
                 .withClients(
                         clientCertificates ? TlsConfig.ClientCertificates.YES : TlsConfig.ClientCertificates.NO,
-                        authorities);
+                        authorities)
+                .with(tlsPolicy())
+                .with(tlsLibrary());
+    }
+
+    private TlsPolicy tlsPolicy() {
+        return new TlsPolicy(protocols, ciphers, cipherSuites);
+    }
+
+    private TlsConfig.Library tlsLibrary() {
+        return Stream.of(TlsConfig.Library.values())
+                .filter(known -> known.name().equalsIgnoreCase(library))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "--tls-library " + library + " (expected: auto, boringssl or java)"));
     }
 
     private TlsConfig tlsToNodes() {
@@ -454,7 +493,7 @@ final class ProxyOptions {
         TlsConfig shown = nodeKeys == null && certificate != null && key != null
                 ? TlsConfig.of(certificate, key)
                 : TlsConfig.ofKeys(nodeKeys != null ? nodeKeys : Path.of(""));
-        return shown.withClients(TlsConfig.ClientCertificates.NO, trusted);
+        return shown.withClients(TlsConfig.ClientCertificates.NO, trusted).with(tlsPolicy());
     }
 
     /**
@@ -471,7 +510,8 @@ final class ProxyOptions {
             all.add(Arrays.asList(links.user(), links.password(), isEncrypted() ? tlsToNodes() : null));
         }
         if (managers != null) {
-            all.add(Arrays.asList(firstLine(clusterPasswordFile), clusterTlsKeys, clusterTlsTrusted, isEncrypted()));
+            all.add(Arrays.asList(
+                    firstLine(clusterPasswordFile), clusterTlsKeys, clusterTlsTrusted, tlsPolicy(), isEncrypted()));
         }
         return all;
     }
@@ -581,7 +621,7 @@ final class ProxyOptions {
                 String.valueOf(managers),
                 cluster,
                 firstLine(clusterPasswordFile),
-                TlsFiles.ofOptions("--cluster-", clusterTlsKeys, clusterTlsTrusted),
+                TlsFiles.ofOptions("--cluster-", clusterTlsKeys, clusterTlsTrusted, tlsPolicy()),
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
         return listener -> new WatchedManagers(settings, isEncrypted(), zone, listener);
     }

@@ -47,7 +47,13 @@ final class Stage implements AutoCloseable {
 
     /** The real server's settings that a stage with TLS takes too. Its clients show no certificates. */
     private static final List<String> TLS_SETTINGS = List.of(
-            "tls-cert-file", "tls-key-file", "tls-key-file-pass", "tls-protocols", "tls-ciphers", "tls-ciphersuites");
+            "tls-cert-file",
+            "tls-key-file",
+            "tls-key-file-pass",
+            "tls-protocols",
+            "tls-ciphers",
+            "tls-ciphersuites",
+            "tls-library");
 
     private static final String SETTINGS = """
             port 0
@@ -94,6 +100,9 @@ final class Stage implements AutoCloseable {
             if (error != null) {
                 throw new IllegalArgumentException(error);
             }
+        }
+        if (real.tls.library.is("auto") && !real.tls.clientAuthentication.is("no")) {
+            settings.set(List.of("tls-library", "java"), true); // as the real server, which asks for certificates
         }
         return settings;
     }

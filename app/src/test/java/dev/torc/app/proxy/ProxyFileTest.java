@@ -7,6 +7,7 @@ import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.Tenant;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.transport.TlsConfig;
+import dev.torc.transport.TlsPolicy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +42,28 @@ class ProxyFileTest {
         assertThat(settings.port()).isEqualTo(7001);
         assertThat(settings.loops()).isEqualTo(3);
         assertThat(settings.clients().clientsMax()).isEqualTo(50);
+    }
+
+    @Test
+    void ciphersHoldForClientsAndNodes() throws IOException {
+        String file = """
+                server a:1
+                tls-port 7000
+                tls-cert-file crt
+                tls-key-file key
+                node-tls-trusted ca
+                tls-protocols TLSv1.2 TLSv1.3
+                tls-ciphers HIGH:!AES128
+                tls-ciphersuites TLS_AES_256_GCM_SHA384
+                """;
+        TlsPolicy policy = new TlsPolicy("TLSv1.2 TLSv1.3", "HIGH:!AES128", "TLS_AES_256_GCM_SHA384");
+        ProxySettings settings = read(file, "--tls-library=java").settings();
+        assertThat(settings.tls())
+                .extracting(TlsConfig::policy, TlsConfig::library)
+                .containsExactly(policy, TlsConfig.Library.JAVA);
+        assertThat(settings.nodeTls()).extracting(TlsConfig::policy).isEqualTo(policy);
+        assertThatThrownBy(() -> read(file, "--tls-library=other").settings())
+                .hasMessageStartingWith("--tls-library other");
     }
 
     @Test

@@ -1,9 +1,11 @@
 package dev.torc.coordination;
 
 import dev.torc.transport.TlsConfig;
+import dev.torc.transport.TlsPolicy;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -23,17 +25,32 @@ public record TlsFiles(Path keys, Path trusted, SSLContext context) {
      */
     public static @Nullable TlsFiles ofOptions(String prefix, @Nullable Path keys, @Nullable Path trusted)
             throws IOException {
+        return ofOptions(prefix, keys, trusted, TlsPolicy.DEFAULT);
+    }
+
+    /** Reads a pair of options, for connections with chosen versions and ciphers. */
+    public static @Nullable TlsFiles ofOptions(
+            String prefix, @Nullable Path keys, @Nullable Path trusted, TlsPolicy policy) throws IOException {
         if ((keys == null) != (trusted == null)) {
             throw new IllegalArgumentException(prefix + "tls-keys and " + prefix + "tls-trusted belong together");
         }
-        return keys == null || trusted == null ? null : of(keys, trusted);
+        return keys == null || trusted == null ? null : of(keys, trusted, () -> policy);
     }
 
     /** @throws IOException if a file is invalid */
     public static TlsFiles of(Path keys, Path trusted) throws IOException {
+        return of(keys, trusted, () -> TlsPolicy.DEFAULT);
+    }
+
+    /**
+     * @param policy is asked for each new connection
+     * @throws IOException if a file or the policy is invalid
+     */
+    public static TlsFiles of(Path keys, Path trusted, Supplier<TlsPolicy> policy) throws IOException {
+        TlsClient.check(policy.get());
         try {
             TlsConfig settings = TlsConfig.ofKeys(keys).withClients(TlsConfig.ClientCertificates.YES, trusted);
-            return new TlsFiles(keys, trusted, TlsClient.context(settings));
+            return new TlsFiles(keys, trusted, TlsClient.context(settings, policy));
         } catch (IOException e) {
             throw new IOException(
                     "TLS files " + keys + " (expected: PEM, a certificate and its key) and " + trusted

@@ -71,6 +71,7 @@ final class ZooKeeperSession implements Watcher {
             configuration.setProperty(
                     ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
             configuration.setProperty("zookeeper.ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(settings.tls()));
+            configuration.setProperty("zookeeper.ssl.ciphersuites", ZooKeeperTls.suites(settings.tls()));
         }
         return configuration;
     }

@@ -29,6 +29,14 @@ public final class ZooKeeperTls implements Supplier<SSLContext> {
         return ZooKeeperTls.class.getName();
     }
 
+    /**
+     * Returns the value for ZooKeeper's property {@code ssl.ciphersuites}: all that Java offers, so that only a policy
+     * narrows them. ZooKeeper's default lacks ChaCha20, which may be all that a node's {@code tls-ciphersuites} allows.
+     */
+    static String suites(TlsFiles of) {
+        return String.join(",", of.context().getDefaultSSLParameters().getCipherSuites());
+    }
+
     @Override
     public SSLContext get() {
         return Objects.requireNonNull(files).context();

@@ -10,12 +10,18 @@ import dev.torc.transport.AddressUnavailableException;
 import dev.torc.transport.BindAddress;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
+import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsConfig.ClientCertificates;
+import dev.torc.transport.TlsConfig.Library;
+import dev.torc.transport.TlsPolicy;
 import dev.torc.transport.TlsTransport;
 import dev.torc.transport.Transport;
+import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +32,7 @@ final class Listening {
     private final @Nullable Path tlsSocket;
     private final Logger log;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private String library = "";
 
     Listening(Settings settings, @Nullable Path tlsSocket, Logger log) {
         this.settings = settings;
@@ -59,10 +66,52 @@ final class Listening {
     /** Binds the TLS ports. */
     void listenTls(TlsTransport transport) throws IOException {
         transport.tls(tls(settings.tls));
+        reportLibrary(transport);
         listenOnTls(transport);
         if (tlsSocket != null) {
             listeners.add(transport.listen(
                     new Endpoint.Unix(tlsSocket, 0, "", settings.network.tcpBacklog.intValue(), true)));
+        }
+    }
+
+    private synchronized void reportLibrary(TlsTransport transport) {
+        String now = transport.tlsLibrary();
+        if (!now.equals(library)) {
+            library = now;
+            log.info("TLS is served by {}", now);
+        }
+    }
+
+    /**
+     * Checks versions and ciphers for the links to other servers and to the managers, now and at each CONFIG SET.
+     * Without a TLS port, only the next link would find a mistake.
+     */
+    void guardLinks() throws IOException {
+        checkLinks();
+        Setting.Listener listener = () -> orRefusal(this::checkLinks);
+        TlsSettings tls = settings.tls;
+        List.of(tls.replication, tls.protocols, tls.ciphers, tls.cipherSuites)
+                .forEach(setting -> setting.onChange(listener));
+    }
+
+    private void checkLinks() throws IOException {
+        if (settings.tls.replication.isOn() || !settings.cluster.tlsKeys.value().isEmpty()) {
+            TlsClient.check(policy(settings.tls));
+        }
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** Returns the reply of CONFIG SET if a step fails, or null. */
+    private @Nullable String orRefusal(Step step) {
+        try {
+            step.run();
+            return null;
+        } catch (IOException e) {
+            log.warn("TLS settings refused: {}", e.toString());
+            return "Unable to update TLS configuration. Check server logs.";
         }
     }
 
@@ -71,15 +120,10 @@ final class Listening {
      */
     void followTls(TlsTransport transport) {
         TlsSettings tls = settings.tls;
-        Setting.Listener listener = () -> {
-            try {
-                transport.tls(tls(tls));
-                return null;
-            } catch (IOException e) {
-                log.warn("TLS settings refused: {}", e.toString());
-                return "Unable to update TLS configuration. Check server logs.";
-            }
-        };
+        Setting.Listener listener = () -> orRefusal(() -> {
+            transport.tls(tls(tls));
+            reportLibrary(transport);
+        });
         List.of(
                         tls.certificateFile,
                         tls.keyFile,
@@ -88,6 +132,7 @@ final class Listening {
                         tls.authorityDirectory,
                         tls.clientAuthentication,
                         tls.dhParametersFile,
+                        tls.library,
                         tls.protocols,
                         tls.ciphers,
                         tls.cipherSuites)
@@ -143,12 +188,12 @@ final class Listening {
         }
     }
 
-    static dev.torc.transport.TlsConfig tls(TlsSettings tls) throws IOException {
+    static TlsConfig tls(TlsSettings tls) throws IOException {
         return tls(tls, tls.certificateFile, tls.keyFile, tls.keyFilePassword);
     }
 
     /** Returns the TLS settings for connections to other servers. */
-    static dev.torc.transport.TlsConfig outgoingTls(TlsSettings tls) throws IOException {
+    static TlsConfig outgoingTls(TlsSettings tls) throws IOException {
         if (tls.authorityFile.value().isEmpty()
                 && tls.authorityDirectory.value().isEmpty()) {
             throw new IOException(
@@ -159,12 +204,12 @@ final class Listening {
                 : tls(tls, tls.clientCertificateFile, tls.clientKeyFile, tls.clientKeyFilePassword);
     }
 
-    private static dev.torc.transport.TlsConfig tls(
-            TlsSettings tls, TextSetting certificate, TextSetting key, TextSetting password) throws IOException {
-        return new dev.torc.transport.TlsConfig(
+    private static TlsConfig tls(TlsSettings tls, TextSetting certificate, TextSetting key, TextSetting password)
+            throws IOException {
+        return new TlsConfig(
                 FileNames.path(certificate.value()),
                 FileNames.path(key.value()),
-                textOrNull(password.value()),
+                passwordOrNull(password.value()),
                 pathOrNull(tls.authorityFile.value()),
                 pathOrNull(tls.authorityDirectory.value()),
                 switch (tls.clientAuthentication.choice()) {
@@ -173,15 +218,17 @@ final class Listening {
                     default -> ClientCertificates.YES;
                 },
                 pathOrNull(tls.dhParametersFile.value()),
-                tls.protocols.value().isEmpty()
-                        ? List.of()
-                        : List.of(tls.protocols.value().split(" ", -1)),
-                textOrNull(tls.ciphers.value()),
-                textOrNull(tls.cipherSuites.value()));
+                policy(tls),
+                Library.valueOf(tls.library.choice().toUpperCase(Locale.ROOT)));
     }
 
-    private static @Nullable String textOrNull(String text) {
-        return text.isEmpty() ? null : text;
+    static TlsPolicy policy(TlsSettings tls) {
+        return new TlsPolicy(tls.protocols.value(), tls.ciphers.value(), tls.cipherSuites.value());
+    }
+
+    /** A setting holds one character for each byte. */
+    private static @Nullable String passwordOrNull(String bytes) {
+        return bytes.isEmpty() ? null : new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     private static @Nullable Path pathOrNull(String text) throws IOException {

@@ -25,6 +25,7 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.WholeDatabases;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.TlsConfig;
+import dev.torc.transport.TlsPolicy;
 import dev.torc.transport.TlsTransport;
 import dev.torc.transport.Transport;
 import dev.torc.transport.TransportConfig;
@@ -262,6 +263,7 @@ public final class TorcServer implements AutoCloseable {
         NodeFolder.requireFree(directory);
         ssd = SsdThreads.start(state, LOG);
         persistence.beginLoading();
+        listening.guardLinks();
         listening.listen(transport);
         if (listening.needsTls()) {
             startTls();
@@ -381,6 +383,11 @@ public final class TorcServer implements AutoCloseable {
      */
     public TlsConfig outgoingTls() throws IOException {
         return Listening.outgoingTls(settings.tls);
+    }
+
+    /** Returns the versions and ciphers that TLS may use now. */
+    public TlsPolicy tlsPolicy() {
+        return Listening.policy(settings.tls);
     }
 
     public DiskPersistence persistence() {

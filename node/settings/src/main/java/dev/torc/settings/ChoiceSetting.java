@@ -49,10 +49,10 @@ public sealed class ChoiceSetting extends Setting<List<String>> permits SlotStat
     List<String> parse(List<String> words) throws InvalidValueException {
         List<String> given = new ArrayList<>();
         for (String word : words) {
-            String known = ConfigText.lowerCase(word);
-            if (!choices.contains(known)) {
-                throw unknown();
-            }
+            String known = choices.stream()
+                    .filter(choice -> ConfigText.lowerCase(choice).equals(ConfigText.lowerCase(word)))
+                    .findFirst()
+                    .orElseThrow(this::unknown);
             given.add(known.equals(synonym) ? meant : known);
         }
         if (given.isEmpty()) {

@@ -73,7 +73,6 @@ public final class NewerServersSettings extends SettingGroup {
         only("rdma-port", "0", "Port for such clients: there is none");
         only("tls-auto-reload-interval", "0", "Seconds until certificates are read again: changed ones always are");
         only("import-mode", "no", "Whether expired keys stay while data is imported");
-        only("tls-auth-clients-user", "off", "Whether a certificate's name logs its client in");
     }
 
     private void tuning(String name, String defaultValue, String meaning) {

@@ -1,6 +1,7 @@
 package dev.torc.settings;
 
 import static dev.torc.settings.Spec.notNeeded;
+import static dev.torc.settings.Spec.own;
 import static dev.torc.settings.Spec.used;
 
 /** TLS. Changes apply to new connections. */
@@ -19,12 +20,27 @@ public final class TlsSettings extends SettingGroup {
             text(used("tls-ca-cert-dir", "The same, a folder of them").asReread());
     public final ChoiceSetting clientAuthentication =
             choice(used("tls-auth-clients", "Whether clients must show a certificate"), "yes", "no", "yes", "optional");
+    public final ChoiceSetting clientUser = choice(
+            used("tls-auth-clients-user", "The field of a client's certificate that names the user to log it in as"),
+            "off",
+            "CN",
+            "URI",
+            "off");
+    public final ChoiceSetting library = choice(
+            own(
+                    "tls-library",
+                    "What encrypts clients' connections; auto: BoringSSL where it serves the same clients as Java"),
+            "auto",
+            "auto",
+            "boringssl",
+            "java");
     public final TextSetting protocols = text(
             used("tls-protocols", "Protocol versions to offer, separated by one blank each; empty: TLSv1.2 TLSv1.3"));
     public final TextSetting dhParametersFile = text(used(
             "tls-dh-params-file",
-            "Diffie-Hellman parameters: with TLS on the file is checked, as Redis does; the JDK has its own"));
-    public final TextSetting ciphers = text(used("tls-ciphers", "Ciphers to offer up to TLS 1.2"));
+            "Diffie-Hellman parameters: with TLS on the file is checked, as Redis does, but not used"));
+    public final TextSetting ciphers =
+            text(used("tls-ciphers", "Ciphers to offer up to TLS 1.2, in OpenSSL's notation"));
     public final TextSetting cipherSuites = text(used("tls-ciphersuites", "Cipher suites to offer in TLS 1.3"));
 
     /** Whether the link to the primary uses TLS. */

@@ -199,7 +199,7 @@ class SettingsLoadTest {
         assertThat(settings.observability.slowlogSlowerThan.longValue()).isEqualTo(5);
         assertThat(settings.get(List.of("primaryauth"))).containsExactly(new Settings.Pair("primaryauth", "secret"));
 
-        assertThatThrownBy(() -> load("tls-auth-clients-user CN")).hasMessageContaining("must be one of");
+        assertThatThrownBy(() -> load("import-mode yes")).hasMessageContaining("must be one of");
         assertThatThrownBy(() -> load("rdma-port 6379")).hasMessageContaining("must be one of");
     }
 

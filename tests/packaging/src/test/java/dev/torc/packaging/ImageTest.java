@@ -2,9 +2,12 @@ package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.FreePort;
 import dev.torc.peers.Slow;
+import dev.torc.transport.TestCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,22 @@ class ImageTest {
         List<String> withNetty = container.command("torc", "server", "--transport", "netty");
         try (InstalledServer server = new InstalledServer(withNetty, folder)) {
             assertThat(server.ask("GET", "a")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void boringSslLoadsWithoutAFolderToUnpackItIn() throws Exception {
+        TestCertificates.Identity identity = TestCertificates.shared().get("server");
+        Path pem = Files.writeString(
+                container.root.resolve("etc/tls.pem"),
+                Files.readString(identity.certificateFile()) + Files.readString(identity.keyFile()));
+        Files.setPosixFilePermissions(pem, PosixFilePermissions.fromString("r--r--r--"));
+        String line = "TORC_JAVA_OPTS=-Dio.netty.native.workdir=/proc exec torc server --tls-library boringssl"
+                + " --tls-cert-file /etc/tls.pem --tls-key-file /etc/tls.pem --tls-auth-clients no \"$@\"";
+        List<String> command =
+                container.command("sh", "-c", line, "sh", "--tls-port", Integer.toString(FreePort.find()));
+        try (InstalledServer server = new InstalledServer(command, folder)) {
+            assertThat(server.ask("PING")).isEqualTo("PONG");
         }
     }
 

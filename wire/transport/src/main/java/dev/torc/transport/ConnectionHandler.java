@@ -1,5 +1,7 @@
 package dev.torc.transport;
 
+import java.security.cert.X509Certificate;
+
 /**
  * Handles one connection's bytes. The transport calls it, always on the thread of the connection's loop. Handlers know
  * no sockets. The package's description has the order of the calls.
@@ -7,6 +9,12 @@ package dev.torc.transport;
  * <p>An exception thrown from any method is logged and closes the connection. The loop goes on.
  */
 public interface ConnectionHandler {
+    /**
+     * Tells the certificate that a client has proved to be its own, before its first input. While the loop is held up,
+     * its {@link Attendant}'s thread calls this.
+     */
+    default void identified(X509Certificate certificate) {}
+
     /**
      * Returns where the next input is to be written: a buffer shared by the loop's connections, or the connection's own
      * while a request is incomplete. Valid until the next call to any handler of this loop.

@@ -2,24 +2,21 @@ package dev.torc.transport;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS settings of redis.conf. Files are in PEM.
  *
  * @param certificate the server's certificate, followed by the intermediate ones ({@code tls-cert-file})
- * @param key the certificate's private key ({@code tls-key-file}): PKCS#8, also encrypted, or OpenSSL's older RSA and
- *     EC forms
+ * @param key the certificate's private key ({@code tls-key-file}): PKCS#8, or OpenSSL's older RSA and EC forms; each
+ *     also encrypted
  * @param keyPassword the password of the key, if it is encrypted ({@code tls-key-file-pass})
  * @param caFile authorities that may have signed clients' certificates ({@code tls-ca-cert-file})
  * @param caFolder a folder of such files ({@code tls-ca-cert-dir})
  * @param clientCertificates whether clients must show a certificate ({@code tls-auth-clients})
  * @param dhParameters a file that must exist but is not used ({@code tls-dh-params-file})
- * @param protocols allowed versions such as {@code TLSv1.2} and {@code TLSv1.3}; empty for those two
- *     ({@code tls-protocols})
- * @param ciphers for TLS 1.2, in OpenSSL's notation; null for the default ({@code tls-ciphers})
- * @param cipherSuites for TLS 1.3, separated by colons; null for the default ({@code tls-ciphersuites})
+ * @param policy what may be negotiated
+ * @param library what serves listeners ({@code tls-library}); Java makes all connections to other servers
  */
 public record TlsConfig(
         Path certificate,
@@ -29,9 +26,8 @@ public record TlsConfig(
         @Nullable Path caFolder,
         ClientCertificates clientCertificates,
         @Nullable Path dhParameters,
-        List<String> protocols,
-        @Nullable String ciphers,
-        @Nullable String cipherSuites) {
+        TlsPolicy policy,
+        Library library) {
     /** Whether clients must show a certificate, the values of {@code tls-auth-clients}. */
     public enum ClientCertificates {
         /** Clients are not asked for a certificate. */
@@ -42,13 +38,19 @@ public record TlsConfig(
         YES
     }
 
-    public TlsConfig {
-        protocols = List.copyOf(protocols);
+    /** The implementations of TLS, the values of {@code tls-library}. */
+    public enum Library {
+        /** BoringSSL where it serves the same clients as Java, and Java otherwise. */
+        AUTO,
+        /** BoringSSL, also for clients with certificates. Settings that it cannot follow are refused. */
+        BORINGSSL,
+        JAVA
     }
 
     /** Returns Redis's defaults with a certificate and a key, except that clients are not asked for certificates. */
     public static TlsConfig of(Path certificate, Path key) {
-        return new TlsConfig(certificate, key, null, null, null, ClientCertificates.NO, null, List.of(), null, null);
+        return new TlsConfig(
+                certificate, key, null, null, null, ClientCertificates.NO, null, TlsPolicy.DEFAULT, Library.AUTO);
     }
 
     /**
@@ -68,16 +70,18 @@ public record TlsConfig(
      * @param signedBy file of the authorities that may have signed them
      */
     public TlsConfig withClients(ClientCertificates asked, @Nullable Path signedBy) {
+        return new TlsConfig(certificate, key, keyPassword, signedBy, caFolder, asked, dhParameters, policy, library);
+    }
+
+    /** Returns these settings with another policy. */
+    public TlsConfig with(TlsPolicy other) {
         return new TlsConfig(
-                certificate,
-                key,
-                keyPassword,
-                signedBy,
-                caFolder,
-                asked,
-                dhParameters,
-                protocols,
-                ciphers,
-                cipherSuites);
+                certificate, key, keyPassword, caFile, caFolder, clientCertificates, dhParameters, other, library);
+    }
+
+    /** Returns these settings with another library. */
+    public TlsConfig with(Library other) {
+        return new TlsConfig(
+                certificate, key, keyPassword, caFile, caFolder, clientCertificates, dhParameters, policy, other);
     }
 }

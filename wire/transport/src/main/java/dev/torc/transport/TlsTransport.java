@@ -13,6 +13,9 @@ public interface TlsTransport extends Transport {
      */
     void tls(TlsConfig settings) throws IOException;
 
+    /** Says for a log which library serves the settings of {@link #tls}, and why it is not the faster one. */
+    String tlsLibrary();
+
     /**
      * Sets or replaces the TLS settings for connections to other servers. Their certificate must be signed by one of
      * the authorities, but may have any name. They are shown this server's certificate, if there is one.

@@ -2,8 +2,10 @@ package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.transport.TlsConfig.ClientCertificates;
+import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.netty.NettySockets;
 import dev.torc.transport.netty.NettyTransport;
 import dev.torc.transport.netty.TlsClient;
@@ -19,7 +21,6 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.SecretKeyFactory;
@@ -34,20 +35,28 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Certificates, keys and handshakes; the rest of TLS is in the contract's suite. */
 @Timeout(180)
+@ParameterizedClass
+@EnumSource(names = {"BORINGSSL", "JAVA"})
 class TlsTest {
+    private final Library library;
     private final TestCertificates certificates;
     private final TlsTransport transport;
     private final Listener listener;
 
-    TlsTest() throws IOException {
+    TlsTest(Library library) throws IOException {
+        assumeTrue(library == Library.JAVA || OS.LINUX.isCurrentOs(), "BoringSSL is shipped for Linux");
+        this.library = library;
         certificates = TestCertificates.shared();
         HandlerFactory handlers = connection -> new OneLine(connection.isTls() ? "secret\n" : "plain\n");
         transport = new NettyTransport(TransportKind.config(1, handlers));
-        transport.tls(certificates.serverSettings());
+        use(certificates.serverSettings());
         listener = transport.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, true));
     }
 
@@ -65,7 +74,7 @@ class TlsTest {
     void refusesConnectionsBeyondWhatTheHeapHolds() throws Exception {
         try (NettyTransport bounded =
                 new NettyTransport(TransportKind.config(1, _ -> new OneLine("secret\n")), NettySockets.best(), 2)) {
-            bounded.tls(certificates.serverSettings());
+            bounded.tls(certificates.serverSettings().with(library));
             Listener few = bounded.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, true));
             bounded.start();
             try (Peer first = Peer.connect(few);
@@ -92,23 +101,13 @@ class TlsTest {
             // a record of 100 bytes, the beginning of a ClientHello of 18,000
             System.arraycopy(new byte[] {22, 3, 1, 0, 100, 1, 0, 0x46, 0x50}, 0, hello, 0, 9);
             peer.send(hello);
-            assertThat(peer.read(6)).as("a fatal alert").isEqualTo(new byte[] {21, 3, 3, 0, 2, 2});
+            byte version = (byte) (library == Library.JAVA ? 3 : 1); // of the record; none is agreed on yet
+            assertThat(peer.read(6)).as("a fatal alert").isEqualTo(new byte[] {21, 3, version, 0, 2, 2});
         }
     }
 
-    private static TlsConfig settings(
-            TlsConfig base, List<String> protocols, @Nullable String ciphers, @Nullable String suites) {
-        return new TlsConfig(
-                base.certificate(),
-                base.key(),
-                base.keyPassword(),
-                base.caFile(),
-                base.caFolder(),
-                base.clientCertificates(),
-                base.dhParameters(),
-                protocols,
-                ciphers,
-                suites);
+    private void use(TlsConfig settings) throws IOException {
+        transport.tls(settings.with(library));
     }
 
     private SSLSocket connect(@Nullable String client) throws IOException {
@@ -150,7 +149,7 @@ class TlsTest {
     void newConnectionsGetTheRenewedCertificateAndOldOnesLive() throws IOException {
         try (SSLSocket before = connect(null)) {
             before.startHandshake();
-            transport.tls(TlsConfig.of(
+            use(TlsConfig.of(
                     certificates.get("renewed").certificateFile(),
                     certificates.get("renewed").keyFile()));
             assertThat(name(ask(null))).isEqualTo("CN=renewed");
@@ -163,7 +162,7 @@ class TlsTest {
     @Test
     void bothSidesTakeUpASecretThatKubernetesHasSwapped(@TempDir Path folder) throws IOException {
         MountedSecret secret = new MountedSecret(folder, "server", "ca");
-        transport.tls(secret.settings());
+        use(secret.settings());
         SSLSocketFactory client = TlsClient.sockets(secret.settings());
         try (SSLSocket before = (SSLSocket) client.createSocket("127.0.0.1", listener.port())) {
             before.startHandshake();
@@ -183,7 +182,7 @@ class TlsTest {
 
     @Test
     void requiredClientCertificatesAreChecked() throws IOException {
-        transport.tls(certificates
+        use(certificates
                 .serverSettings()
                 .withClients(ClientCertificates.YES, certificates.get("ca").certificateFile()));
         assertThat(ask("client").getLocalCertificates()).isNotNull();
@@ -193,7 +192,7 @@ class TlsTest {
 
     @Test
     void optionalClientCertificatesAreCheckedIfShown() throws IOException {
-        transport.tls(certificates
+        use(certificates
                 .serverSettings()
                 .withClients(ClientCertificates.OPTIONAL, certificates.get("ca").certificateFile()));
         ask("client");
@@ -205,7 +204,7 @@ class TlsTest {
         Files.copy(certificates.get("ca").certificateFile(), folder.resolve("some.pem"));
         Files.writeString(folder.resolve("README"), "no certificate");
         TlsConfig base = certificates.serverSettings();
-        transport.tls(new TlsConfig(
+        use(new TlsConfig(
                 base.certificate(),
                 base.key(),
                 null,
@@ -213,9 +212,8 @@ class TlsTest {
                 folder,
                 ClientCertificates.YES,
                 null,
-                List.of(),
-                null,
-                null));
+                TlsPolicy.DEFAULT,
+                Library.AUTO));
         ask("client");
         assertThatThrownBy(() -> ask(null)).isInstanceOf(IOException.class);
     }
@@ -225,17 +223,17 @@ class TlsTest {
         TlsConfig rsa = TlsConfig.of(
                 certificates.get("renewed").certificateFile(),
                 certificates.get("renewed").keyFile());
-        transport.tls(settings(rsa, List.of("TLSv1.2"), "ECDHE-RSA-AES128-GCM-SHA256", null));
+        use(rsa.with(new TlsPolicy("TLSv1.2", "ECDHE-RSA-AES128-GCM-SHA256", "")));
         SSLSession session = ask(null);
         assertThat(session.getProtocol()).isEqualTo("TLSv1.2");
         assertThat(session.getCipherSuite()).isEqualTo("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
-        transport.tls(settings(rsa, List.of("TLSv1.3"), null, "TLS_CHACHA20_POLY1305_SHA256"));
+        transport.tls(rsa.with(new TlsPolicy("TLSv1.3", "", "TLS_CHACHA20_POLY1305_SHA256")));
         assertThat(ask(null).getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
     }
 
     @Test
     void protocolsMayBeSpelledInAnyCase() throws Exception {
-        transport.tls(settings(certificates.serverSettings(), List.of("tlsv1.3"), null, null));
+        use(certificates.serverSettings().with(new TlsPolicy("tlsv1.3", "", "")));
         ask(null);
     }
 
@@ -244,26 +242,25 @@ class TlsTest {
         TlsConfig good = certificates.serverSettings();
         Path key = certificates.get("renewed").keyFile();
         Path empty = Files.createFile(folder.resolve("empty"));
-        assertThatThrownBy(() -> transport.tls(TlsConfig.of(good.certificate(), key)))
+        assertThatThrownBy(() -> use(TlsConfig.of(good.certificate(), key)))
                 .hasMessageContaining("tls-key-file, " + key);
-        assertThatThrownBy(() -> transport.tls(TlsConfig.of(empty, good.key())))
-                .hasMessageContaining("tls-cert-file, " + empty);
-        assertThatThrownBy(() -> transport.tls(TlsConfig.of(good.certificate(), empty)))
+        assertThatThrownBy(() -> use(TlsConfig.of(empty, good.key()))).hasMessageContaining("tls-cert-file, " + empty);
+        assertThatThrownBy(() -> use(TlsConfig.of(good.certificate(), empty)))
                 .hasMessageContaining("tls-key-file, " + empty);
-        assertThatThrownBy(() -> transport.tls(TlsConfig.of(folder.resolve("none"), good.key())))
+        assertThatThrownBy(() -> use(TlsConfig.of(folder.resolve("none"), good.key())))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("none: no such file");
-        assertThatThrownBy(() -> transport.tls(TlsConfig.of(Path.of(""), Path.of(""))))
+        assertThatThrownBy(() -> use(TlsConfig.of(Path.of(""), Path.of(""))))
                 .hasMessage("TLS needs tls-cert-file and tls-key-file");
-        assertThatThrownBy(() -> transport.tls(settings(good, List.of("SSLv9"), null, null)))
+        assertThatThrownBy(() -> use(good.with(new TlsPolicy("SSLv9", "", ""))))
                 .hasMessageContaining("tls-protocols, 'SSLv9'");
-        assertThatThrownBy(() -> transport.tls(settings(good, List.of(), "ROT13", null)))
+        assertThatThrownBy(() -> use(good.with(new TlsPolicy("", "ROT13", ""))))
                 .hasMessageContaining("tls-ciphers, ROT13");
-        assertThatThrownBy(() -> transport.tls(good.withClients(ClientCertificates.YES, empty)))
+        assertThatThrownBy(() -> use(good.withClients(ClientCertificates.YES, empty)))
                 .hasMessageContaining("tls-ca-cert-file, " + empty);
-        assertThatThrownBy(() -> transport.tls(good.withClients(ClientCertificates.NO, empty)))
+        assertThatThrownBy(() -> use(good.withClients(ClientCertificates.NO, empty)))
                 .hasMessageContaining("tls-ca-cert-file, " + empty);
-        assertThatThrownBy(() -> transport.tls(good.withClients(ClientCertificates.YES, null)))
+        assertThatThrownBy(() -> use(good.withClients(ClientCertificates.YES, null)))
                 .hasMessageContaining("tls-ca-cert-file or tls-ca-cert-dir");
         ask(null);
     }
@@ -276,16 +273,15 @@ class TlsTest {
         // what PKCS#8 wraps is the older form: the last 4 + n bytes after the header of its octet string
         byte[] pkcs1 = Arrays.copyOfRange(encoded, 26, encoded.length);
         Path old = Files.writeString(folder.resolve("old"), TestCertificates.pem("RSA PRIVATE KEY", pkcs1));
-        transport.tls(TlsConfig.of(certificate, old));
+        use(TlsConfig.of(certificate, old));
         ask(null);
 
         Path encrypted = Files.writeString(
                 folder.resolve("encrypted"), TestCertificates.pem("ENCRYPTED PRIVATE KEY", encrypt(encoded, "pass")));
-        assertThatThrownBy(() -> transport.tls(TlsConfig.of(certificate, encrypted)))
-                .hasMessageContaining("tls-key-file-pass");
-        assertThatThrownBy(() -> transport.tls(withPassword(certificate, encrypted, "wrong")))
+        assertThatThrownBy(() -> use(TlsConfig.of(certificate, encrypted))).hasMessageContaining("tls-key-file-pass");
+        assertThatThrownBy(() -> use(withPassword(certificate, encrypted, "wrong")))
                 .isInstanceOf(IOException.class);
-        transport.tls(withPassword(certificate, encrypted, "pass"));
+        use(withPassword(certificate, encrypted, "pass"));
         ask(null);
     }
 
@@ -300,13 +296,13 @@ class TlsTest {
                 folder.resolve("old"),
                 "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n"
                         + TestCertificates.pem("EC PRIVATE KEY", sec1));
-        transport.tls(TlsConfig.of(certificates.get("server").certificateFile(), old));
+        use(TlsConfig.of(certificates.get("server").certificateFile(), old));
         ask(null);
     }
 
     private static TlsConfig withPassword(Path certificate, Path key, String password) {
         return new TlsConfig(
-                certificate, key, password, null, null, ClientCertificates.NO, null, List.of(), null, null);
+                certificate, key, password, null, null, ClientCertificates.NO, null, TlsPolicy.DEFAULT, Library.AUTO);
     }
 
     private static byte[] encrypt(byte[] key, String password) throws GeneralSecurityException, IOException {
@@ -323,7 +319,7 @@ class TlsTest {
 
     @Test
     void aClientMayNotRenegotiate() throws IOException {
-        transport.tls(settings(certificates.serverSettings(), List.of("TLSv1.2"), null, null));
+        use(certificates.serverSettings().with(new TlsPolicy("TLSv1.2", "", "")));
         try (SSLSocket client = connect(null)) {
             client.startHandshake();
             assertThatThrownBy(() -> {

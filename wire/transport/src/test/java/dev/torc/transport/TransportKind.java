@@ -1,5 +1,6 @@
 package dev.torc.transport;
 
+import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.epoll.EpollTransport;
 import dev.torc.transport.epoll.PausingEpoll;
 import dev.torc.transport.netty.NettySockets;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The transports that the contract's suite runs on. All of them with {@code -Dtorc.transports=all}; else those that
- * have every part of them: Netty's two kinds of sockets, with TLS and without.
+ * have every part of them: Netty's two kinds of sockets, without TLS and with each of its two libraries.
  */
 public enum TransportKind {
     EPOLL,
@@ -22,7 +23,7 @@ public enum TransportKind {
     private static final boolean ALL = "all".equals(System.getProperty("torc.transports"));
 
     static Stream<TransportKind> tested() {
-        return Stream.of(values()).filter(kind -> ALL || kind != NETTY_EPOLL && kind != TLS_NIO);
+        return Stream.of(values()).filter(kind -> ALL || kind != NETTY_EPOLL);
     }
 
     Transport open(TransportConfig config) throws IOException {
@@ -31,14 +32,14 @@ public enum TransportKind {
             case EPOLL_PAUSING -> PausingEpoll.open(config);
             case NETTY_EPOLL -> new NettyTransport(config, NettySockets.EPOLL);
             case NETTY_NIO -> new NettyTransport(config, NettySockets.NIO);
-            case TLS_EPOLL -> tls(config, NettySockets.EPOLL);
-            case TLS_NIO -> tls(config, NettySockets.NIO);
+            case TLS_EPOLL -> tls(config, NettySockets.EPOLL, Library.BORINGSSL);
+            case TLS_NIO -> tls(config, NettySockets.NIO, Library.JAVA);
         };
     }
 
-    private static Transport tls(TransportConfig config, NettySockets sockets) throws IOException {
+    private static Transport tls(TransportConfig config, NettySockets sockets, Library library) throws IOException {
         TlsTransport transport = new NettyTransport(config, sockets);
-        transport.tls(TestCertificates.shared().serverSettings());
+        transport.tls(TestCertificates.shared().serverSettings().with(library));
         transport.outgoingTls(TestCertificates.shared().clientSettings());
         return transport;
     }

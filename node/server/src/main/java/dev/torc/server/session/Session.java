@@ -22,6 +22,7 @@ import dev.torc.store.Fetcher;
 import dev.torc.store.SsdTier;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
+import java.security.cert.X509Certificate;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -119,6 +120,11 @@ class Session implements ConnectionHandler, ClientConnection {
 
     Client client() {
         return client;
+    }
+
+    @Override
+    public void identified(X509Certificate certificate) {
+        CertificateLogin.attempt(context.server, client, certificate);
     }
 
     // ---- input

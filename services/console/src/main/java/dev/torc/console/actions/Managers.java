@@ -94,8 +94,9 @@ public final class Managers implements AutoCloseable {
     }
 
     private Map<String, String> settings() throws IOException {
-        List<RespValue> pairs =
-                checked(watcher.ask(words("CONFIG", "GET", "cluster-*"))).items();
+        List<RespValue> pairs = checked(
+                        watcher.ask(words("CONFIG", "GET", "cluster-*", "tls-protocols", "tls-cipher*")))
+                .items();
         Map<String, String> settings = new HashMap<>();
         for (int i = 0; i + 1 < pairs.size(); i += 2) {
             settings.put(pairs.get(i).text(), pairs.get(i + 1).text());

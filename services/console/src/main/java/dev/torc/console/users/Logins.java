@@ -64,7 +64,8 @@ public final class Logins implements AutoCloseable {
         this.own = cluster.access();
         this.isReadOnly = isReadOnly;
         this.watching = own.password() == null ? null : own;
-        this.ofNobody = nodesOf(new NodeAccess(null, own.tls()));
+        // Without the name, a visitor would get the rights of a user that the console's certificate names.
+        this.ofNobody = nodesOf(new NodeAccess(null, own.tls(), "default"));
     }
 
     private KnownNodes nodesOf(NodeAccess user) {

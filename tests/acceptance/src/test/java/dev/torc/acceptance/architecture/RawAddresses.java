@@ -42,7 +42,7 @@ final class RawAddresses {
 
     /** Those who may use an arena, or turn a segment into an address and back: they hand memory to the system. */
     static final List<String> SEGMENT_USERS = names("""
-            memory transport.epoll.Libc transport.netty.Libcrypto tier.FileDrive storage.ChannelFile storage.DirectFile
+            memory transport.epoll.Libc tier.FileDrive storage.ChannelFile storage.DirectFile
             server.BootTimeClock app.process.SystemdNotice commands.data.geo.Trigonometry
             # The JDK's CRC32C takes a buffer.
             journal.Checksum tier.Entry

@@ -2,127 +2,129 @@ package dev.torc.transport.netty;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Translates {@code tls-ciphers} and {@code tls-ciphersuites} from OpenSSL's notation to the JDK's names. Of OpenSSL's
- * list language it supports what configurations use: names, {@code DEFAULT}, {@code HIGH} and {@code ALL}, and
- * exclusion by {@code !}.
+ * The ciphers that a value of {@code tls-ciphers} selects, by the rules of OpenSSL's {@code ciphers(1)}. The result is
+ * OpenSSL's, in its order, without the ciphers that Java lacks. As in OpenSSL, an unknown word selects nothing.
+ *
+ * <p>Neither library can be asked instead. Java has no such language, and BoringSSL gives some words another meaning.
  */
 final class CipherList {
+    /** Higher levels also restrict curves and session tickets. */
+    private static final int SECURITY_LEVEL_MAX = 2;
+
+    private static final String DEFAULT = "DEFAULT";
+
+    /** A rule ends at a separator, or where a command such as {@code @STRENGTH} begins. */
+    private static final Pattern BETWEEN_RULES = Pattern.compile("[:;, ]+|(?<=\\w)(?=@)");
+
+    private static final Pattern RULE = Pattern.compile("([-+!]?)([\\w.=-]++(?:\\+[\\w.=-]++)*+)");
+    private static final Pattern SECURITY_LEVEL = Pattern.compile("@SECLEVEL=([0-5])");
+
+    /** The ciphers that a rule may still add, in the order in which it would. */
+    private final List<CipherSuite> unused;
+
+    private final List<CipherSuite> selected = new ArrayList<>();
+    private final Set<CipherSuite> spelledOut = new HashSet<>();
+    private int securityLevel;
+
     /**
-     * Parts of OpenSSL's name of a cipher, such as {@code ECDHE-RSA-AES128-GCM-SHA256}. If the first part is missing,
-     * RSA exchanges the key.
+     * @param supported Java's names of the suites to select from
+     * @throws IllegalArgumentException if the list is malformed, or selects nothing
      */
-    private static final Pattern NAME = Pattern.compile(
-            "(?:(ECDHE|DHE)-(RSA|ECDSA|DSS)-)?(?:AES(128|256)-(?:(GCM)-)?(SHA|SHA256|SHA384)|(CHACHA20-POLY1305))");
-
-    private static final Set<String> ALL = Set.of("DEFAULT", "HIGH", "ALL", "COMPLEMENTOFDEFAULT");
-
-    private CipherList() {}
-
-    /**
-     * Returns the cipher suites to offer, in order.
-     *
-     * @param ciphers for TLS 1.2, or null for the defaults
-     * @param cipherSuites for TLS 1.3, or null for the defaults
-     * @param defaults the JDK's default suites
-     * @param supported all suites that the JDK supports
-     * @throws IllegalArgumentException if a name is unknown, or no suite is left
-     */
-    static List<String> select(
-            @Nullable String ciphers, @Nullable String cipherSuites, String[] defaults, String[] supported) {
-        Set<String> known = new LinkedHashSet<>(Arrays.asList(supported));
-        Set<String> selected = new LinkedHashSet<>();
-        if (cipherSuites == null || cipherSuites.isBlank()) {
-            Arrays.stream(defaults).filter(CipherList::isTls13).forEach(selected::add);
-        } else {
-            for (String name : words(cipherSuites)) {
-                require(known.contains(name) && isTls13(name), "tls-ciphersuites", name);
-                selected.add(name);
-            }
+    CipherList(String list, Collection<String> supported) {
+        unused = new ArrayList<>(supported.stream()
+                .map(CipherSuite::of)
+                .filter(Objects::nonNull)
+                .sorted(CipherSuite.OPENSSL_ORDER)
+                .toList());
+        List<String> rules = new ArrayList<>(Arrays.asList(BETWEEN_RULES.split(list, -1)));
+        if (rules.getFirst().equals(DEFAULT)) {
+            rules.set(0, "ALL"); // they differ only in ciphers that Java lacks
+        } else if (list.startsWith(DEFAULT) || list.startsWith("SUITEB")) {
+            throw refusal(rules.getFirst(), "DEFAULT alone before the first colon, or the names of ciphers");
         }
-        selected.addAll(tls12(ciphers, defaults, known));
+        rules.stream().filter(rule -> !rule.isEmpty()).forEach(this::apply);
         if (selected.isEmpty()) {
-            throw new IllegalArgumentException("tls-ciphers, " + ciphers + " (expected: some that are supported)");
+            throw refusal(
+                    list,
+                    "a list that selects an ECDHE cipher with AES or ChaCha20; to take some away, begin with DEFAULT:");
         }
-        return List.copyOf(selected);
     }
 
-    private static List<String> tls12(@Nullable String ciphers, String[] defaults, Set<String> known) {
-        List<String> usual =
-                Arrays.stream(defaults).filter(name -> !isTls13(name)).toList();
-        if (ciphers == null || ciphers.isBlank()) {
-            return usual;
-        }
-        Set<String> selected = new LinkedHashSet<>();
-        List<String> excluded = new ArrayList<>();
-        for (String word : words(ciphers)) {
-            if (word.startsWith("@")) {
-                continue; // skips sorting by strength and the security level, since the JDK has its own
-            }
-            if (word.startsWith("!") || word.startsWith("-")) {
-                excluded.add(word.substring(1));
-            } else if (ALL.contains(word)) {
-                selected.addAll(usual);
-            } else {
-                String name = known.contains(word) ? word : translate(word);
-                require(known.contains(name), "tls-ciphers", word);
-                selected.add(name);
-            }
-        }
-        if (selected.isEmpty() && !excluded.isEmpty()) {
-            selected.addAll(usual);
-        }
-        selected.removeIf(name -> excluded.stream().anyMatch(word -> matches(name, word)));
-        return List.copyOf(selected);
+    /** Returns Java's names of the selected ciphers, the preferred one first. */
+    List<String> suites() {
+        return selected.stream().map(CipherSuite::suite).toList();
     }
 
-    private static boolean isTls13(String suite) {
-        return !suite.contains("_WITH_") && !suite.endsWith("_SCSV");
-    }
-
-    /** Returns the JDK's name for a cipher of OpenSSL's, or the word itself if it has another form. */
-    static String translate(String openSsl) {
-        Matcher matcher = NAME.matcher(openSsl);
-        if (!matcher.matches()) {
-            return openSsl;
-        }
-        String exchange = matcher.group(1) == null ? "RSA" : matcher.group(1) + "_" + matcher.group(2);
-        if (matcher.group(6) != null) {
-            return "TLS_" + exchange + "_WITH_CHACHA20_POLY1305_SHA256";
-        }
-        String mode = matcher.group(4) == null ? "CBC" : "GCM";
-        return "TLS_" + exchange + "_WITH_AES_" + matcher.group(3) + "_" + mode + "_" + matcher.group(5);
-    }
-
-    private static boolean matches(String suite, String word) {
-        return switch (word) {
-            case "SHA1", "SHA" -> suite.endsWith("_SHA");
-            case "kRSA", "RSA" -> suite.startsWith("TLS_RSA_");
-            case "aNULL", "ADH", "AECDH" -> suite.contains("_anon_");
-            case "eNULL", "NULL" -> suite.contains("_NULL_");
-            case "AESGCM" -> suite.contains("_GCM_");
-            case "CHACHA20" -> suite.contains("_CHACHA20_");
-            default -> suite.equals(translate(word)) || suite.contains("_" + word.toUpperCase(Locale.ROOT) + "_");
-        };
-    }
-
-    private static List<String> words(String list) {
-        return Arrays.stream(list.split("[:, ]+"))
-                .filter(word -> !word.isEmpty())
+    /** Returns those {@link #suites} that the list adds by their own names, and not as one of a kind. */
+    List<String> spelledOut() {
+        return selected.stream()
+                .filter(spelledOut::contains)
+                .map(CipherSuite::suite)
                 .toList();
     }
 
-    private static void require(boolean holds, String setting, String name) {
-        if (!holds) {
-            throw new IllegalArgumentException(setting + ", " + name + " (expected: a cipher that is supported)");
+    /** Returns the value of {@code @SECLEVEL}, or 0. */
+    int securityLevel() {
+        return securityLevel;
+    }
+
+    private void apply(String rule) {
+        Matcher level = SECURITY_LEVEL.matcher(rule);
+        Matcher parts = RULE.matcher(rule);
+        if (rule.equals("@STRENGTH")) {
+            selected.sort(Comparator.comparingInt(CipherSuite::bits).reversed());
+        } else if (level.matches()) {
+            securityLevel = Integer.parseInt(level.group(1));
+            if (securityLevel > SECURITY_LEVEL_MAX) {
+                throw refusal(rule, "a level up to 2; Java's jdk.tls.disabledAlgorithms can ask for longer keys");
+            }
+        } else if (parts.matches()) {
+            apply(parts.group(1), List.of(parts.group(2).split("\\+", -1)));
+        } else {
+            throw refusal(rule, "a word such as AESGCM, !SHA1, EECDH+AES256 or @STRENGTH, and colons between words");
         }
+    }
+
+    private void apply(String operator, List<String> words) {
+        if (words.containsAll(Set.of("HIGH", "FIPS"))) {
+            return; // OpenSSL takes them for two strengths, and no cipher has both
+        }
+        switch (operator) {
+            case "!" -> {
+                take(selected, words);
+                take(unused, words);
+            }
+            case "-" -> unused.addAll(0, take(selected, words));
+            case "+" -> selected.addAll(take(selected, words));
+            default -> {
+                selected.addAll(take(unused, words));
+                selected.stream()
+                        .filter(cipher -> cipher.isNamed(words.getFirst()))
+                        .forEach(spelledOut::add);
+            }
+        }
+    }
+
+    /** Removes the ciphers that fit all words, and returns them. */
+    private static List<CipherSuite> take(List<CipherSuite> from, List<String> words) {
+        List<CipherSuite> taken = from.stream()
+                .filter(cipher -> words.stream().allMatch(cipher::fits))
+                .toList();
+        from.removeAll(taken);
+        return taken;
+    }
+
+    private static IllegalArgumentException refusal(String value, String expected) {
+        return new IllegalArgumentException("tls-ciphers, " + value + " (expected: " + expected + ")");
     }
 }

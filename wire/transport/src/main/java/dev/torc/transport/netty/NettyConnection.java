@@ -17,7 +17,9 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -226,6 +228,10 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+            identify(); // also for an attendant, which may answer the first request
+            return;
+        }
         if (loop.attended() != null) {
             later(() -> userEventTriggered(context, event));
             return;
@@ -237,6 +243,13 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
             } else {
                 finishTurn();
             }
+        }
+    }
+
+    private void identify() {
+        X509Certificate certificate = ssl == null ? null : ssl.clientCertificate();
+        if (handler != null && certificate != null) {
+            handler.identified(certificate);
         }
     }
 

@@ -11,8 +11,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.SocketProtocolFamily;
@@ -120,14 +122,32 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
         NettyLoop target = transport.leastLoaded();
         try {
             configure(accepted.config());
-            TlsHandler tls = endpoint.tls() ? transport.newTls(accepted.alloc()) : null;
-            accepted.pipeline().addLast(new NettyConnection(target, accepted, describe(accepted), tls));
+            SocketInfo socket = describe(accepted);
+            accepted.pipeline()
+                    .addLast(
+                            endpoint.tls()
+                                    ? encrypted(target, socket)
+                                    : new NettyConnection(target, accepted, socket, null));
         } catch (RuntimeException e) {
             LOG.debug("Connection lost before it was set up", e);
             accepted.unsafe().closeForcibly();
             return;
         }
         target.assign(accepted);
+    }
+
+    /**
+     * Sets TLS up only when the loop has taken the channel. A channel that never gets there would not free a native
+     * engine.
+     */
+    private ChannelHandler encrypted(NettyLoop target, SocketInfo socket) {
+        TlsContext tls = transport.tlsContext();
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel taken) {
+                taken.pipeline().addLast(new NettyConnection(target, taken, socket, tls.newHandler(taken.alloc())));
+            }
+        };
     }
 
     /** Closes a connection before its TLS handshake, which would take memory. */

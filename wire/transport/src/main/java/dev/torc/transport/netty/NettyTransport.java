@@ -30,7 +30,7 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
 
     /**
      * Java heap that the JDK's TLS takes for a connection: 7.5 KB, during the handshake twice that, and up to 16 KB for
-     * an incomplete message.
+     * an incomplete message. BoringSSL takes about as much outside the heap, so the same limit bounds both.
      */
     private static final long TLS_HEAP_BYTES = 24L << 10;
 
@@ -137,6 +137,11 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
     }
 
     @Override
+    public String tlsLibrary() {
+        return tlsContext().library();
+    }
+
+    @Override
     public void outgoingTls(TlsConfig settings) throws IOException {
         outgoingTls = TlsClient.context(settings);
     }
@@ -151,12 +156,12 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
         return new TlsHandler(engine);
     }
 
-    TlsHandler newTls(ByteBufAllocator buffers) {
+    TlsContext tlsContext() {
         Renewed<TlsContext> context = tls;
         if (context == null) {
             throw new IllegalStateException("no TLS settings");
         }
-        return context.get().newHandler(buffers);
+        return context.get();
     }
 
     long tlsConnectionsMax() {

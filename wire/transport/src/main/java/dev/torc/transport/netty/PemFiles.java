@@ -7,16 +7,17 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.KeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,19 +25,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Cipher;
-import javax.crypto.EncryptedPrivateKeyInfo;
-import javax.crypto.SecretKey;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads certificates and private keys from PEM files, in all forms that OpenSSL writes except encrypted keys older than
- * PKCS#8.
- */
+/** Reads certificates and private keys from PEM files, in the forms that OpenSSL writes. */
 final class PemFiles {
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
+
+    /** The header of a key in the traditional form that is encrypted: its cipher, and the IV. */
+    private static final Pattern DEK_INFO = Pattern.compile("DEK-Info: *([\\w-]+),(\\p{XDigit}+)");
 
     /**
      * JDK names of a private key's algorithm and of its signatures, by the object identifier in the key's PKCS#8 form.
@@ -52,6 +49,10 @@ final class PemFiles {
 
     /** @param line the number of the line with BEGIN */
     private record Section(Path file, long line, String type, String body) {
+        Section from(int offset) {
+            return new Section(file, line, type, body.substring(offset));
+        }
+
         byte[] bytes() throws IOException {
             try {
                 return Base64.getMimeDecoder().decode(body);
@@ -80,40 +81,76 @@ final class PemFiles {
         return certificates;
     }
 
-    /** Returns the first private key of a file. */
-    static PrivateKey privateKey(Path file, @Nullable String password) throws IOException {
-        try {
-            for (Section section : sections(file)) {
-                switch (section.type) {
-                    case "PRIVATE KEY" -> {
-                        return key(file, section.bytes());
-                    }
-                    case "ENCRYPTED PRIVATE KEY" -> {
-                        if (password == null) {
-                            throw new IOException("tls-key-file, " + file
-                                    + " (expected: tls-key-file-pass too, the key is encrypted)");
-                        }
-                        return key(file, decrypt(section.bytes(), password));
-                    }
-                    case "RSA PRIVATE KEY" -> {
-                        return key(file, Pkcs8.ofRsa(notEncrypted(file, section)));
-                    }
-                    case "EC PRIVATE KEY" -> {
-                        return key(file, Pkcs8.ofEc(notEncrypted(file, section)));
-                    }
-                    default -> {
-                        // Other sections are skipped, such as a certificate or the parameters of a curve.
-                    }
+    /**
+     * Reads the certificates of the authorities. As in Redis, this happens even if clients need no certificate, so that
+     * an invalid file is reported at the start.
+     */
+    static List<X509Certificate> authorities(TlsConfig settings) throws IOException {
+        List<X509Certificate> all = new ArrayList<>();
+        if (settings.caFile() != null) {
+            all.addAll(certificates(settings.caFile()));
+            if (all.isEmpty()) {
+                throw new IOException("tls-ca-cert-file, " + settings.caFile() + " (expected: certificates in PEM)");
+            }
+        }
+        if (settings.caFolder() != null) {
+            try (Stream<Path> files = Files.list(settings.caFolder())) {
+                for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                    all.addAll(certificates(file));
                 }
             }
+        }
+        if (all.isEmpty() && settings.clientCertificates() != TlsConfig.ClientCertificates.NO) {
+            throw new IOException("tls-auth-clients needs tls-ca-cert-file or tls-ca-cert-dir");
+        }
+        return all;
+    }
+
+    /** Returns the first private key of a file. Other sections are skipped, such as the parameters of a curve. */
+    static PrivateKey privateKey(Path file, @Nullable String password) throws IOException {
+        Section section = sections(file).stream()
+                .filter(found -> found.type.matches("((ENCRYPTED|RSA|EC) )?PRIVATE KEY"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("tls-key-file, " + file + " (expected: a private key in PEM)"));
+        if (section.type.startsWith("ENCRYPTED")
+                || DEK_INFO.matcher(section.body).find()) {
+            return encryptedKey(section, password);
+        }
+        try {
+            return key(section, section.bytes());
         } catch (GeneralSecurityException e) {
             throw failure(file, e);
         }
-        throw new IOException("tls-key-file, " + file + " (expected: a private key in PEM)");
+    }
+
+    private static PrivateKey encryptedKey(Section section, @Nullable String password) throws IOException {
+        String setting = "tls-key-file, " + section.file;
+        if (password == null) {
+            throw new IOException(setting + " (expected: tls-key-file-pass too, the key is encrypted)");
+        }
+        Matcher header = DEK_INFO.matcher(section.body);
+        boolean isTraditional = header.find();
+        byte[] encrypted = (isTraditional ? section.from(header.end()) : section).bytes();
+        try {
+            return key(
+                    section,
+                    isTraditional
+                            ? EncryptedKeys.traditional(header.group(1), header.group(2), encrypted, password)
+                            : EncryptedKeys.pkcs8(encrypted, password));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IOException(
+                    setting + " (expected: a key that is encrypted with AES or Triple DES, not by " + e.getMessage()
+                            + "; openssl pkcs8 -topk8 turns it into one)",
+                    e);
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+            throw new IOException(
+                    setting + " (expected: a key that the password in tls-key-file-pass opens): " + e.getMessage(), e);
+        }
     }
 
     /**
-     * Fails if the file is missing or has no Diffie-Hellman parameters. They are only checked: the JDK uses its own.
+     * Fails if the file is missing or has no Diffie-Hellman parameters. They are only checked: Java uses its own, and
+     * BoringSSL none.
      */
     static void checkDhParameters(Path file) throws IOException {
         try {
@@ -127,36 +164,20 @@ final class PemFiles {
         }
     }
 
-    private static byte[] notEncrypted(Path file, Section section) throws IOException {
-        if (section.body.contains("ENCRYPTED")) {
-            throw new IOException("tls-key-file, " + file
-                    + " (expected: a key encrypted as PKCS#8; openssl pkcs8 -topk8" + " turns it into one)");
-        }
-        return section.bytes();
-    }
-
-    private static PrivateKey key(Path file, byte[] pkcs8) throws GeneralSecurityException, IOException {
+    /** @param bytes the section's content, not encrypted */
+    private static PrivateKey key(Section section, byte[] bytes) throws GeneralSecurityException, IOException {
+        byte[] pkcs8 = switch (section.type) {
+            case "RSA PRIVATE KEY" -> Pkcs8.ofRsa(bytes);
+            case "EC PRIVATE KEY" -> Pkcs8.ofEc(bytes);
+            default -> bytes;
+        };
         String identifier = Pkcs8.algorithm(pkcs8);
         Algorithm algorithm = ALGORITHMS.get(identifier);
         if (algorithm == null) {
-            throw new IOException(
-                    "tls-key-file, " + file + " (expected: a key of RSA, EC or EdDSA, not of " + identifier + ")");
+            throw new IOException("tls-key-file, " + section.file + " (expected: a key of RSA, EC or EdDSA, not of "
+                    + identifier + ")");
         }
         return KeyFactory.getInstance(algorithm.key).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-    }
-
-    private static byte[] decrypt(byte[] encrypted, String password) throws GeneralSecurityException, IOException {
-        EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);
-        // For PBES2, only the parameters name the whole algorithm, such as PBEWithHmacSHA256AndAES_256.
-        String algorithm =
-                info.getAlgName().equals("PBES2") || info.getAlgName().equals("1.2.840.113549.1.5.13")
-                        ? info.getAlgParameters().toString()
-                        : info.getAlgName();
-        SecretKey key = SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray()));
-        Cipher cipher = Cipher.getInstance(algorithm);
-        cipher.init(Cipher.DECRYPT_MODE, key, info.getAlgParameters());
-        KeySpec spec = info.getKeySpec(cipher);
-        return ((PKCS8EncodedKeySpec) spec).getEncoded();
     }
 
     /** Returns the certificate of the settings, followed by the intermediate ones. */

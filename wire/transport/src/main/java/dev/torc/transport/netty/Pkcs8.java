@@ -2,7 +2,10 @@ package dev.torc.transport.netty;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The little ASN.1 that private keys need. The form that the JDK reads is PKCS#8 (RFC 5208):
@@ -19,6 +22,12 @@ import java.util.Arrays;
  * </pre>
  */
 final class Pkcs8 {
+    /** The hash of PBKDF2 where none is named. */
+    static final String HMAC_SHA1 = "1.2.840.113549.2.7";
+
+    private static final String PBES2 = "1.2.840.113549.1.5.13";
+    private static final String PBKDF2 = "1.2.840.113549.1.5.12";
+
     private static final int INTEGER = 0x02;
     private static final int OCTET_STRING = 0x04;
     private static final int OBJECT_IDENTIFIER = 0x06;
@@ -59,12 +68,56 @@ final class Pkcs8 {
         reader.enter(SEQUENCE);
         reader.skip(INTEGER);
         reader.enter(SEQUENCE);
-        int end = reader.enter(OBJECT_IDENTIFIER);
-        int first = reader.base128();
+        return reader.identifier();
+    }
+
+    /**
+     * A key that is encrypted by PBES2 with PBKDF2 (RFC 8018).
+     *
+     * @param hash an object identifier
+     * @param cipher an object identifier
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Pbes2(byte[] salt, int rounds, String hash, String cipher, byte[] iv, byte[] key) {}
+
+    /** Reads an encrypted key. Returns null if it has an older scheme. */
+    static @Nullable Pbes2 pbes2(byte[] encrypted) throws IOException, NoSuchAlgorithmException {
+        Pkcs8 reader = new Pkcs8(encrypted);
+        reader.enter(SEQUENCE);
+        reader.enter(SEQUENCE);
+        if (!reader.identifier().equals(PBES2)) {
+            return null;
+        }
+        reader.enter(SEQUENCE);
+        reader.enter(SEQUENCE);
+        String derivation = reader.identifier();
+        if (!derivation.equals(PBKDF2)) {
+            throw new NoSuchAlgorithmException(derivation);
+        }
+        int end = reader.enter(SEQUENCE);
+        byte[] salt = reader.content(OCTET_STRING);
+        int rounds = new BigInteger(reader.content(INTEGER)).intValue();
+        if (reader.at < end && encrypted[reader.at] == INTEGER) {
+            reader.skip(INTEGER); // the key's length, which the cipher tells too
+        }
+        String hash = HMAC_SHA1;
+        if (reader.at < end) {
+            reader.enter(SEQUENCE);
+            hash = reader.identifier();
+        }
+        reader.at = end;
+        reader.enter(SEQUENCE);
+        return new Pbes2(
+                salt, rounds, hash, reader.identifier(), reader.content(OCTET_STRING), reader.content(OCTET_STRING));
+    }
+
+    private String identifier() throws IOException {
+        int end = enter(OBJECT_IDENTIFIER);
+        int first = base128();
         StringBuilder text = new StringBuilder();
         text.append(Math.min(first / 40, 2)).append('.').append(first - 40 * Math.min(first / 40, 2));
-        while (reader.at < end) {
-            text.append('.').append(reader.base128());
+        while (at < end) {
+            text.append('.').append(base128());
         }
         return text.toString();
     }
@@ -119,6 +172,13 @@ final class Pkcs8 {
 
     private void skip(int tag) throws IOException {
         at = enter(tag);
+    }
+
+    private byte[] content(int tag) throws IOException {
+        int end = enter(tag);
+        byte[] content = Arrays.copyOfRange(der, at, end);
+        at = end;
+        return content;
     }
 
     private byte[] whole(int tag) throws IOException {

@@ -1,11 +1,13 @@
 package dev.torc.transport.netty;
 
+import dev.torc.transport.TlsPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.KeyManagementException;
 import java.security.SecureRandom;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLContextSpi;
@@ -13,23 +15,39 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
  * Gives a {@link Renewed} context the JDK's form, so that callers and libraries may keep it or its socket factory. The
  * whole context is replaced, not only its keys: a resumed session would go on with the old certificates.
+ *
+ * <p>Each engine and socket follows the policy of the moment in which it is made.
  */
 final class RenewedContext extends SSLContext {
-    RenewedContext(Renewed<SSLContext> renewed) {
-        super(new Engines(renewed), renewed.get().getProvider(), renewed.get().getProtocol());
+    RenewedContext(Renewed<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+        super(
+                new Engines(renewed, policy),
+                renewed.get().getProvider(),
+                renewed.get().getProtocol());
     }
 
     private static final class Engines extends SSLContextSpi {
         private final Renewed<SSLContext> renewed;
+        private final Supplier<TlsPolicy> policy;
 
-        Engines(Renewed<SSLContext> renewed) {
+        Engines(Renewed<SSLContext> renewed, Supplier<TlsPolicy> policy) {
             this.renewed = renewed;
+            this.policy = policy;
+        }
+
+        private SSLEngine restricted(SSLEngine engine) {
+            TlsPolicy now = policy.get();
+            if (!now.equals(TlsPolicy.DEFAULT)) {
+                engine.setSSLParameters(TlsRules.of(now).restrict(engine.getSSLParameters()));
+            }
+            return engine;
         }
 
         @Override
@@ -40,7 +58,7 @@ final class RenewedContext extends SSLContext {
 
         @Override
         protected SSLSocketFactory engineGetSocketFactory() {
-            return new Sockets(renewed);
+            return new Sockets(renewed, policy);
         }
 
         @Override
@@ -50,12 +68,12 @@ final class RenewedContext extends SSLContext {
 
         @Override
         protected SSLEngine engineCreateSSLEngine() {
-            return renewed.get().createSSLEngine();
+            return restricted(renewed.get().createSSLEngine());
         }
 
         @Override
         protected SSLEngine engineCreateSSLEngine(String host, int port) {
-            return renewed.get().createSSLEngine(host, port);
+            return restricted(renewed.get().createSSLEngine(host, port));
         }
 
         @Override
@@ -81,13 +99,29 @@ final class RenewedContext extends SSLContext {
 
     private static final class Sockets extends SSLSocketFactory {
         private final Renewed<SSLContext> renewed;
+        private final Supplier<TlsPolicy> policy;
 
-        Sockets(Renewed<SSLContext> renewed) {
+        Sockets(Renewed<SSLContext> renewed, Supplier<TlsPolicy> policy) {
             this.renewed = renewed;
+            this.policy = policy;
         }
 
         private SSLSocketFactory current() {
             return renewed.get().getSocketFactory();
+        }
+
+        private Socket restricted(Socket socket) throws IOException {
+            TlsPolicy now = policy.get();
+            if (!now.equals(TlsPolicy.DEFAULT)) {
+                SSLSocket encrypted = (SSLSocket) socket;
+                try {
+                    encrypted.setSSLParameters(TlsRules.of(now).restrict(encrypted.getSSLParameters()));
+                } catch (IllegalArgumentException e) { // a value that CONFIG SET is about to take back
+                    socket.close();
+                    throw new IOException(e.getMessage(), e);
+                }
+            }
+            return socket;
         }
 
         @Override
@@ -102,37 +136,37 @@ final class RenewedContext extends SSLContext {
 
         @Override
         public Socket createSocket() throws IOException {
-            return current().createSocket();
+            return restricted(current().createSocket());
         }
 
         @Override
         public Socket createSocket(Socket plain, String host, int port, boolean closesPlain) throws IOException {
-            return current().createSocket(plain, host, port, closesPlain);
+            return restricted(current().createSocket(plain, host, port, closesPlain));
         }
 
         @Override
         public Socket createSocket(Socket plain, InputStream consumed, boolean closesPlain) throws IOException {
-            return current().createSocket(plain, consumed, closesPlain);
+            return restricted(current().createSocket(plain, consumed, closesPlain));
         }
 
         @Override
         public Socket createSocket(String host, int port) throws IOException {
-            return current().createSocket(host, port);
+            return restricted(current().createSocket(host, port));
         }
 
         @Override
         public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
-            return current().createSocket(host, port, local, localPort);
+            return restricted(current().createSocket(host, port, local, localPort));
         }
 
         @Override
         public Socket createSocket(InetAddress host, int port) throws IOException {
-            return current().createSocket(host, port);
+            return restricted(current().createSocket(host, port));
         }
 
         @Override
         public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
-            return current().createSocket(host, port, local, localPort);
+            return restricted(current().createSocket(host, port, local, localPort));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.transport.netty;
 
 import dev.torc.transport.TlsConfig;
+import dev.torc.transport.TlsPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -8,6 +9,7 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -37,7 +39,29 @@ public final class TlsClient {
      * settings name one. Files that change are read again.
      */
     public static SSLContext context(TlsConfig settings) throws IOException {
-        return new RenewedContext(new Renewed<>(Renewed.paths(settings), () -> read(settings), System::nanoTime));
+        return context(settings, settings::policy);
+    }
+
+    /**
+     * Returns a context for a policy that may change.
+     *
+     * @param policy is asked for each new connection, in place of the one in the settings
+     */
+    public static SSLContext context(TlsConfig settings, Supplier<TlsPolicy> policy) throws IOException {
+        check(policy.get());
+        return new RenewedContext(
+                new Renewed<>(Renewed.paths(settings), () -> read(settings), System::nanoTime), policy);
+    }
+
+    /** @throws IOException if a policy is invalid; the message names the setting */
+    public static void check(TlsPolicy policy) throws IOException {
+        try {
+            if (!policy.equals(TlsPolicy.DEFAULT)) {
+                TlsRules _ = TlsRules.of(policy);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /** Returns a context that trusts the authorities of one PEM file, and shows no certificate. */
@@ -72,7 +96,7 @@ public final class TlsClient {
             trust.init((KeyStore) null);
             return new TrustManager[] {new HostNameCheck((X509ExtendedTrustManager) trust.getTrustManagers()[0])};
         }
-        List<X509Certificate> authorities = TlsContext.authorities(settings);
+        List<X509Certificate> authorities = PemFiles.authorities(settings);
         if (authorities.isEmpty()) {
             throw new IOException("tls-ca-cert-dir, " + settings.caFolder() + " (expected: certificates in PEM)");
         }

@@ -3,7 +3,10 @@ package dev.torc.transport.netty;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
+import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Netty's TLS handler, changed so that an incomplete record takes little more memory than its bytes. The handler also
@@ -28,6 +31,18 @@ final class TlsHandler extends SslHandler {
             input.release();
         }
         return MERGE_CUMULATOR.cumulate(buffers, before, kept);
+    }
+
+    /** Returns the certificate that a client has shown in its handshake, or null. */
+    @Nullable X509Certificate clientCertificate() {
+        if (!engine().getNeedClientAuth() && !engine().getWantClientAuth()) {
+            return null;
+        }
+        try {
+            return (X509Certificate) engine().getSession().getPeerCertificates()[0];
+        } catch (SSLPeerUnverifiedException _) {
+            return null;
+        }
     }
 
     /** Returns the memory of incomplete records in bytes. */

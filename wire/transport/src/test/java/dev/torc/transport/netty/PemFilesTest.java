@@ -3,14 +3,17 @@ package dev.torc.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.transport.OpensslProgram;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.interfaces.ECPrivateKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PemFilesTest {
@@ -29,6 +32,60 @@ class PemFilesTest {
         assertThat(PemFiles.certificates(file)).containsExactly(server.certificate());
         assertThat(PemFiles.privateKey(file, null).getEncoded())
                 .isEqualTo(server.key().getEncoded());
+    }
+
+    private Path encrypt(String identity, String how) throws IOException {
+        Files.writeString(directory.resolve("password"), "pässword");
+        return new OpensslProgram(directory)
+                .write(
+                        "key",
+                        how + " -passout file:password -in "
+                                + TestCertificates.shared().get(identity).keyFile());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rsa -traditional -aes128, DEK-Info: AES-128-CBC",
+        "rsa -traditional -aes192, DEK-Info: AES-192-CBC",
+        "rsa -traditional -aes256, DEK-Info: AES-256-CBC",
+        "rsa -traditional -des3, DEK-Info: DES-EDE3-CBC",
+        "pkcs8 -topk8, ENCRYPTED PRIVATE KEY",
+        "pkcs8 -topk8 -v2 des3, ENCRYPTED PRIVATE KEY",
+        "pkcs8 -topk8 -v2 aes192 -v2prf hmacWithSHA1, ENCRYPTED PRIVATE KEY",
+        "pkcs8 -topk8 -v2 aes128 -v2prf hmacWithSHA512, ENCRYPTED PRIVATE KEY"
+    })
+    void readsKeysThatOpensslHasEncrypted(String how, String mark) throws IOException {
+        Path file = encrypt("renewed", how);
+        assertThat(file).content().contains(mark);
+
+        assertThat(PemFiles.privateKey(file, "pässword"))
+                .isEqualTo(TestCertificates.shared().get("renewed").key());
+        assertThatThrownBy(() -> PemFiles.privateKey(file, "wrong")).hasMessageContaining("tls-key-file-pass opens");
+        assertThatThrownBy(() -> PemFiles.privateKey(file, null)).hasMessageContaining("tls-key-file-pass too");
+    }
+
+    @Test
+    void readsTheFirstSchemeOfPkcs8() throws IOException {
+        TestCertificates.Identity identity = TestCertificates.shared().get("renewed");
+        Path file = new OpensslProgram(directory)
+                .write("key", "pkcs8 -topk8 -v1 PBE-SHA1-3DES -passout pass:secret -in " + identity.keyFile());
+        assertThat(PemFiles.privateKey(file, "secret")).isEqualTo(identity.key());
+    }
+
+    @Test
+    void readsATraditionalEcKeyThatIsEncrypted() throws IOException {
+        Path file = encrypt("server", "ec -aes256");
+        assertThat(file).content().contains("EC PRIVATE KEY", "DEK-Info");
+        assertThat(((ECPrivateKey) PemFiles.privateKey(file, "pässword")).getS())
+                .isEqualTo(
+                        ((ECPrivateKey) TestCertificates.shared().get("server").key()).getS());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rsa -traditional -camellia128", "pkcs8 -topk8 -scrypt"})
+    void anEncryptionThatJavaLacksIsRefusedWithAdvice(String how) throws IOException {
+        Path file = encrypt("renewed", how);
+        assertThatThrownBy(() -> PemFiles.privateKey(file, "pässword")).hasMessageContaining("openssl pkcs8 -topk8");
     }
 
     @Test

@@ -22,7 +22,7 @@ public final class RefusalLog {
      *
      * @param id counts the entries from 0; clearing the log does not start it again
      * @param count how often it was refused
-     * @param reason {@code auth}, {@code command}, {@code key} or {@code channel}
+     * @param reason {@code auth}, {@code tls-cert}, {@code command}, {@code key} or {@code channel}
      * @param context {@code toplevel}, {@code multi} or {@code lua}
      * @param object name of the command, key or channel
      * @param firstMs time of the first refusal, Unix milliseconds

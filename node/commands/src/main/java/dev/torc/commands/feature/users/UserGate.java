@@ -8,6 +8,8 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.protocol.reply.Errors;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ public final class UserGate implements AdmissionCheck {
 
     private final ServerState server;
     private final WaitingClients waiting = new WaitingClients();
+    private final Map<Client, Runnable> logIns = new ConcurrentHashMap<>();
     private volatile State state = State.OPEN;
 
     UserGate(ServerState server) {
@@ -37,6 +40,7 @@ public final class UserGate implements AdmissionCheck {
     public void shut() {
         state = State.HOLDING;
         server.whenForgotten(waiting::forget);
+        server.whenForgotten(logIns::remove);
     }
 
     /** Lets no client wait any longer. */
@@ -52,11 +56,27 @@ public final class UserGate implements AdmissionCheck {
         if (state == State.OPEN) {
             return;
         }
+        logIns.values().forEach(Runnable::run);
+        logIns.clear();
         if (!server.requiresPassword()) {
             server.clients().all().forEach(client -> client.authenticated(true)); // as if they had come now
         }
         state = State.OPEN;
         waiting.release();
+    }
+
+    /**
+     * Runs a log-in that no command asks for, as soon as the users are known. That is before the client's first
+     * command, and may be on another thread.
+     */
+    public void whenOpen(Client client, Runnable logIn) {
+        synchronized (this) {
+            if (!isOpen()) {
+                logIns.put(client, logIn);
+                return;
+            }
+        }
+        logIn.run();
     }
 
     public boolean isOpen() {

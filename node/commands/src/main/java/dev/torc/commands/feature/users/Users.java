@@ -19,6 +19,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,9 +116,18 @@ public final class Users {
 
     /** Logs a client in if name and password are right. */
     public LogIn logIn(Client client, String name, byte[] password) {
+        return logIn(client, name, user -> gate.isOpen() && user.accepts(password));
+    }
+
+    /** Logs a client in whose certificate has this name, if the user is on. Call it by {@link UserGate#whenOpen}. */
+    public LogIn logInByCertificate(Client client, String name) {
+        return logIn(client, name, User::isEnabled);
+    }
+
+    private LogIn logIn(Client client, String name, Predicate<User> admits) {
         while (true) {
-            User user = gate.isOpen() ? find(name) : null;
-            if (user == null || !user.accepts(password)) {
+            User user = find(name);
+            if (user == null || !admits.test(user)) {
                 return LogIn.WRONG;
             }
             int most = user.limits().connections();
