@@ -1,10 +1,10 @@
 package dev.torc.packaging;
 
+import dev.torc.peers.Programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Slow;
-import dev.torc.transport.TestCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -46,10 +46,9 @@ class ImageTest {
 
     @Test
     void boringSslLoadsWithoutAFolderToUnpackItIn() throws Exception {
-        TestCertificates.Identity identity = TestCertificates.shared().get("server");
-        Path pem = Files.writeString(
-                container.root.resolve("etc/tls.pem"),
-                Files.readString(identity.certificateFile()) + Files.readString(identity.keyFile()));
+        Programs.require("openssl", "openssl");
+        Path pem = container.root.resolve("etc/tls.pem");
+        Commands.run("sh", "-c", "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=image -keyout - >\"$0\"", pem.toString());
         Files.setPosixFilePermissions(pem, PosixFilePermissions.fromString("r--r--r--"));
         String line = "TORC_JAVA_OPTS=-Dio.netty.native.workdir=/proc exec torc server --tls-library boringssl"
                 + " --tls-cert-file /etc/tls.pem --tls-key-file /etc/tls.pem --tls-auth-clients no \"$@\"";
