@@ -39,7 +39,8 @@ class ConsoleCertificateTest {
 
     private HttpResponse<String> whoIsAVisitor(String setting) throws Exception {
         HttpServer admin = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        try (TorcServer server = new TorcServer(settings(setting), CommandFamilies.all(), TorcServer.Surroundings.none());
+        try (TorcServer server =
+                        new TorcServer(settings(setting), CommandFamilies.all(), TorcServer.Surroundings.none());
                 ServerConsole console = new ServerConsole(server);
                 HttpClient http = HttpClient.newHttpClient()) {
             server.start();

@@ -46,6 +46,26 @@ class ZooKeeperCiphersTest {
         }
     }
 
+    @Test
+    void managersHaveEverySuiteThatANodeMayBeLimitedTo(@TempDir Path folder) throws IOException {
+        Path keys = folder.resolve("tls");
+        MountedSecret secret = new MountedSecret(keys, "server", "ca");
+        SSLSocketFactory node =
+                TlsClient.sockets(secret.settings().with(new TlsPolicy("TLSv1.3", "", "TLS_CHACHA20_POLY1305_SHA256")));
+        try (Ensemble managers = new Ensemble(1, folder, TlsFiles.of(keys, secret.authority()))) {
+            int port = Integer.parseInt(managers.servers().replaceFirst(".*:", ""));
+            Awaitility.await()
+                    .atMost(Duration.ofMillis(PATIENCE_MS))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> {
+                        try (SSLSocket socket = (SSLSocket) node.createSocket("127.0.0.1", port)) {
+                            socket.startHandshake();
+                            assertThat(socket.getSession().getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
+                        }
+                    });
+        }
+    }
+
     private static String nextCipher(ServerSocket listener, SSLSocketFactory tls) throws IOException {
         try (Socket plain = listener.accept();
                 SSLSocket socket = (SSLSocket) tls.createSocket(plain, null, true)) {

@@ -1,9 +1,9 @@
 package dev.torc.packaging;
 
-import dev.torc.peers.Programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Programs;
 import dev.torc.peers.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,11 @@ class ImageTest {
     void boringSslLoadsWithoutAFolderToUnpackItIn() throws Exception {
         Programs.require("openssl", "openssl");
         Path pem = container.root.resolve("etc/tls.pem");
-        Commands.run("sh", "-c", "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=image -keyout - >\"$0\"", pem.toString());
+        Commands.run(
+                "sh",
+                "-c",
+                "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=image -keyout - >\"$0\"",
+                pem.toString());
         Files.setPosixFilePermissions(pem, PosixFilePermissions.fromString("r--r--r--"));
         String line = "TORC_JAVA_OPTS=-Dio.netty.native.workdir=/proc exec torc server --tls-library boringssl"
                 + " --tls-cert-file /etc/tls.pem --tls-key-file /etc/tls.pem --tls-auth-clients no \"$@\"";
