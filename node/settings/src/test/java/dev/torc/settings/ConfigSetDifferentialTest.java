@@ -46,6 +46,7 @@ class ConfigSetDifferentialTest {
 
     /** How the names of the settings begin that Torc follows, and that this test's Redis 7.0 does not have yet. */
     private static final List<String> NEWER_BUT_USED = List.of(
+            "tls-auth-clients-user",
             "set-max-listpack-",
             "slowlog-entry-max-",
             "commandlog-",

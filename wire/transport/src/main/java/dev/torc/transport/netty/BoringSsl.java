@@ -18,7 +18,6 @@ import java.security.PrivateKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +95,7 @@ final class BoringSsl {
                 .orElse(null);
     }
 
-    SSLEngine newEngine(ByteBufAllocator allocator) {
+    TlsHandler newHandler(ByteBufAllocator allocator) {
         try {
             ReferenceCountedOpenSslEngine engine = (ReferenceCountedOpenSslEngine) context.newEngine(allocator);
             // The client's order decides, as by default in Redis.
@@ -105,7 +104,7 @@ final class BoringSsl {
                 // A ticket is good for two days, and would let a client in after its certificate has ended.
                 SSL.setOptions(engine.sslPointer(), SSL.SSL_OP_NO_TICKET);
             }
-            return engine;
+            return new BoringSslHandler(engine);
         } finally {
             Reference.reachabilityFence(this);
         }

@@ -26,7 +26,10 @@ final class CipherList {
     /** A rule ends at a separator, or where a command such as {@code @STRENGTH} begins. */
     private static final Pattern BETWEEN_RULES = Pattern.compile("[:;, ]+|(?<=\\w)(?=@)");
 
-    private static final Pattern RULE = Pattern.compile("([-+!]?)([\\w.=-]++(?:\\+[\\w.=-]++)*+)");
+    /** An operator, and then one word, or several kinds joined by {@code +}. A cipher's name is no kind. */
+    private static final Pattern RULE =
+            Pattern.compile("([-+!]?+)([\\w.=-]++|[\\p{Alnum}.]++(?:\\+[\\p{Alnum}.]++)++)");
+
     private static final Pattern SECURITY_LEVEL = Pattern.compile("@SECLEVEL=([0-5])");
 
     /** The ciphers that a rule may still add, in the order in which it would. */

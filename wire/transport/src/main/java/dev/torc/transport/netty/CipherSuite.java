@@ -18,7 +18,7 @@ record CipherSuite(String suite, String exchange, String key, int bits, String m
     static final Comparator<CipherSuite> OPENSSL_ORDER = Comparator.<CipherSuite, Boolean>comparing(c -> c.fits("kRSA"))
             .thenComparing(c -> c.fits("CBC"))
             .thenComparing(c -> c.fits("SHA1"))
-            .thenComparing(c -> -c.bits)
+            .thenComparingInt(c -> -c.bits)
             .thenComparing(c -> c.fits("CHACHA20"))
             .thenComparing(c -> c.fits("DHE"))
             .thenComparing(c -> c.fits("aRSA"));

@@ -27,11 +27,11 @@ final class TlsContext {
 
     private static final int SESSION_SECONDS = 300;
 
-    private final Function<ByteBufAllocator, SSLEngine> engines;
+    private final Function<ByteBufAllocator, TlsHandler> handlers;
     private final String library;
 
-    private TlsContext(Function<ByteBufAllocator, SSLEngine> engines, String library) {
-        this.engines = engines;
+    private TlsContext(Function<ByteBufAllocator, TlsHandler> handlers, String library) {
+        this.handlers = handlers;
         this.library = library;
     }
 
@@ -62,7 +62,7 @@ final class TlsContext {
             }
             String obstacle = BoringSsl.obstacle(settings, rules, key);
             if (obstacle == null) {
-                return new TlsContext(new BoringSsl(builder, rules)::newEngine, "BoringSSL");
+                return new TlsContext(new BoringSsl(builder, rules)::newHandler, "BoringSSL");
             }
             if (settings.library() == Library.BORINGSSL) {
                 throw new IOException(
@@ -92,7 +92,7 @@ final class TlsContext {
                 .sessionTimeout(SESSION_SECONDS);
     }
 
-    private static Function<ByteBufAllocator, SSLEngine> java(SslContextBuilder builder, TlsRules rules)
+    private static Function<ByteBufAllocator, TlsHandler> java(SslContextBuilder builder, TlsRules rules)
             throws IOException {
         SslContext context = builder.sslProvider(SslProvider.JDK).build();
         return allocator -> {
@@ -100,7 +100,7 @@ final class TlsContext {
             SSLParameters parameters = rules.restrict(engine.getSSLParameters());
             parameters.setUseCipherSuitesOrder(false); // the client's order decides, as by default in Redis
             engine.setSSLParameters(parameters);
-            return engine;
+            return new TlsHandler(engine);
         };
     }
 
@@ -111,6 +111,6 @@ final class TlsContext {
 
     /** Creates the TLS handler of one new connection. It has to be put into a pipeline, which frees its memory. */
     TlsHandler newHandler(ByteBufAllocator allocator) {
-        return new TlsHandler(engines.apply(allocator));
+        return handlers.apply(allocator);
     }
 }

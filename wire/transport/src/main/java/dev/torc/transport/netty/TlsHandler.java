@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Netty's TLS handler, changed so that an incomplete record takes little more memory than its bytes. The handler also
  * reports that memory.
  */
-final class TlsHandler extends SslHandler {
+sealed class TlsHandler extends SslHandler permits BoringSslHandler {
     TlsHandler(SSLEngine engine) {
         super(engine);
         setCumulator(TlsHandler::cumulate);

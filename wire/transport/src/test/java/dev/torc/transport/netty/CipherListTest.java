@@ -27,6 +27,9 @@ class CipherListTest {
             ECDHE-RSA-AES128-GCM-SHA256 ECDHE-ECDSA-CHACHA20-POLY1305 ECDHE-RSA-AES256-SHA384 DHE-RSA-AES128-SHA256
             AES256-SHA DES-CBC3-SHA aes128 GCM TLSv1.3 POLY1305""".split("\\s"));
 
+    private static final List<String> KINDS =
+            WORDS.stream().filter(word -> !word.contains("-")).toList();
+
     private static final List<String> JAVA = List.of(
             "TLS_AES_128_GCM_SHA256",
             "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
@@ -96,9 +99,9 @@ class CipherListTest {
         for (int i = 0; i < LISTS; i++) {
             List<String> rules = new ArrayList<>(random.nextBoolean() ? List.of("DEFAULT") : List.of());
             for (int left = 1 + random.nextInt(8); left > 0; left--) {
-                String rule = pick(random, List.of("", "", "", "!", "-", "+"))
-                        + pick(random, WORDS)
-                        + (random.nextInt(4) == 0 ? "+" + pick(random, WORDS) : "");
+                String words =
+                        random.nextInt(4) == 0 ? pick(random, KINDS) + "+" + pick(random, KINDS) : pick(random, WORDS);
+                String rule = pick(random, List.of("", "", "", "!", "-", "+")) + words;
                 rules.add(random.nextInt(15) == 0 ? "@STRENGTH" : rule);
             }
             selecting += compare(String.join(":", rules), all) ? 1 : 0;
@@ -124,6 +127,7 @@ class CipherListTest {
                 "HIGH:@x",
                 "HIGH!AES128",
                 "HIGH:!",
+                "HIGH:!AES+AES256-SHA",
                 "DEFAULT+AES",
                 "SUITEB128:HIGH",
                 "HIGH:@SECLEVEL=3",
