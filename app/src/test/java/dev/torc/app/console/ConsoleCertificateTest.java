@@ -28,16 +28,18 @@ class ConsoleCertificateTest {
     private Path directory;
 
     @Test
-    void aVisitorWithoutALoginIsTheDefaultUser() throws Exception {
-        assertThat(whoIsAVisitor("user default on nopass +@all").body()).contains("\"default\"");
+    void aVisitorWithoutALoginHasTheDefaultUsersRights() throws Exception {
+        assertThat(query("user default on nopass ~* +@all").statusCode()).isEqualTo(200);
+        assertThat(query("user default on nopass ~* +@all -scan").body()).contains("NOPERM");
     }
 
     @Test
     void aPasswordIsStillNeeded() throws Exception {
-        assertThat(whoIsAVisitor("requirepass secret").statusCode()).isEqualTo(401);
+        assertThat(query("requirepass secret").statusCode()).isEqualTo(401);
     }
 
-    private HttpResponse<String> whoIsAVisitor(String setting) throws Exception {
+    /** Lists the keys by SQL, which opens connections of its own. */
+    private HttpResponse<String> query(String setting) throws Exception {
         HttpServer admin = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         try (TorcServer server =
                         new TorcServer(settings(setting), CommandFamilies.all(), TorcServer.Surroundings.none());
@@ -47,9 +49,9 @@ class ConsoleCertificateTest {
             admin.createContext("/", console);
             admin.start();
             HttpRequest request = HttpRequest.newBuilder(
-                            URI.create("http://127.0.0.1:" + admin.getAddress().getPort() + "/v1/command"))
+                            URI.create("http://127.0.0.1:" + admin.getAddress().getPort() + "/v1/sql"))
                     .header("Content-Type", "application/json")
-                    .POST(BodyPublishers.ofString("{\"command\": [\"ACL\", \"WHOAMI\"]}"))
+                    .POST(BodyPublishers.ofString("{\"query\": \"select * from keys\", \"timeout\": 100}"))
                     .build();
             return http.send(request, BodyHandlers.ofString());
         } finally {
