@@ -50,6 +50,7 @@ class RegionsDuringMoveTest {
                     .isEqualTo(shards.owned(to).toString());
             assertThat(ask(shards, from, "region match * 1 " + slot + " 0 us").text())
                     .startsWith("TRYAGAIN");
+            assertThat(ask(shards, from, "region events " + slot + " 0").text()).startsWith("TRYAGAIN");
             assertThat(ask(shards, to, "get {a}moved").text()).isEqualTo("1");
         }
     }

@@ -60,9 +60,9 @@ final class HeardTags {
         }
     }
 
-    /** Returns the hash under which one invalidation of one tag is remembered. */
+    /** Returns the hash under which one invalidation of one tag is remembered. It concerns no replicated value. */
     private static long name(long origin, long tag, long number) {
-        return mix(mix(mix(origin) + number) + tag);
+        return TagHash.marked(mix(mix(mix(origin) + number) + tag));
     }
 
     /** The finalizer of SplitMix64. */

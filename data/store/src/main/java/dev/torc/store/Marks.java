@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 public record Marks(String log, int partitions, SortedMap<Integer, Mark> byPartition) {
     public static final int PARTITIONS_MAX = 10_000;
 
+    /** How far the clock of a source may be ahead. Times that lie further in the future are refused. */
+    public static final long MOST_AHEAD_MS = 60_000;
+
     /** The source whose marks say that a restore is writing old values. Meanwhile no source counts as heard. */
     public static final String RESTORE = "restore:backup";
 
@@ -109,6 +112,20 @@ public record Marks(String log, int partitions, SortedMap<Integer, Mark> byParti
         news.byPartition.forEach((partition, mark) -> marks.put(
                 partition, new Mark(mark.offset, Math.max(mark.timeMs, before.of(partition).timeMs), mark.isMending)));
         return new Marks(news.log, before.partitions, marks);
+    }
+
+    /**
+     * Returns these marks after a gap, with the first {@code count} partitions mending. News with the time 0 says that
+     * events are lost. All times become 0 then, so that every later reader knows that.
+     */
+    public Marks afterGap(Marks news, int count) {
+        Marks after = with(news).mending(count);
+        if (news.byPartition.values().stream().allMatch(mark -> mark.timeMs > 0)) {
+            return after;
+        }
+        SortedMap<Integer, Mark> marks = new TreeMap<>(after.byPartition);
+        marks.replaceAll((_, mark) -> new Mark(mark.offset, 0, mark.isMending));
+        return new Marks(after.log, after.partitions, marks);
     }
 
     /** Returns these marks with the first {@code count} partitions mending. */

@@ -41,6 +41,9 @@ final class RecentTags {
     /** The highest number of an invalidated family. Later values need not look for their families. */
     private volatile long lastOfFamily;
 
+    /** The highest number of an invalidation that has no row here any more, or never had one. */
+    private final AtomicLong forgotten = new AtomicLong();
+
     private long hitsAbove;
     private int nextToTidy;
 
@@ -77,6 +80,7 @@ final class RecentTags {
     void add(long tag, long number, boolean hadEntries) {
         long value = number << 1 | (hadEntries ? 1 : 0);
         if (!isNeeded(value)) {
+            forget(value);
             return;
         }
         if (TagHash.isFamily(tag) && number > lastOfFamily) {
@@ -100,14 +104,39 @@ final class RecentTags {
         int kept = part.count(needed);
         int most = partRowsMax();
         if (kept <= most) {
-            part.rebuild(needed);
+            rebuild(part, needed);
             return;
         }
         long upTo = lowestLeaving(part, most);
-        part.rebuild(value -> value >>> 1 > upTo && isNeeded(value) ? value : 0);
+        rebuild(part, value -> value >>> 1 > upTo && isNeeded(value) ? value : 0);
         if (upTo > allAbove) {
             lost[index] = Math.max(lost[index], upTo);
             dropped.addAndGet(kept - part.size());
+        }
+    }
+
+    /** @param kept returns 0 for the value of a row that leaves, and any other value as it is */
+    private void rebuild(TagTable part, LongUnaryOperator kept) {
+        part.rebuild(value -> kept.applyAsLong(value) != 0 ? value : forget(value));
+    }
+
+    /** Notes that a row with this value is not kept. Returns 0. */
+    private long forget(long value) {
+        if (value >>> 1 > forgotten.getPlain()) {
+            forgotten.setRelease(value >>> 1);
+        }
+        return 0;
+    }
+
+    /** Returns the number above which the rows have all invalidations that this server has seen. */
+    long forgotten() {
+        return forgotten.get();
+    }
+
+    /** Visits the hash and the number of each row of a part. */
+    void forEach(int index, TagTable.RowVisitor visitor) {
+        synchronized (parts[index]) {
+            parts[index].forEach((tag, value) -> visitor.visit(tag, value >>> 1));
         }
     }
 
@@ -182,7 +211,7 @@ final class RecentTags {
             synchronized (part) {
                 int before = part.size();
                 if (before > 0 && 2 * part.count(needed) <= before) {
-                    part.rebuild(needed);
+                    rebuild(part, needed);
                     size.addAndGet(part.size() - before);
                 }
                 visited += before;
@@ -194,7 +223,7 @@ final class RecentTags {
     void clear() {
         for (int i = 0; i < PARTS; i++) {
             synchronized (parts[i]) {
-                parts[i].clear();
+                rebuild(parts[i], _ -> 0);
                 lost[i] = 0;
             }
         }

@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 
 /** An immutable set of hash slots. {@link #contains} is an array access. */
 public final class SlotSet {
@@ -111,6 +112,21 @@ public final class SlotSet {
             rest[i] &= ~others.words[i];
         }
         return new SlotSet(rest);
+    }
+
+    /** Returns the slots that are in both sets. */
+    public SlotSet within(SlotSet others) {
+        return without(without(others));
+    }
+
+    /** Returns the slots in ascending order. */
+    public IntStream stream() {
+        return BitSet.valueOf(words).stream();
+    }
+
+    /** @throws java.util.NoSuchElementException if the set is empty */
+    public int first() {
+        return stream().findFirst().orElseThrow();
     }
 
     /** Visits the ranges of adjacent slots in ascending order. */

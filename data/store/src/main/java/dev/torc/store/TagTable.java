@@ -83,6 +83,20 @@ final class TagTable {
         return isNew;
     }
 
+    /** Gets the hash and the value of a row. */
+    @FunctionalInterface
+    interface RowVisitor {
+        void visit(long tag, long value);
+    }
+
+    void forEach(RowVisitor visitor) {
+        for (long row = rows; row < end(); row += ROW_BYTES) {
+            if (value(row) != 0) {
+                visitor.visit(Memory.getLong(row), value(row));
+            }
+        }
+    }
+
     /** Returns how many rows {@link #rebuild} would keep. */
     int count(LongUnaryOperator change) {
         int kept = 0;

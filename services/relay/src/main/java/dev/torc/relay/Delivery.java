@@ -3,14 +3,19 @@ package dev.torc.relay;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
+import dev.torc.store.SlotSet;
 import dev.torc.store.TagHash;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the events of other regions into commands, and runs these in the own cluster. */
@@ -19,6 +24,9 @@ final class Delivery {
 
     /** Begins a node's error if it has forgotten a key in place of applying its event. */
     private static final String FORGOTTEN = "FORGOTTEN ";
+
+    /** One INVALIDATE MATCH of another region. */
+    private record Pattern(String origin, ByteBuffer bytes, long asOfMs) {}
 
     private final Nodes nodes;
     private final Traffic traffic;
@@ -32,39 +40,86 @@ final class Delivery {
     }
 
     /**
-     * Applies the events of some entries. No event overtakes one without a key, or is overtaken by it.
+     * Applies the events of some entries. Within a partition, no event overtakes one without a key, or is overtaken by
+     * it, unless both are patterns.
      *
      * @return the errors for the events that must come again, by their index
      * @throws IOException if a node does not answer; some events may be applied
      */
     Map<Integer, String> apply(List<EventLog.Entry> entries) throws IOException {
         Map<Integer, String> refusals = new HashMap<>();
-        Map<Integer, Event.Key> keys = new LinkedHashMap<>();
-        for (int i = 0; i < entries.size(); i++) {
-            switch (entries.get(i).event()) {
-                case Event.Key key -> keys.put(i, key);
-                case Event.Match match -> {
-                    merge(keys, refusals);
-                    follow(entries.get(i).partition().source(), match);
+        for (List<Integer> phase : phases(entries)) {
+            Map<Integer, Event.Key> keys = new LinkedHashMap<>();
+            Map<Pattern, SlotSet> patterns = new LinkedHashMap<>();
+            for (int i : phase) {
+                String origin = entries.get(i).partition().source();
+                switch (entries.get(i).event()) {
+                    case Event.Key key -> keys.put(i, key);
+                    case Event.Match match ->
+                        patterns.merge(
+                                new Pattern(origin, ByteBuffer.wrap(match.pattern()), match.asOfMs()),
+                                match.slots(),
+                                SlotSet::with);
+                    case Event.Tags tags -> {
+                        merge(keys, refusals);
+                        note(i, refusal(invalidate(origin, tags)), refusals);
+                    }
+                    case Event.Retold tags -> {
+                        merge(keys, refusals);
+                        note(i, refusal(invalidateAgain(origin, tags)), refusals);
+                    }
+                    case Event.Living living -> {
+                        merge(keys, refusals);
+                        note(i, forget(SlotWalks.retain(nodes, living), Reason.LOST_TAGS), refusals);
+                    }
+                    case Event.Forget slots -> {
+                        merge(keys, refusals);
+                        note(i, forget(slots), refusals);
+                    }
+                    case Event.Clock _, Event.Digests _ -> {}
+                    case null -> {}
                 }
-                case Event.Tags tags -> {
-                    merge(keys, refusals);
-                    note(i, refusal(invalidate(entries.get(i).partition().source(), tags)), refusals);
-                }
-                case Event.Forget slots -> {
-                    merge(keys, refusals);
-                    note(i, forget(slots), refusals);
-                }
-                case Event.Clock _, Event.Digests _ -> {}
-                case null -> {}
+            }
+            merge(keys, refusals);
+            for (Map.Entry<Pattern, SlotSet> pattern : patterns.entrySet()) {
+                follow(pattern.getKey(), pattern.getValue());
             }
         }
-        merge(keys, refusals);
         return refusals;
     }
 
+    /**
+     * Groups the indexes of entries, so that a phase has either patterns or other events. Each partition has its own
+     * part of a pattern. These parts meet in one phase, and so cost one walk.
+     */
+    private static Collection<List<Integer>> phases(List<EventLog.Entry> entries) {
+        SortedMap<Integer, List<Integer>> phases = new TreeMap<>();
+        Map<EventLog.Partition, Integer> reached = new HashMap<>();
+        for (int i = 0; i < entries.size(); i++) {
+            EventLog.Entry entry = entries.get(i);
+            if (!(entry.event() instanceof Event.Clock)) {
+                int parity = entry.event() instanceof Event.Match ? 1 : 0;
+                int before = reached.getOrDefault(entry.partition(), 0);
+                int phase = before % 2 == parity ? before : before + 1;
+                reached.put(entry.partition(), phase);
+                phases.computeIfAbsent(phase, _ -> new ArrayList<>()).add(i);
+            }
+        }
+        return phases.values();
+    }
+
     /** Has all shards forget slots. Returns the error if they must be asked again. */
-    @Nullable String forget(Event.Forget slots) throws IOException {
+    @Nullable String forget(SlotSet slots, Reason reason) throws IOException {
+        for (Event.Forget range : Event.Forget.all(slots, reason)) {
+            String refusal = forget(range);
+            if (refusal != null) {
+                return refusal;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String forget(Event.Forget slots) throws IOException {
         if (slots.reason() == Reason.FAMILY && !asksForOlderNode()) {
             return null; // the nodes end the family by its tags
         }
@@ -101,6 +156,16 @@ final class Delivery {
         return runAnywhere(command);
     }
 
+    /** A released node takes them for new invalidations, which also end later values that are not replicated. */
+    private RespValue invalidateAgain(String origin, Event.Retold event) throws IOException {
+        List<Object> command = new ArrayList<>(List.of("REGION", "RETOLD"));
+        event.tags().forEach(tag -> command.addAll(List.of(tag.hash(), tag.number())));
+        RespValue reply = runAnywhere(command);
+        return reply.isError() && ShardLayout.isOfOlderNode(reply.text())
+                ? invalidate(origin, new Event.Tags(event.tags()))
+                : reply;
+    }
+
     private boolean findsOlderNode() {
         try {
             return asksForOlderNode();
@@ -120,8 +185,8 @@ final class Delivery {
         return false;
     }
 
-    private void follow(String origin, Event.Match match) throws IOException {
-        if (PatternReplay.apply(nodes, origin, match)) {
+    private void follow(Pattern pattern, SlotSet slots) throws IOException {
+        if (SlotWalks.match(nodes, pattern.origin, new Event.Match(pattern.bytes.array(), pattern.asOfMs, slots))) {
             traffic.merged();
         } else {
             traffic.refused("a node is too old to follow INVALIDATE MATCH");

@@ -1,5 +1,7 @@
 package dev.torc.relay;
 
+import dev.torc.store.Invalidations;
+import dev.torc.store.Marks;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
 import java.io.ByteArrayOutputStream;
@@ -9,8 +11,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +57,11 @@ sealed interface Event {
         static Tag ofReleasedVersion(int lowerHalf) {
             return new Tag(Integer.toUnsignedLong(lowerHalf), 0);
         }
+
+        /** Takes a number that cannot be one for unknown. */
+        static Tag checked(long hash, long number) {
+            return new Tag(hash, Invalidations.isNumber(number) ? number : 0);
+        }
     }
 
     /** Tags were invalidated. The record's key has what released relays do not know, because they ignore it. */
@@ -81,9 +89,63 @@ sealed interface Event {
             List<Tag> tags = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 Tag half = Tag.ofReleasedVersion(value.getInt());
-                tags.add(rest == null ? half : new Tag((long) rest.getInt() << 32 | half.hash, rest.getLong()));
+                tags.add(rest == null ? half : Tag.checked((long) rest.getInt() << 32 | half.hash, rest.getLong()));
             }
+            require(count > 0);
             return new Tags(tags);
+        }
+    }
+
+    /**
+     * Earlier invalidations of tags, which a region may have missed. They end only values with lower numbers. An event
+     * without tags begins each such series.
+     */
+    record Retold(List<Tag> tags) implements Event {
+        static final Retold BEGINNING = new Retold(List.of());
+
+        private static final char TYPE = 'R';
+
+        @Override
+        public byte[] recordValue() {
+            ByteBuffer bytes = ByteBuffer.allocate(tags.size() * 2 * Long.BYTES);
+            tags.forEach(tag -> bytes.putLong(tag.hash).putLong(tag.number));
+            return concat(TYPE, bytes.array());
+        }
+
+        static Retold read(ByteBuffer value) {
+            List<Tag> tags = new ArrayList<>();
+            while (value.remaining() >= 2 * Long.BYTES) {
+                tags.add(Tag.checked(value.getLong(), value.getLong()));
+            }
+            return new Retold(tags);
+        }
+    }
+
+    /**
+     * The region no longer knows its invalidations up to a number. Of the tagged values from before, others keep only
+     * those that live there.
+     *
+     * @param slots at least one, all of one partition
+     * @param list what {@code REGION RETAIN} takes
+     */
+    record Living(long floor, SlotSet slots, byte[] list) implements Event {
+        private static final char TYPE = 'L';
+
+        @Override
+        public byte[] recordKey() {
+            return (floor + " " + slots).getBytes(StandardCharsets.US_ASCII);
+        }
+
+        @Override
+        public byte[] recordValue() {
+            return concat(TYPE, list);
+        }
+
+        static Living read(String key, byte[] list) {
+            String[] words = key.split(" ", 3);
+            long floor = Long.parseLong(words[0]);
+            require(Invalidations.isNumber(floor) && list.length >= 2 * Long.BYTES && list.length % Long.BYTES == 0);
+            return new Living(floor, someSlots(words), list);
         }
     }
 
@@ -119,6 +181,8 @@ sealed interface Event {
                     heard.put(words[1], Long.parseLong(words[2]));
                 }
             }
+            require(partitions >= 0 && partitions <= Marks.PARTITIONS_MAX);
+            require(Stream.concat(shards.values().stream(), heard.values().stream()).allMatch(timeMs -> timeMs >= 0));
             return new Clock(partitions, shards, heard);
         }
     }
@@ -130,20 +194,30 @@ sealed interface Event {
     record Forget(int firstSlot, int lastSlot, Reason reason) implements Event {
         private static final char TYPE = 'F';
 
-        /** The record's key has the reason. Released relays ignore it. */
+        /** The record's key has the reason. Relays of format level 2 ignore it. */
         enum Reason {
             LOST_KEYS,
-            /** Invalidations of tags may be lost too, so replicated values with tags go as well. */
+            /** Invalidations may be lost too, and do not come again. So replicated values with tags go as well. */
             LOST_TAGS,
+            /** Invalidations may be lost too, and come again. Relays of format level 3 take it for the one above. */
+            RETOLD_TAGS,
             /** A family of tags was invalidated. Only a region with a released relay or node forgets. */
             FAMILY
         }
 
         private static final byte[] TAGS_KEY = "tags".getBytes(StandardCharsets.US_ASCII);
+        private static final byte[] RETOLD_KEY = "retold".getBytes(StandardCharsets.US_ASCII);
         private static final byte[] FAMILY_KEY = "family".getBytes(StandardCharsets.US_ASCII);
 
         Forget(int firstSlot, int lastSlot) {
             this(firstSlot, lastSlot, Reason.LOST_KEYS);
+        }
+
+        /** Returns an event for each range of adjacent slots. */
+        static List<Forget> all(SlotSet slots, Reason reason) {
+            List<Forget> ranges = new ArrayList<>();
+            slots.forEachRange((first, last) -> ranges.add(new Forget(first, last, reason)));
+            return ranges;
         }
 
         /** Returns the same event for other slots. */
@@ -156,6 +230,7 @@ sealed interface Event {
             return switch (reason) {
                 case LOST_KEYS -> null;
                 case LOST_TAGS -> TAGS_KEY;
+                case RETOLD_TAGS -> RETOLD_KEY;
                 case FAMILY -> FAMILY_KEY;
             };
         }
@@ -166,8 +241,10 @@ sealed interface Event {
         }
 
         static Forget read(byte @Nullable [] key, String text) {
-            Reason reason =
-                    key == null ? Reason.LOST_KEYS : Arrays.equals(key, FAMILY_KEY) ? Reason.FAMILY : Reason.LOST_TAGS;
+            Reason reason = Arrays.stream(Reason.values())
+                    .filter(each -> Arrays.equals(key, new Forget(0, 0, each).recordKey()))
+                    .findAny()
+                    .orElse(Reason.LOST_TAGS);
             String[] words = text.split(" ", 2);
             int first = slot(words[0]);
             return new Forget(first, Math.max(first, slot(words[words.length - 1])), reason);
@@ -179,9 +256,15 @@ sealed interface Event {
      *
      * @param asOfMs replicated values that were written after this time stay
      * @param slots at least one, all of one partition
+     * @param isRetold whether it is an earlier pattern, which a region may have missed
      */
-    record Match(byte[] pattern, long asOfMs, SlotSet slots) implements Event {
+    record Match(byte[] pattern, long asOfMs, SlotSet slots, boolean isRetold) implements Event {
         private static final char TYPE = 'M';
+        private static final char RETOLD_TYPE = 'P';
+
+        Match(byte[] pattern, long asOfMs, SlotSet slots) {
+            this(pattern, asOfMs, slots, false);
+        }
 
         @Override
         public byte[] recordKey() {
@@ -190,19 +273,14 @@ sealed interface Event {
 
         @Override
         public byte[] recordValue() {
-            return concat(TYPE, (asOfMs + " " + slots).getBytes(StandardCharsets.US_ASCII));
+            return concat(isRetold ? RETOLD_TYPE : TYPE, (asOfMs + " " + slots).getBytes(StandardCharsets.US_ASCII));
         }
 
-        int firstSlot() {
-            return IntStream.range(0, Slots.COUNT)
-                    .filter(slots::contains)
-                    .findFirst()
-                    .orElse(0);
-        }
-
-        static Match read(byte[] pattern, String text) {
+        static Match read(byte[] pattern, String text, boolean isRetold) {
             String[] words = text.split(" ", 3);
-            return new Match(pattern, Long.parseLong(words[0]), SlotSet.parse(words.length > 1 ? words[1] : ""));
+            long asOfMs = Long.parseLong(words[0]);
+            require(asOfMs >= 0);
+            return new Match(pattern, asOfMs, someSlots(words), isRetold);
         }
     }
 
@@ -212,8 +290,32 @@ sealed interface Event {
      * @param rounds how often regions may still answer each other about these slots
      * @param digests of the first slot and those behind it, without blanks
      */
-    record Digests(int rounds, int firstSlot, List<String> digests) implements Event {
+    record Digests(int rounds, int firstSlot, List<String> digests, Scope scope) implements Event {
         private static final char TYPE = 'D';
+
+        /** What a question asks for, and what has come ahead of an answer. The record's key has it. */
+        enum Scope {
+            /** The keys, from a relay that cannot tell invalidations again. */
+            RELEASED,
+            KEYS,
+            /** The keys, and the invalidations that the region remembers. */
+            HISTORY
+        }
+
+        Digests(int rounds, int firstSlot, List<String> digests) {
+            this(rounds, firstSlot, digests, Scope.KEYS);
+        }
+
+        SlotSet slots() {
+            return SlotSet.range(firstSlot, firstSlot + digests.size() - 1);
+        }
+
+        @Override
+        public byte @Nullable [] recordKey() {
+            return scope == Scope.RELEASED
+                    ? null
+                    : scope.name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
+        }
 
         @Override
         public byte[] recordValue() {
@@ -222,13 +324,15 @@ sealed interface Event {
                     (rounds + " " + firstSlot + " " + String.join(" ", digests)).getBytes(StandardCharsets.US_ASCII));
         }
 
-        static Digests read(String text) {
+        static Digests read(@Nullable String key, String text) {
             List<String> words = List.of(text.split(" ", -1));
             int first = words.size() < 3 ? -1 : slot(words.get(1));
             if (first < 0 || first + words.size() - 2 > Slots.COUNT) {
                 throw new NumberFormatException(words.size() + " words");
             }
-            return new Digests(Math.min(Integer.parseInt(words.get(0)), ROUNDS), first, words.subList(2, words.size()));
+            int rounds = Math.clamp(Integer.parseInt(words.get(0)), 0, ROUNDS);
+            Scope scope = key == null ? Scope.RELEASED : key.equals("history") ? Scope.HISTORY : Scope.KEYS;
+            return new Digests(rounds, first, words.subList(2, words.size()), scope);
         }
     }
 
@@ -241,6 +345,23 @@ sealed interface Event {
             throw new NumberFormatException(text);
         }
         return slot;
+    }
+
+    /** Returns the slots in the second word. */
+    private static SlotSet someSlots(String[] words) {
+        SlotSet slots = SlotSet.parse(words.length > 1 ? words[1] : "");
+        require(!slots.isEmpty());
+        return slots;
+    }
+
+    private static void require(boolean isPossible) {
+        if (!isPossible) {
+            throw new IllegalArgumentException("damaged record");
+        }
+    }
+
+    private static String ascii(byte[] bytes) {
+        return new String(bytes, StandardCharsets.US_ASCII);
     }
 
     private static byte[] concat(char type, byte[] body) {
@@ -261,9 +382,12 @@ sealed interface Event {
                 case Key.TYPE -> key == null ? null : new Key(key, body);
                 case Tags.TYPE -> Tags.read(key, ByteBuffer.wrap(body));
                 case Clock.TYPE -> Clock.read(body);
-                case Forget.TYPE -> Forget.read(key, new String(body, StandardCharsets.US_ASCII));
-                case Match.TYPE -> key == null ? null : Match.read(key, new String(body, StandardCharsets.US_ASCII));
-                case Digests.TYPE -> Digests.read(new String(body, StandardCharsets.US_ASCII));
+                case Forget.TYPE -> Forget.read(key, ascii(body));
+                case Match.TYPE, Match.RETOLD_TYPE ->
+                    key == null ? null : Match.read(key, ascii(body), value[0] == Match.RETOLD_TYPE);
+                case Retold.TYPE -> Retold.read(ByteBuffer.wrap(body));
+                case Living.TYPE -> key == null ? null : Living.read(ascii(key), body);
+                case Digests.TYPE -> Digests.read(key == null ? null : ascii(key), ascii(body));
                 default -> null;
             };
         } catch (IllegalArgumentException e) {

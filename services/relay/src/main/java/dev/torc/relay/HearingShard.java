@@ -41,6 +41,12 @@ final class HearingShard {
     private String log;
     private int partitions;
 
+    /** The shard has all changes from before this time, in all partitions. */
+    private long heardMs;
+
+    /** Whether the shard mends after events were lost. It then waits for the source's history too. */
+    private boolean lacksHistory;
+
     private HearingShard(Nodes nodes, Node primary, String source, @Nullable String token, SlotSet slots, Marks found) {
         this.nodes = nodes;
         this.primary = primary;
@@ -49,6 +55,8 @@ final class HearingShard {
         this.slots = slots;
         this.found = found;
         this.log = found.log();
+        this.heardMs = found.heardMs();
+        this.lacksHistory = token != null && heardMs == 0;
     }
 
     /** @throws IOException if the node is not reached, or takes no writes now */
@@ -87,6 +95,19 @@ final class HearingShard {
         return token != null;
     }
 
+    long heardMs() {
+        return heardMs;
+    }
+
+    boolean lacksHistory() {
+        return lacksHistory;
+    }
+
+    /** Returns whether the shard can take invalidations that the source tells again. */
+    boolean takesHistory() throws IOException {
+        return keepsMarks() && Retelling.keepsHistory(nodes, primary);
+    }
+
     /**
      * Takes a partition up. Where a shard has no mark because nodes or relays were too old for marks, Kafka's offset
      * counts.
@@ -120,11 +141,15 @@ final class HearingShard {
 
     /**
      * Stores marks that jump over lost events. These may have concerned any slot, so all partitions are mending then.
+     * The shard has no time until they are mended, which tells later readers that it lacks the history.
      *
      * @param count the partitions of the source's log
+     * @param awaitsHistory false if the shard has forgotten its tagged values instead
      */
-    void storeGap(int count) throws IOException {
-        marks.replaceAll((_, mark) -> new Marks.Mark(mark.offset(), mark.timeMs(), true));
+    void storeGap(int count, boolean awaitsHistory) throws IOException {
+        marks.replaceAll((_, mark) -> new Marks.Mark(mark.offset(), 0, true));
+        heardMs = 0;
+        lacksHistory = awaitsHistory;
         if (token != null) {
             RespValue reply = nodes.callAt(primary, "REGION", "MARKS", source, "GAP", token, news(), count);
             token = checked(primary, reply).item(0).text();
@@ -133,7 +158,7 @@ final class HearingShard {
 
     /** Lets the shard count as behind until the source has sent the replicated keys of its slots again. */
     void awaitKeys() throws IOException {
-        storeGap(Math.max(1, found.partitions()));
+        storeGap(Math.max(1, found.partitions()), false); // no partition is taken up, so the times stay
     }
 
     private Marks news() {
@@ -162,7 +187,8 @@ final class HearingShard {
             marks.headMap(partitions).forEach((partition, mark) -> words.addAll(List.of(partition, mark.timeMs())));
         }
         RespValue reply = nodes.callAt(primary, words.toArray());
-        return reply.isError() ? 0 : reply.integer();
+        heardMs = reply.isError() ? 0 : reply.integer();
+        return heardMs;
     }
 
     @Override

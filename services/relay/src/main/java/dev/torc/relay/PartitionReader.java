@@ -3,10 +3,13 @@ package dev.torc.relay;
 import dev.torc.store.Marks;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
+import dev.torc.store.TagHistory;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +18,8 @@ import org.slf4j.LoggerFactory;
  * Follows one partition for the shards of the own region: which of them needs an event, and how their marks move.
  *
  * <p>A shard's mark <b>stands still</b> at the first event that it has refused. It still gets the events behind it. A
- * <b>mending</b> mark keeps its time until the source has sent the replicated keys of the partition's slots again.
+ * <b>mending</b> mark keeps its time until the source has sent the replicated keys of the partition's slots again,
+ * and after lost events also its history of invalidations.
  */
 final class PartitionReader {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionReader.class);
@@ -26,8 +30,7 @@ final class PartitionReader {
     private final PartitionClock clock = new PartitionClock();
     private final Map<HearingShard, EventLog.Entry> refused = new LinkedHashMap<>();
 
-    /** The slots whose replicated keys the source has sent since this reader began. */
-    private SlotSet mended = SlotSet.NONE;
+    private final Answers answers = new Answers();
 
     /** Events before this offset are read for the second time. */
     private long furthest;
@@ -55,21 +58,71 @@ final class PartitionReader {
     }
 
     /**
-     * Whether a shard lacks an event. Nobody needs an event for a shard that is away: that shard's marks stay, and say
-     * later what it lacks.
+     * Returns what the shards lack of an event, or null. Nobody needs an event for a shard that is away: that shard's
+     * marks stay, and say later what it lacks.
      */
-    boolean isNeeded(EventLog.Entry entry) {
+    @Nullable Event needed(EventLog.Entry entry) {
+        List<HearingShard> lacking = new ArrayList<>();
         for (HearingShard shard : shards) {
             if (needs(shard, entry)) {
-                return true;
+                lacking.add(shard);
             }
         }
-        return false;
+        if (lacking.isEmpty()) {
+            return null;
+        }
+        return switch (entry.event()) {
+            case Event.Retold(List<Event.Tag> tags) ->
+                new Event.Retold(tags.stream()
+                        .filter(tag -> lacking.stream().anyMatch(shard -> mayLack(shard, tag)))
+                        .toList());
+            case Event.Living(long floor, SlotSet slots, byte[] list) ->
+                new Event.Living(floor, slots.within(slotsOf(lacking)), list);
+            case null, default -> entry.event();
+        };
     }
 
+    /** What is told again concerns a shard only if it is later than what the shard has heard. */
     private boolean needs(HearingShard shard, EventLog.Entry entry) {
         return mark(shard).offset() <= entry.offset()
-                && (!(entry.event() instanceof Event.Key key) || shard.slots().contains(Slots.of(key.key())));
+                && switch (entry.event()) {
+                    case Event.Key key -> shard.slots().contains(Slots.of(key.key()));
+                    case Event.Match match -> !match.isRetold() || match.asOfMs() >= shard.heardMs();
+                    case Event.Retold retold -> retold.tags().stream().anyMatch(tag -> mayLack(shard, tag));
+                    case Event.Living living ->
+                        TagHistory.timeMs(living.floor()) >= shard.heardMs()
+                                && !living.slots().within(shard.slots()).isEmpty();
+                    case null, default -> true;
+                };
+    }
+
+    private static boolean mayLack(HearingShard shard, Event.Tag tag) {
+        return tag.number() == 0 || TagHistory.timeMs(tag.number()) >= shard.heardMs();
+    }
+
+    private static SlotSet slotsOf(List<HearingShard> some) {
+        return some.stream().map(HearingShard::slots).reduce(SlotSet.NONE, SlotSet::with);
+    }
+
+    /**
+     * Returns what is wrong with a clock, or null. The marks would keep its numbers for good.
+     *
+     * @throws HearingShard.ChangedException if the log may have grown since its extent was read
+     */
+    @Nullable String fault(Event.Clock told, long offset, long wallMs) throws HearingShard.ChangedException {
+        if (told.partitions() > extent.partitions()) {
+            if (offset >= extent.end()) {
+                throw new HearingShard.ChangedException(partition.source() + " has more partitions now");
+            }
+            return "clock of " + partition.source() + " with " + told.partitions() + " partitions (expected: at most "
+                    + extent.partitions() + ")";
+        }
+        long latestMs = Stream.concat(told.shards().values().stream(), told.heard().values().stream())
+                .reduce(0L, Math::max);
+        return latestMs <= wallMs + Marks.MOST_AHEAD_MS
+                ? null
+                : "clock of " + partition.source() + " that is " + (latestMs - wallMs) + " ms in the future (expected:"
+                        + " at most " + Marks.MOST_AHEAD_MS + "; check the clocks of both regions)";
     }
 
     boolean isNew(EventLog.Entry entry) {
@@ -85,11 +138,8 @@ final class PartitionReader {
         furthest = Math.max(furthest, entry.offset() + 1);
         if (entry.event() instanceof Event.Clock told) {
             clock.hear(told);
-        } else if (entry.event() instanceof Event.Digests answer
-                && answer.rounds() < Event.ROUNDS
-                && entry.offset() >= extent.end()) {
-            int first = answer.firstSlot();
-            mended = mended.with(SlotSet.range(first, first + answer.digests().size() - 1));
+        } else if (entry.offset() >= extent.end()) {
+            answers.hear(entry.event());
         }
         for (HearingShard shard : shards) {
             if (refused.containsKey(shard) || mark(shard).offset() > entry.offset()) {
@@ -127,16 +177,25 @@ final class PartitionReader {
             return SlotSet.NONE;
         }
         Event.Forget range = Topics.slots(partition.number(), clock.partitions());
-        SlotSet others = SlotSet.ALL.without(SlotSet.range(range.firstSlot(), range.lastSlot()));
-        return shard.slots().without(others).without(mended);
+        return shard.slots()
+                .within(SlotSet.range(range.firstSlot(), range.lastSlot()))
+                .without(shard.lacksHistory() ? answers.withHistory() : answers.withKeys());
     }
 
-    /** Returns the slots whose replicated keys the source has yet to send. They are known after its first clock. */
-    SlotSet unmended() {
+    /**
+     * Returns the slots whose replicated keys the source has yet to send. They are known after its first clock.
+     *
+     * @param withHistory whether to name only those that need the source's history too
+     */
+    SlotSet unmended(boolean withHistory) {
         return shards.stream()
-                .filter(shard -> mark(shard).isMending())
+                .filter(shard -> mark(shard).isMending() && (shard.lacksHistory() || !withHistory))
                 .map(this::unmended)
                 .reduce(SlotSet.NONE, SlotSet::with);
+    }
+
+    Answers answers() {
+        return answers;
     }
 
     /**
@@ -147,7 +206,8 @@ final class PartitionReader {
     boolean retry(Delivery delivery) throws IOException {
         boolean isTaken = false;
         for (EventLog.Entry entry : refused.values().stream().distinct().toList()) {
-            if (delivery.apply(List.of(entry)).isEmpty()) {
+            EventLog.Entry lacked = new EventLog.Entry(partition, entry.offset(), needed(entry));
+            if (delivery.apply(List.of(lacked)).isEmpty()) {
                 LOG.info("The cluster has taken the event at offset {} of {}", entry.offset(), partition.source());
                 refused.keySet().stream()
                         .filter(shard -> entry.equals(refused.get(shard)))

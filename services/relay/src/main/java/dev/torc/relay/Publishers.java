@@ -99,8 +99,8 @@ final class Publishers implements ShardShares.Work, ShardChanges.Listener {
     }
 
     @Override
-    public void resend(SlotSet slots) {
-        slots.forEachRange(repair::resend);
+    public void resend(SlotSet slots, boolean withHistory) {
+        repair.resend(slots, withHistory);
     }
 
     @Override

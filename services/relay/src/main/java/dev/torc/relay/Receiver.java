@@ -46,7 +46,9 @@ final class Receiver {
     private final Nodes nodes;
     private final Mending mending;
     private final Delivery delivery;
+    private final Traffic traffic;
     private final LongSupplier clockMs;
+    private final LongSupplier wallMs;
     private final Map<String, Long> heard = new ConcurrentHashMap<>();
     private SortedMap<String, SourceReader> sources = new TreeMap<>();
     private int partitions;
@@ -58,14 +60,17 @@ final class Receiver {
     /**
      * @param own name of the own region
      * @param clockMs never goes back, and begins anywhere
+     * @param wallMs Unix time
      */
-    Receiver(String own, EventLog log, Nodes nodes, Mending mending, Traffic traffic, LongSupplier clockMs) {
+    Receiver(String own, EventLog log, Nodes nodes, Mending mending, Traffic traffic, LongSupplier clockMs, LongSupplier wallMs) {
         this.own = own;
         this.log = log;
         this.nodes = nodes;
         this.mending = mending;
         this.delivery = new Delivery(nodes, traffic);
+        this.traffic = traffic;
         this.clockMs = clockMs;
+        this.wallMs = wallMs;
         this.storeAtMs = clockMs.getAsLong();
         this.retryAtMs = storeAtMs;
         this.beginAtMs = storeAtMs;
@@ -140,15 +145,29 @@ final class Receiver {
         return Objects.requireNonNull(sources.get(entry.partition().source()));
     }
 
-    private void apply(List<EventLog.Entry> entries) throws IOException {
+    /** Returns an entry, without its event if that is a clock which cannot be right. */
+    private EventLog.Entry checked(EventLog.Entry entry) throws IOException {
+        if (entry.event() instanceof Event.Clock clock
+                && reader(entry).fault(clock, entry.offset(), wallMs.getAsLong()) instanceof String fault) {
+            traffic.refused(fault);
+            return new EventLog.Entry(entry.partition(), entry.offset(), null);
+        }
+        return entry;
+    }
+
+    private void apply(List<EventLog.Entry> polled) throws IOException {
+        List<EventLog.Entry> entries = new ArrayList<>();
+        for (EventLog.Entry entry : polled) {
+            entries.add(checked(entry));
+        }
         List<EventLog.Entry> needed = new ArrayList<>();
         int[] indexes = new int[entries.size()];
         for (int i = 0; i < indexes.length; i++) {
             EventLog.Entry entry = entries.get(i);
             indexes[i] = -1;
-            if (entry.event() != null && reader(entry).isNeeded(entry)) {
+            if (reader(entry).needed(entry) instanceof Event lacked) {
                 indexes[i] = needed.size();
-                needed.add(entry);
+                needed.add(new EventLog.Entry(entry.partition(), entry.offset(), lacked));
             }
         }
         Map<Integer, String> refusals = delivery.apply(needed);

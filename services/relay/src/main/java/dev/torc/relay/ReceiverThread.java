@@ -19,7 +19,7 @@ final class ReceiverThread extends Worker {
         super(Thread.ofPlatform().name("receiver").daemon());
         this.log = log;
         this.nodes = new ConnectedNodes(home, PATIENCE_MS);
-        this.receiver = new Receiver(region, log, nodes, repair, traffic, Worker::nowMs);
+        this.receiver = new Receiver(region, log, nodes, repair, traffic, Worker::nowMs, System::currentTimeMillis);
     }
 
     /** Returns up to when this region has everything from each other one. */

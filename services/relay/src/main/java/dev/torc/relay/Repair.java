@@ -3,19 +3,17 @@ package dev.torc.relay;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RateLimit;
-import dev.torc.protocol.client.RespValue;
+import dev.torc.relay.Event.Digests.Scope;
+import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * one answers in the same way. Two answers are enough for both to have everything.
  *
  * <p>A region whose own journal has a gap sends its keys ahead of its digests. So it knows without an answer when its
- * writes are all in Kafka, which the promise about the age of values needs.
+ * writes are all in Kafka, which the promise about the age of values needs. Its {@linkplain Retelling history} of
+ * invalidations goes ahead of the keys. A region that has lost events asks for the same.
  *
  * <p>What is still to do takes one byte a slot, however much was missed. One thread, at a limited rate.
  */
@@ -38,7 +37,6 @@ final class Repair extends Worker implements Receiver.Mending {
     /** Events with digests that may wait. Scattered differences make one event for each slot. */
     private static final int WAITING_MAX = Slots.COUNT;
 
-    private static final int PAGES_AT_ONCE = 64;
     private static final int OWED_AT_ONCE = 1_024;
     private static final long PATIENCE_MS = 10_000;
     private static final long RETRY_MS = 1_000;
@@ -47,18 +45,29 @@ final class Repair extends Worker implements Receiver.Mending {
     /** The slot's events are to be sent. */
     private static final byte SEND = 4;
 
+    /** The slot's digest is to say that the history has come ahead of it. */
+    private static final byte RETOLD = 8;
+
     /** The lower bits: 0, or 1 + rounds of the digests that are to be sent. */
     private static final byte ROUNDS = 3;
 
     private final OwnTopic topic;
-    private final KeyEvents keyEvents;
-    private final RateLimit rate;
-    private final Traffic traffic;
+    private final Retelling retelling;
+    private final Resending resending;
     private final BlockingQueue<Event.Digests> others = new ArrayBlockingQueue<>(WAITING_MAX);
     private final byte[] toDo = new byte[Slots.COUNT];
 
-    /** Slots that {@link #resend} has named, and whose keys are not in Kafka yet. Guarded by {@code toDo}. */
-    private final BitSet owed = new BitSet(Slots.COUNT);
+    /** Slots whose keys are owed after a gap, and are not in Kafka yet. Guarded by {@code toDo}. */
+    private SlotSet owed = SlotSet.NONE;
+
+    /** The owed slots whose invalidations may be lost too. Guarded by {@code toDo}. */
+    private SlotSet owedHistory = SlotSet.NONE;
+
+    /** The owed slots for whose history another region has asked. Guarded by {@code toDo}. */
+    private SlotSet askedHistory = SlotSet.NONE;
+
+    /** Slots for whose history another region has asked, and which are not owed yet. */
+    private SlotSet questions = SlotSet.NONE;
 
     /** Counts the calls of {@link #resend}. Guarded by {@code toDo}. */
     private long gaps;
@@ -70,22 +79,23 @@ final class Repair extends Worker implements Receiver.Mending {
     Repair(Home home, OwnTopic topic, long bytesPerSecond, Traffic traffic) {
         super(Thread.ofVirtual().name("repair"));
         this.topic = topic;
-        this.rate = new RateLimit(bytesPerSecond);
-        this.traffic = traffic;
         this.calls = new ConnectedNodes(home, PATIENCE_MS);
-        this.keyEvents = new KeyEvents(calls, topic, traffic);
+        RateLimit rate = new RateLimit(bytesPerSecond);
+        this.retelling = new Retelling(calls, topic, rate, traffic);
+        this.resending = new Resending(calls, topic, rate, traffic);
     }
 
     /**
      * Sends all replicated keys of these slots, and compares them with the other regions afterwards. Returns at once.
+     *
+     * @param withHistory whether the invalidations that the region remembers go ahead of them
      */
-    void resend(int firstSlot, int lastSlot) {
+    void resend(SlotSet slots, boolean withHistory) {
         synchronized (toDo) {
-            for (int slot = firstSlot; slot <= lastSlot; slot++) {
-                toDo[slot] = (byte) (toDo[slot] & SEND | 1 + Event.ROUNDS);
-            }
+            slots.stream().forEach(slot -> toDo[slot] = (byte) (toDo[slot] & SEND | 1 + Event.ROUNDS));
             gaps++;
-            owed.set(firstSlot, lastSlot + 1);
+            owed = owed.with(slots);
+            owedHistory = withHistory ? owedHistory.with(slots) : owedHistory;
         }
     }
 
@@ -127,6 +137,9 @@ final class Repair extends Worker implements Receiver.Mending {
                     if (others.isEmpty()) {
                         mend();
                     }
+                    if (others.isEmpty()) { // only now, or a question that is repeated would hold up its own answer
+                        takeQuestions();
+                    }
                     isFailing = false;
                 } catch (IOException e) {
                     if (!isClosing() && !isFailing) {
@@ -141,31 +154,58 @@ final class Repair extends Worker implements Receiver.Mending {
         }
     }
 
-    private void sendOwed() throws IOException, InterruptedException {
+    private void sendOwed() throws IOException {
         while (!hasResent()) {
-            List<Integer> slots;
+            SlotSet slots;
+            SlotSet unknown;
+            SlotSet asked;
             long gapsBefore;
             synchronized (toDo) {
-                slots = owed.stream().limit(OWED_AT_ONCE).boxed().toList();
+                slots = owed;
+                unknown = owedHistory.within(owed);
+                asked = askedHistory.within(owed);
                 gapsBefore = gaps;
             }
-            sendEvents(slots);
-            synchronized (toDo) {
-                if (gaps == gapsBefore) { // a newer gap may concern keys that were just read
-                    slots.forEach(owed::clear);
+            long[] floors = retelling.send(unknown, asked);
+            for (int first = 0; first < Slots.COUNT; first += OWED_AT_ONCE) {
+                SlotSet some = slots.within(SlotSet.range(first, first + OWED_AT_ONCE - 1));
+                resending.send(some, slot -> floors[slot]);
+                synchronized (toDo) {
+                    if (gaps != gapsBefore) { // a newer gap may concern what was just read
+                        break;
+                    }
+                    owed = owed.without(some);
+                    owedHistory = owedHistory.without(some);
+                    askedHistory = askedHistory.without(some);
                 }
             }
         }
     }
 
+    /** Answers all waiting questions for the history together, because each answer has all of it. */
+    private void takeQuestions() {
+        synchronized (toDo) {
+            questions.stream().forEach(slot -> toDo[slot] = (byte) (RETOLD | Event.ROUNDS));
+            owed = owed.with(questions);
+            owedHistory = owedHistory.with(questions);
+            askedHistory = askedHistory.with(questions);
+        }
+        questions = SlotSet.NONE;
+    }
+
     private void compareNow(Event.Digests theirs) throws IOException {
+        if (theirs.scope() == Scope.HISTORY && theirs.rounds() == Event.ROUNDS) {
+            questions = questions.with(theirs.slots());
+            return;
+        }
         int first = theirs.firstSlot();
         List<String> mine = digests(first, theirs.digests().size());
         synchronized (toDo) {
             for (int i = 0; i < mine.size(); i++) {
                 if (!mine.get(i).equals(theirs.digests().get(i)) && theirs.rounds() > 0) {
                     int roundsLeft = theirs.rounds() - 1;
-                    toDo[first + i] = (byte) (SEND | Math.max(toDo[first + i] & ROUNDS, 1 + roundsLeft));
+                    byte before = toDo[first + i];
+                    toDo[first + i] = (byte) (SEND | before & RETOLD | Math.max(before & ROUNDS, 1 + roundsLeft));
                 }
             }
         }
@@ -184,7 +224,7 @@ final class Repair extends Worker implements Receiver.Mending {
     }
 
     /** Sends what is to be sent of the next slots. */
-    private void mend() throws IOException, InterruptedException {
+    private void mend() throws IOException {
         for (int first = 0; first < Slots.COUNT && others.isEmpty() && hasResent() && !isClosing(); first += TOGETHER) {
             byte[] now;
             synchronized (toDo) {
@@ -204,75 +244,32 @@ final class Repair extends Worker implements Receiver.Mending {
         }
     }
 
-    private void mend(int first, byte[] what) throws IOException, InterruptedException {
-        sendEvents(IntStream.range(first, first + TOGETHER)
-                .filter(slot -> (what[slot - first] & SEND) != 0)
-                .boxed()
-                .toList());
+    private void mend(int first, byte[] what) throws IOException {
         if (Arrays.equals(what, new byte[TOGETHER])) {
             return;
         }
+        BitSet differing = new BitSet();
+        for (int i = 0; i < TOGETHER; i++) {
+            differing.set(first + i, (what[i] & SEND) != 0);
+        }
+        resending.send(SlotSet.of(differing), _ -> 0);
         int partitions = topic.partitions();
         OwnTopic.Batch batch = topic.batch();
         for (int i = 0; i < TOGETHER; ) {
             int rounds = (what[i] & ROUNDS) - 1;
             int next = i + 1;
             while (next < TOGETHER
-                    && (what[next] & ROUNDS) - 1 == rounds
+                    && (what[next] & ~SEND) == (what[i] & ~SEND)
                     && first + next <= Topics.lastOfPartition(first + i, partitions)) {
                 next++;
             }
             if (rounds >= 0) {
-                batch.send(first + i, new Event.Digests(rounds, first + i, digests(first + i, next - i)));
+                Scope scope = (what[i] & RETOLD) != 0 && rounds < Event.ROUNDS ? Scope.HISTORY : Scope.KEYS;
+                batch.send(first + i, new Event.Digests(rounds, first + i, digests(first + i, next - i), scope));
             }
             i = next;
         }
         batch.await();
     }
 
-    /** Sends all events of some slots, and waits until Kafka has them. */
-    private void sendEvents(List<Integer> slots) throws IOException, InterruptedException {
-        if (slots.isEmpty()) {
-            return;
-        }
-        Deque<ClusterClient.Request> pages = new ArrayDeque<>();
-        slots.forEach(slot -> pages.add(page(slot, "0")));
-        OwnTopic.Batch batch = topic.batch();
-        while (!pages.isEmpty()) {
-            List<ClusterClient.Request> some = new ArrayList<>();
-            while (some.size() < PAGES_AT_ONCE && !pages.isEmpty()) {
-                some.add(pages.remove());
-            }
-            long[] bytes = new long[1];
-            calls.call(some, (index, reply) -> {
-                int slot = some.get(index).slot();
-                String cursor = reply.orThrow().item(0).text();
-                if (!cursor.equals("0")) {
-                    pages.add(page(slot, cursor));
-                }
-                bytes[0] += send(slot, reply.item(1).items(), batch);
-            });
-            rate.take(bytes[0]);
-        }
-        keyEvents.await(batch);
-    }
-
-    private static ClusterClient.Request page(int slot, String cursor) {
-        return new ClusterClient.Request(slot, NodeClient.words("REGION", "EVENTS", slot, cursor));
-    }
-
-    /** Sends pairs of a key and its state. Returns their bytes. */
-    private long send(int slot, List<RespValue> events, OwnTopic.Batch batch) throws IOException {
-        long bytes = 0;
-        for (int i = 0; i + 1 < events.size(); i += 2) {
-            byte[] key = events.get(i).bytes();
-            byte[] state = events.get(i + 1).bytes();
-            if (key != null && state != null) {
-                batch.send(slot, new Event.Key(key, state));
-                traffic.told();
-                bytes += key.length + state.length;
-            }
-        }
-        return bytes;
-    }
 }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Whatever fails holds up the time, and is tried again.
  *
  * <p>A <em>gap</em> is a stretch whose keys are unknown: the journal has lost it, database 0 was emptied or swapped, or
- * the shard has left the cluster. Other regions then forget the shard's slots, and get its replicated keys again.
+ * the shard has left the cluster. Other regions then forget what is not replicated in the shard's slots. They get its
+ * replicated keys again, and the invalidations that the region remembers.
  *
  * <p>A shard that <em>went back</em> has lost writes that were told. What it adds to a replicated key's older value
  * would lose against them. So it gets its replicated keys back from the other regions, and counts as behind until then.
@@ -67,8 +68,12 @@ final class ShardChanges {
         /** Called when a shard begins to wait for a region's replicated keys, because it has lost writes. */
         void fetching(String shard, String region);
 
-        /** Has all replicated keys of some slots sent, later. */
-        void resend(SlotSet slots);
+        /**
+         * Has all replicated keys of some slots sent, later.
+         *
+         * @param withHistory whether invalidations may be lost, so that those which the region remembers are sent too
+         */
+        void resend(SlotSet slots, boolean withHistory);
 
         /** Returns whether Kafka has all that {@link #resend} has asked for. */
         boolean hasResent();
@@ -88,6 +93,7 @@ final class ShardChanges {
         final Deque<String> toAsk = new ArrayDeque<>();
 
         SlotSet toResend = SlotSet.NONE;
+        boolean hasLostTags;
         final Deque<Event.Forget> toForget = new ArrayDeque<>();
         final List<Event.Match> patterns = new ArrayList<>();
         final List<Event.Tag> tags = new ArrayList<>();
@@ -289,9 +295,9 @@ final class ShardChanges {
         if (!slots.isEmpty()) {
             listener.forgetting(shard, slots, reason);
         }
-        Reason lost = hasLostTags ? Reason.LOST_TAGS : Reason.LOST_KEYS;
-        slots.forEachRange((first, last) -> in.toForget.add(new Event.Forget(first, last, lost)));
+        in.toForget.addAll(Event.Forget.all(slots, hasLostTags ? Reason.RETOLD_TAGS : Reason.LOST_KEYS));
         in.toResend = slots;
+        in.hasLostTags = hasLostTags;
     }
 
     /** Has the shards that have this one's slots by now wait for a region's replicated keys. Receivers ask for them. */
@@ -340,7 +346,7 @@ final class ShardChanges {
         }
         OwnTopic.Batch batch = topic.batch();
         for (Event.Match pattern : now.patterns) {
-            batch.send(pattern.firstSlot(), pattern);
+            batch.send(pattern.slots().first(), pattern);
             traffic.told();
         }
         for (int first = 0; first < now.tags.size(); first += TAGS_AT_ONCE) {
@@ -351,7 +357,7 @@ final class ShardChanges {
         if (now.tags.stream().anyMatch(tag -> TagHash.isFamily(tag.hash()))) {
             List<Event.Forget> ranges = new ArrayList<>();
             for (SlotSet slots : Topics.byPartition(progress.slots(), topic.partitions())) {
-                slots.forEachRange((first, last) -> ranges.add(new Event.Forget(first, last, Reason.FAMILY)));
+                ranges.addAll(Event.Forget.all(slots, Reason.FAMILY));
             }
             for (Event.Forget range : ranges) {
                 batch.send(range.firstSlot(), range);
@@ -370,7 +376,7 @@ final class ShardChanges {
         isFounding = false;
         progress = new ShardProgress(done.end, done.laterSlots);
         if (!done.toResend.isEmpty()) {
-            listener.resend(done.toResend);
+            listener.resend(done.toResend, done.hasLostTags);
             hasGap = true;
         }
         hasGap = hasGap && !listener.hasResent();

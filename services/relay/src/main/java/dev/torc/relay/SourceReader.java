@@ -1,6 +1,7 @@
 package dev.torc.relay;
 
 import dev.torc.nodes.RefusedException;
+import dev.torc.relay.Event.Digests.Scope;
 import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.Marks;
 import dev.torc.store.SlotSet;
@@ -102,8 +103,10 @@ final class SourceReader {
             }
         }
         if (count > 0) {
-            forget(shard);
-            shard.storeGap(count);
+            boolean awaitsHistory = shard.takesHistory();
+            // A partition has had other slots if the number of partitions has changed, so all slots are concerned.
+            forget(shard.slots(), awaitsHistory ? Reason.RETOLD_TAGS : Reason.LOST_TAGS);
+            shard.storeGap(count, awaitsHistory);
             LOG.warn(
                     "{} lacks events of {} that cannot be read again. It has forgotten its values that are not"
                             + " replicated, and counts as behind until the others are mended",
@@ -113,15 +116,10 @@ final class SourceReader {
         return shard;
     }
 
-    /** Forgets all slots, because a partition has had other ones if the number of partitions has changed. */
-    private void forget(HearingShard shard) throws IOException {
-        List<Event.Forget> ranges = new ArrayList<>();
-        shard.slots().forEachRange((first, last) -> ranges.add(new Event.Forget(first, last, Reason.LOST_TAGS)));
-        for (Event.Forget range : ranges) {
-            String refusal = delivery.forget(range);
-            if (refusal != null) {
-                throw new RefusedException(shard.toString(), refusal);
-            }
+    private void forget(SlotSet slots, Reason reason) throws IOException {
+        String refusal = delivery.forget(slots, reason);
+        if (refusal != null) {
+            throw new RefusedException("the cluster", refusal);
         }
     }
 
@@ -186,21 +184,38 @@ final class SourceReader {
 
     /** Asks for the replicated keys that shards wait for. The source's relay forgets the question if it ends. */
     void askForMending(Receiver.Mending mending, long nowMs) throws IOException {
-        SlotSet wanted =
-                readers.values().stream().map(PartitionReader::unmended).reduce(SlotSet.NONE, SlotSet::with);
+        for (PartitionReader reader : readers.values()) {
+            SlotSet untold = reader.unmended(true).within(reader.answers().withoutHistory());
+            forget(untold, Reason.LOST_TAGS);
+            reader.answers().forgot(untold);
+            asked = asked.without(untold);
+        }
+        SlotSet wanted = unmended(false);
         if (!wanted.isEmpty() && !asked.isEmpty() && nowMs - askedMs >= askAgainMs) {
             asked = SlotSet.NONE;
             askAgainMs = Math.min(2 * askAgainMs, ASK_AGAIN_MAX_MS);
         }
-        if (!wanted.without(asked).isEmpty()) {
-            List<Event.Digests> questions = new ArrayList<>();
-            wanted.without(asked)
-                    .forEachRange((first, last) -> questions.add(
-                            new Event.Digests(Event.ROUNDS, first, Collections.nCopies(last - first + 1, NO_DIGEST))));
+        SlotSet unasked = wanted.without(asked);
+        if (!unasked.isEmpty()) {
+            List<Event.Digests> questions = questions(unasked.within(unmended(true)), Scope.HISTORY);
+            questions.addAll(questions(unasked.without(unmended(true)), Scope.KEYS));
             mending.ask(questions);
             asked = asked.with(wanted);
             askedMs = nowMs;
         }
+    }
+
+    private SlotSet unmended(boolean withHistory) {
+        return readers.values().stream()
+                .map(reader -> reader.unmended(withHistory))
+                .reduce(SlotSet.NONE, SlotSet::with);
+    }
+
+    private static List<Event.Digests> questions(SlotSet slots, Scope scope) {
+        List<Event.Digests> questions = new ArrayList<>();
+        slots.forEachRange((first, last) -> questions.add(
+                new Event.Digests(Event.ROUNDS, first, Collections.nCopies(last - first + 1, NO_DIGEST), scope)));
+        return questions;
     }
 
     /** Tries refused events and missing shards again. Returns whether the marks are to be read anew. */

@@ -8,6 +8,7 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
+import dev.torc.store.SlotSet;
 import dev.torc.topology.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Which commands a cluster gets while one of its nodes is of a released version. This test plays the cluster. */
 class DeliveryTest implements Nodes {
+    private static final String UNKNOWN = "-ERR unknown subcommand\r\n";
+
     private final List<String> commands = new ArrayList<>();
     private final Delivery delivery = new Delivery(this, new Traffic());
     private boolean isOlder = true;
@@ -57,6 +60,28 @@ class DeliveryTest implements Nodes {
     }
 
     @Test
+    void releasedNodesTakeRetoldTagsForNewOnes() throws IOException {
+        deliver(new Event.Retold(List.of(new Event.Tag(-2, 7))));
+
+        assertThat(commands).startsWith("REGION RETOLD -2 7", "REGION INVALIDATE eu -2 7");
+    }
+
+    @Test
+    void releasedNodesForgetTheSlotsOfAList() throws IOException {
+        deliver(new Event.Living(7, SlotSet.range(1, 2), new byte[16]));
+
+        assertThat(commands).endsWith("REGION FORGET SLOTS 1 2");
+    }
+
+    @Test
+    void releasedNodesFollowAPatternSlotBySlot() throws IOException {
+        deliver(new Event.Match(new byte[] {'*'}, 7, SlotSet.range(1, 2)));
+
+        assertThat(commands)
+                .containsExactly("REGION MATCH * 7 1-2 0 eu", "REGION MATCH * 7 1 0 eu", "REGION MATCH * 7 2 0 eu");
+    }
+
+    @Test
     void onlyReleasedNodesForgetSlotsForAFamily() throws IOException {
         deliver(new Event.Forget(1, 2, Reason.FAMILY));
         isOlder = false;
@@ -71,14 +96,24 @@ class DeliveryTest implements Nodes {
     }
 
     @Override
-    public void call(List<ClusterClient.Request> requests, ClusterClient.Replies replies) {
-        throw new AssertionError("no event has a key");
+    public void call(List<ClusterClient.Request> requests, ClusterClient.Replies replies) throws IOException {
+        for (int i = 0; i < requests.size(); i++) {
+            List<String> words = Stream.of(requests.get(i).words())
+                    .map(word -> new String(word, ISO_8859_1))
+                    .toList();
+            commands.add(String.join(" ", words));
+            String ofMatch = words.get(4).contains("-") ? "-ERR hash slot (expected: 0 to 16383)\r\n" : ":0\r\n";
+            replies.take(i, parse(words.get(1).equals("MATCH") ? ofMatch : UNKNOWN));
+        }
     }
 
     @Override
     public RespValue callAt(Node node, Object... words) throws IOException {
         commands.add(Stream.of(words).map(String::valueOf).collect(Collectors.joining(" ")));
-        String reply = isOlder && !words[1].equals("FORGET") ? "-ERR unknown subcommand\r\n" : "+OK\r\n";
+        return parse(isOlder && !words[1].equals("FORGET") ? UNKNOWN : "+OK\r\n");
+    }
+
+    private static RespValue parse(String reply) throws IOException {
         ByteArrayInputStream bytes = new ByteArrayInputStream(reply.getBytes(ISO_8859_1));
         try (RespClient client = new RespClient(bytes, OutputStream.nullOutputStream(), bytes)) {
             return client.receive();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.Slots;
+import dev.torc.store.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +25,18 @@ class EventTest {
                 new Event.Forget(0, 16_383),
                 new Event.Forget(1, 2, Reason.LOST_TAGS),
                 new Event.Forget(1, 2, Reason.FAMILY),
+                new Event.Forget(1, 2, Reason.RETOLD_TAGS),
+                new Event.Retold(List.of(new Event.Tag(-5, 1L << 59))),
+                Event.Retold.BEGINNING,
                 new Event.Digests(2, 16_382, List.of("a1", "b2")),
+                new Event.Digests(1, 0, List.of("a1"), Event.Digests.Scope.HISTORY),
+                new Event.Digests(1, 0, List.of("a1"), Event.Digests.Scope.RELEASED),
                 new Event.Clock(4, Map.of("shard-1", 17L), Map.of("us", 5L)));
     }
 
     /** Topics keep records for days, and regions are upgraded one after the other. */
     @ParameterizedTest
-    @CsvSource({"LOST_TAGS, tags", "FAMILY, family"})
+    @CsvSource({"LOST_TAGS, tags", "RETOLD_TAGS, retold", "FAMILY, family"})
     void theReasonToForgetKeepsItsRecordKey(Reason reason, String key) {
         assertThat(new Event.Forget(1, 2, reason).recordKey()).isEqualTo(key.getBytes(StandardCharsets.US_ASCII));
     }
@@ -39,6 +45,40 @@ class EventTest {
     @MethodSource("events")
     void aRecordHasTheWholeEvent(Event event) {
         assertThat(Event.read(event.recordKey(), event.recordValue())).isEqualTo(event);
+    }
+
+    @Test
+    void aListAndARetoldPatternKeepAllTheirParts() {
+        SlotSet slots = SlotSet.parse("1-5,9");
+        for (Event event : List.of(new Event.Living(7, slots, new byte[24]), new Event.Match(bytes("p*"), 7, slots, true))) {
+            assertThat(Event.read(event.recordKey(), event.recordValue()))
+                    .usingRecursiveComparison()
+                    .isEqualTo(event);
+        }
+    }
+
+    /** The cluster would refuse their commands for ever, and all later events would wait. */
+    @ParameterizedTest
+    @CsvSource({
+        "p*, M-1 0-5",
+        "p*, M7",
+        "'', T",
+        "'', Cpartitions 10001",
+        "'', Cpartitions -1",
+        "'', Cheard us -1",
+        "-1 0-5, L0123456701234567",
+        "7 0-5, L01234567"
+    })
+    void aRecordWithImpossibleNumbersIsNoEvent(String key, String value) {
+        assertThat(Event.read(bytes(key), bytes(value))).isNull();
+    }
+
+    @Test
+    void anImpossibleNumberOfAnInvalidationCountsAsUnknown() {
+        Event told = new Event.Tags(List.of(new Event.Tag(5, -1), new Event.Tag(6, Long.MAX_VALUE)));
+
+        assertThat(Event.read(told.recordKey(), told.recordValue()))
+                .isEqualTo(new Event.Tags(List.of(new Event.Tag(5, 0), new Event.Tag(6, 0))));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.relay.Event.Digests.Scope;
 import dev.torc.store.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A real server of region us hears region eu. The test is eu's relay, Kafka, and the receiver's thread and clock. */
 @Timeout(120)
@@ -76,7 +80,7 @@ class ReceiverTest {
                 compared.add(digests);
             }
         };
-        receiver = new Receiver("us", log, nodes, mending, new Traffic(), () -> clockMs);
+        receiver = new Receiver("us", log, nodes, mending, new Traffic(), () -> clockMs, System::currentTimeMillis);
     }
 
     @AfterEach
@@ -131,12 +135,19 @@ class ReceiverTest {
 
     /** Answers the receiver's questions as eu's relay does, if these are all of its replicated keys. */
     private void answer(String... keys) throws IOException {
+        for (int partition = 0; partition < log.count(); partition++) {
+            log.append(partition, Event.Retold.BEGINNING);
+        }
+        answer(Scope.HISTORY, keys);
+    }
+
+    private void answer(Scope scope, String... keys) throws IOException {
         for (String key : keys) {
             tell(key);
         }
         for (Event.Digests question : questions) {
             for (int slot = question.firstSlot(), i = 0; i < question.digests().size(); i++) {
-                log.append(Topics.partition(slot + i, log.count()), new Event.Digests(1, slot + i, List.of("0")));
+                log.append(Topics.partition(slot + i, log.count()), new Event.Digests(1, slot + i, List.of("0"), scope));
             }
         }
         questions.clear();
@@ -317,6 +328,87 @@ class ReceiverTest {
         assertThat(us.ask("get k")).isEqualTo("loaded");
         assertThat(vouches(us)).isTrue();
         assertThat(compared).hasSize(Slots.COUNT);
+    }
+
+    /** Has Kafka drop an invalidation of r:dead, and lets the receiver ask for what it lacks. */
+    private void loseAnInvalidation() throws IOException {
+        change("r:dead", "1 tags 1 t");
+        us.ask("set r:own 1 tags 1 u");
+        run();
+        RespValue own = callAll(ofUs, "REGION", "CHANGED", "r:own").values().iterator().next();
+        callAll(ofEu, "REGION", "MERGE", "r:own", own.item(0).bytes());
+        log.append(0, invalidate("invalidate tag t"));
+        log.drop(0);
+        run();
+        tellClock();
+        run();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"KEYS", "HISTORY"})
+    void afterLostEventsAnAnswerCountsOnlyBehindAWholeHistory(Scope scope) throws IOException {
+        loseAnInvalidation();
+        questions.clear();
+        startReceiver(ofUs);
+        run();
+        tellClock();
+        run();
+        assertThat(questions).extracting(Event.Digests::scope).containsOnly(Scope.HISTORY);
+
+        answer(scope);
+        run();
+
+        assertThat(vouches(us)).isFalse();
+        assertThat(us.ask("exists r:own")).isEqualTo(":1");
+    }
+
+    @Test
+    void aReleasedRelayHasNoHistorySoTaggedValuesGoAndAreFetchedAgain() throws IOException {
+        loseAnInvalidation();
+
+        answer(Scope.RELEASED);
+        run();
+        assertThat(us.ask("exists r:dead r:own")).isEqualTo(":0");
+        assertThat(vouches(us)).isFalse();
+        RespValue state = callAll(ofEu, "REGION", "STATE", "r:own").values().iterator().next();
+        append("r:own", state.item(0).bytes());
+        answer(Scope.RELEASED);
+        run();
+
+        assertThat(us.ask("exists r:dead") + us.ask("exists r:own")).isEqualTo(":0:1");
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 3600000, 0", "2, 0, 3600000", "9999, 0, 0"})
+    void aClockThatCannotBeRightCountsForNothing(int partitions, long aheadMs, long heardAheadMs) throws IOException {
+        run();
+        long nowMs = System.currentTimeMillis();
+        for (int partition = 0; partition < log.count(); partition++) {
+            log.append(
+                    partition,
+                    new Event.Clock(partitions, Map.of("server", nowMs + aheadMs), Map.of("us", nowMs + heardAheadMs)));
+        }
+        run();
+        tellClock();
+        run();
+
+        assertThat(receiver.heard()).containsEntry("eu", toldMs);
+        assertThat(vouches(us)).isTrue();
+    }
+
+    @Test
+    void aServerTakesNoTimeFromTheFuture() throws IOException {
+        Node node = ofUs.slots().primary(0);
+        String token = ofUs.callAt(node, "REGION", "MARKS", "eu").item(0).text();
+        long laterMs = System.currentTimeMillis() + HOUR_MS;
+
+        assertThat(ofUs.callAt(node, "REGION", "MARKS", "eu", "RAISE", token, "log 1 0:7:" + laterMs)
+                        .text())
+                .contains("in the future");
+        assertThat(us.ask("region clock eu 0 1 0 " + laterMs)).startsWith("-ERR clock");
+        assertThat(us.ask("region clock eu " + laterMs + " 1")).startsWith("-ERR clock");
+        assertThat(us.ask("region fresh 0 eu")).startsWith("-STALE");
     }
 
     @Test

@@ -10,6 +10,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,24 +26,45 @@ class RegionSimulationTest {
     /** After this many steps without faults, all regions must vouch. */
     private static final int CALM_STEPS = 1_500;
 
+    private long afterOthers;
+    private long promised;
+    private long fromSsd;
+
     @Test
     void noOldValueIsServedAndNewOnesLive() throws IOException {
+        play(SEEDS, random -> 1 + random.nextInt(2), Life::withAllFaults);
+
+        assertThat(afterOthers).as("reads after another region's change").isGreaterThan(50L * SEEDS);
+        assertThat(promised).as("reads of values that had to be there").isGreaterThan(10L * SEEDS);
+        assertThat(fromSsd).as("values that came back from an SSD").isGreaterThanOrEqualTo(SEEDS);
+    }
+
+    @Test
+    void aGapEndsTheReplicatedValuesThatWereInvalidatedAndNoOthers() throws IOException {
+        int seeds = Math.ceilDiv(SEEDS, 2);
+
+        play(seeds, _ -> 3, Life::withGaps);
+
+        assertThat(afterOthers).as("reads after another region's change").isGreaterThan(50L * seeds);
+        assertThat(promised).as("reads of values that had to be there").isGreaterThan(50L * seeds);
+    }
+
+    /** @param numbers chooses how many keys there are of each form */
+    private void play(int seeds, ToIntFunction<SplittableRandom> numbers, Consumer<Life> how) throws IOException {
         long first = Long.getLong("torc.seed", 1);
-        long afterOthers = 0;
-        long promised = 0;
-        long fromSsd = 0;
         List<AssertionError> failures = new ArrayList<>();
-        for (long seed = first; seed < first + SEEDS; seed++) {
+        for (long seed = first; seed < first + seeds; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             List<String> names = List.of("eu", "us", "ap").subList(0, seed % 4 == 0 ? 3 : 2);
             try (SimulatedRegions regions = new SimulatedRegions(names, random)) {
-                OneRule.Checks checks = new Life(regions, random).play();
+                Life life = new Life(regions, random, numbers.applyAsInt(random));
+                how.accept(life);
                 fromSsd += regions.clusters.values().stream()
                         .flatMap(SimulatedCluster::servers)
                         .mapToLong(server -> server.ssd.tier.threadReads() + server.ssd.tier.blockingReads())
                         .sum();
-                afterOthers += checks.afterOthers();
-                promised += checks.promised();
+                afterOthers += life.rule.checks().afterOthers();
+                promised += life.rule.checks().promised();
             } catch (AssertionError | RuntimeException e) {
                 failures.add(new AssertionError("-Dtorc.seed=" + seed + " -Dtorc.seeds=1: " + e.getMessage(), e));
             }
@@ -52,9 +75,13 @@ class RegionSimulationTest {
                     .toList();
             throw new AssertionError(String.join("\n", heads), failures.getFirst());
         }
-        assertThat(afterOthers).as("reads after another region's change").isGreaterThan(50L * SEEDS);
-        assertThat(promised).as("reads of values that had to be there").isGreaterThan(10L * SEEDS);
-        assertThat(fromSsd).as("values that came back from an SSD").isGreaterThanOrEqualTo(SEEDS);
+    }
+
+    private enum Gap {
+        JOURNAL_OVERFLOWS,
+        KAFKA_DROPS_EVENTS,
+        /** The snapshot has all data, but neither the journal nor the invalidations of tags. */
+        START_FROM_SNAPSHOT
     }
 
     /** One life: rounds of steps with faults, and calm after each. */
@@ -70,33 +97,83 @@ class RegionSimulationTest {
         /** Relays that end after their present step. */
         private final List<String> killed = new ArrayList<>();
 
-        private long calmMs;
         private boolean mayLose;
+        private boolean hasGaps;
         private boolean hasFaults;
 
-        Life(SimulatedRegions regions, SplittableRandom random) {
+        Life(SimulatedRegions regions, SplittableRandom random, int numbers) {
             this.regions = regions;
             this.random = random;
-            this.rule = new OneRule(regions, random, 1 + random.nextInt(2));
+            this.rule = new OneRule(regions, random, numbers);
         }
 
-        OneRule.Checks play() {
-            calmDown();
-            regions.clusters.values().forEach(cluster -> cluster.meanwhile = this::meanwhile);
+        void withAllFaults() {
+            begin();
             for (int round = 0; round < ROUNDS; round++) {
                 mayLose = random.nextBoolean();
-                hasFaults = true;
-                for (int step = 0; step < STEPS; step++) {
-                    rule.step();
-                    mayFail();
-                    for (int work = random.nextInt(6); work > 0; work--) {
-                        work();
-                    }
-                }
-                hasFaults = false;
+                hasGaps = random.nextInt(4) == 0;
+                steps(STEPS);
                 calmDown();
             }
-            return rule.checks();
+        }
+
+        /** Cuts regions off for longer than they remember. Further faults meet the repair. */
+        void withGaps() {
+            begin();
+            hasGaps = true;
+            for (int round = 0; round < ROUNDS; round++) {
+                rule.fill(anyRegion());
+                calmDown();
+                List<String> cutOff = random.nextBoolean() ? regions.names() : List.of(anyRegion());
+                rule.note(cutOff + " cannot reach Kafka");
+                rule.eventsMayGo();
+                cutOff.forEach(region -> regions.topics.get(region).isDown = true);
+                regions.names().forEach(_ -> work(12)); // a relay keeps the changes that it has read, and reads no more
+                for (int i = 0; i < 6; i++) {
+                    rule.change(anyRegion());
+                    work(6);
+                }
+                for (int i = random.nextInt(3); i > 0; i--) {
+                    rule.invalidate(anyRegion());
+                    rule.fill(anyRegion());
+                }
+                cutOff.forEach(this::comeBack);
+                steps(STEPS / 10);
+                calmDown();
+            }
+        }
+
+        private void comeBack(String region) {
+            SimulatedCluster cluster = regions.clusters.get(region);
+            for (int shard = 0; shard < SimulatedCluster.SHARDS; shard++) {
+                loseEvents(random.nextInt(4) == 0 ? Gap.START_FROM_SNAPSHOT : Gap.JOURNAL_OVERFLOWS, cluster, shard);
+            }
+            regions.topics.get(region).isDown = false;
+            if (random.nextInt(3) == 0) {
+                work(30);
+                loseEvents(Gap.KAFKA_DROPS_EVENTS, cluster, 0);
+            }
+        }
+
+        private void begin() {
+            calmDown();
+            regions.clusters.values().forEach(cluster -> cluster.meanwhile = this::meanwhile);
+        }
+
+        private void steps(int count) {
+            hasFaults = true;
+            for (int step = 0; step < count; step++) {
+                rule.step();
+                mayFail();
+                work(random.nextInt(6));
+            }
+            hasFaults = false;
+        }
+
+        private void work(int times) {
+            for (int i = 0; i < times; i++) {
+                work();
+            }
         }
 
         private void meanwhile() {
@@ -131,6 +208,8 @@ class RegionSimulationTest {
                 int shard = random.nextInt(SimulatedCluster.SHARDS);
                 if (choice < 5 || choice < 12 && mayLose) {
                     fail(choice, cluster, shard);
+                } else if (choice >= 12 && choice < 12 + Gap.values().length && hasGaps) {
+                    loseEvents(Gap.values()[choice - 12], cluster, shard);
                 } else if (choice >= 110) {
                     rule.note("values of " + cluster.name + "'s shard " + shard + " go to the SSD");
                     cluster.primaries.get(shard).ssd.takeValues();
@@ -206,6 +285,26 @@ class RegionSimulationTest {
             }
         }
 
+        /** Makes a gap in what other regions hear. No region loses a write by that. */
+        private void loseEvents(Gap gap, SimulatedCluster cluster, int shard) {
+            rule.eventsMayGo();
+            rule.note(gap + " at " + cluster.name + "'s shard " + shard);
+            SimulatedTopic topic = regions.topics.get(cluster.name);
+            switch (gap) {
+                case JOURNAL_OVERFLOWS -> cluster.primaries.get(shard).overflowJournal();
+                case KAFKA_DROPS_EVENTS -> topic.drop(random.nextInt(topic.partitions()));
+                case START_FROM_SNAPSHOT -> {
+                    rule.becomesCopy(cluster.name);
+                    try {
+                        cluster.restart(shard, cluster.primaries.get(shard).history.size());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                    cluster.primaries.get(shard).overflowJournal();
+                }
+            }
+        }
+
         private void restart() throws IOException {
             snapshots.removeIf(snapshot -> !snapshot.cluster.primaries.contains(snapshot.of));
             if (!snapshots.isEmpty()) {
@@ -227,8 +326,8 @@ class RegionSimulationTest {
                 });
             }
             regions.pause();
-            calmMs = regions.nowMs();
-            for (int step = 0; step % 10 != 0 || !doAllVouch(); step++) {
+            long calmMs = regions.nowMs();
+            for (int step = 0; step % 10 != 0 || !regions.doAllVouch(regions.names(), calmMs); step++) {
                 if (step == CALM_STEPS) {
                     throw rule.stuck("the regions do not catch up at " + regions.nowMs() + ": " + regions.relays);
                 }
@@ -236,21 +335,6 @@ class RegionSimulationTest {
             }
             rule.valuesStay();
             rule.readAll();
-        }
-
-        private boolean doAllVouch() {
-            String age = Long.toString(regions.nowMs() - calmMs);
-            for (SimulatedCluster cluster : regions.clusters.values()) {
-                for (String other : regions.names()) {
-                    if (!other.equals(cluster.name)
-                            && !cluster.servers()
-                                    .allMatch(server -> server.run(server.peer, "REGION", "FRESH", age, other)
-                                            .startsWith("+"))) {
-                        return false;
-                    }
-                }
-            }
-            return true;
         }
     }
 }

@@ -10,9 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -155,13 +159,17 @@ class RegionsTest {
         us.ask("set {gap}1 old");
         eu.ask("set r:changed old");
         eu.ask("set r:deleted old");
+        us.ask("set r:own 1 tags 1 alive");
+        us.ask("set r:invalidated 1 tags 1 lost");
         awaitReply("old", () -> us.ask("get r:deleted"));
+        awaitHeard(us, eu);
         eu.stopRelays();
         String position = eu.ask("client position");
 
         eu.ask("set {gap}1 new");
         eu.ask("set r:changed new");
         eu.ask("del r:deleted");
+        eu.ask("invalidate tag lost");
         us.ask("set r:theirs 1");
         for (int i = 0; i < 500; i++) {
             eu.ask("set filler " + "x".repeat(50_000));
@@ -181,7 +189,36 @@ class RegionsTest {
         awaitHeard(eu, us);
         assertThat(us.ask("get r:changed")).isEqualTo("new");
         assertThat(us.ask("get r:deleted")).isEqualTo("$-1");
+        assertThat(us.ask("get r:own")).isEqualTo("1");
+        assertThat(us.ask("get r:invalidated")).isEqualTo("$-1");
         awaitReply("1", () -> eu.ask("get r:theirs"));
+    }
+
+    @Test
+    void taggedValuesOutliveEventsThatKafkaHasDropped() throws Exception {
+        us.ask("set r:kept:own 1 tags 1 kept");
+        eu.ask("set r:kept:theirs 1 tags 1 kept");
+        us.ask("set r:ended 1 tags 1 ended");
+        awaitHeard(us, eu);
+        us.stopRelays();
+        eu.ask("invalidate tag ended");
+        try (Admin admin = new KafkaAccess(broker.address(), new Properties()).admin()) {
+            TopicPartition tags = new TopicPartition("torc-region-eu", 0);
+            Callable<Long> end = () -> admin.listOffsets(Map.of(tags, OffsetSpec.latest()))
+                    .partitionResult(tags)
+                    .get()
+                    .offset();
+            long before = end.call();
+            await().atMost(Duration.ofSeconds(60)).until(() -> end.call() > before + 4);
+            admin.deleteRecords(Map.of(tags, RecordsToDelete.beforeOffset(end.call())))
+                    .all()
+                    .get();
+        }
+        us.startRelay();
+
+        awaitHeard(eu, us);
+        assertThat(us.ask("exists r:ended")).isEqualTo(":0");
+        assertThat(us.ask("exists r:kept:own r:kept:theirs")).isEqualTo(":2");
     }
 
     @Test

@@ -43,6 +43,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
     private int topology = 1;
     private boolean isOlder;
     private boolean keptTagged;
+    private boolean isHistoryOwed;
     private boolean isKafkaAway;
     private SlotSet forgotten = SlotSet.NONE;
     private SlotSet owed = SlotSet.NONE;
@@ -175,6 +176,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
 
         assertThat(forgotten).isEqualTo(SlotSet.parse("0-99,200-299")).isEqualTo(owed);
         assertThat(keptTagged).isFalse();
+        assertThat(isHistoryOwed).isTrue();
         assertThat(reachedMs).isZero();
         assertThat(saved).isEmpty();
         owed = SlotSet.NONE;
@@ -340,7 +342,7 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
         } else if (event instanceof Event.Forget(int first, int last, Reason reason) && reason == Reason.FAMILY) {
             sent.add("family " + first + "-" + last);
         } else if (event instanceof Event.Forget range) {
-            keptTagged |= range.reason() != Reason.LOST_TAGS;
+            keptTagged |= range.reason() != Reason.RETOLD_TAGS;
             forgotten = forgotten.with(SlotSet.range(range.firstSlot(), range.lastSlot()));
         }
     }
@@ -365,7 +367,8 @@ class ShardChangesTest implements Nodes, OwnTopic, ShardChanges.Listener {
     public void fetching(String shard, String region) {}
 
     @Override
-    public void resend(SlotSet replicated) {
+    public void resend(SlotSet replicated, boolean withHistory) {
+        isHistoryOwed = withHistory;
         owed = owed.with(replicated);
     }
 

@@ -43,6 +43,9 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     /** One of this many commands of the relay loses its reply; 0: none. */
     int losses;
 
+    /** How many commands the relay has sent. */
+    int commands;
+
     /** The last error that the relay got. */
     String lastRefusal = "none";
 
@@ -59,7 +62,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     private SlotMap map;
     private long epoch = 1;
 
-    /** @param usedSlots the slots that may have keys. Patterns pass over the others, to save time */
+    /** @param usedSlots the slots that may have keys. Nobody is asked for the keys of others, to save time */
     SimulatedCluster(String name, Set<Integer> usedSlots, LongSupplier clockMs, RandomGenerator random)
             throws IOException {
         this.name = name;
@@ -226,10 +229,13 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
 
     @Override
     public void call(List<ClusterClient.Request> requests, ClusterClient.Replies to) throws IOException {
+        if (requests.stream().allMatch(this::isInVain)) {
+            return;
+        }
         meanwhile.run();
         for (int i = 0; i < requests.size(); i++) {
             ClusterClient.Request request = requests.get(i);
-            if (request.slot() % 1_024 != 0 && !usedSlots.contains(request.slot())) {
+            if (isInVain(request)) {
                 continue;
             }
             RespValue reply = run(owners[request.slot()], request.words());
@@ -241,8 +247,18 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
         mayLoseReply();
     }
 
+    private boolean isInVain(ClusterClient.Request request) {
+        return new String(request.words()[1], StandardCharsets.ISO_8859_1).equals("EVENTS")
+                && !usedSlots.contains(request.slot());
+    }
+
     @Override
     public RespValue callAt(Node node, Object... words) throws IOException {
+        // Faults at each of a history's many parts would let no reading come to its end.
+        boolean isCalm = words[1].equals("HISTORY") && (int) words[2] % 128 != 1;
+        if (isCalm) {
+            return run(node.port() - 1, NodeClient.words(words));
+        }
         meanwhile.run();
         RespValue reply = run(node.port() - 1, NodeClient.words(words));
         mayLoseReply();
@@ -256,6 +272,7 @@ final class SimulatedCluster implements Nodes, AutoCloseable {
     }
 
     private RespValue run(int shard, byte[][] words) throws IOException {
+        commands++;
         SimulatedServer primary = primaries.get(shard);
         String[] texts = Arrays.stream(words)
                 .map(word -> new String(word, StandardCharsets.ISO_8859_1))

@@ -39,7 +39,7 @@ final class SimulatedRegions implements Regions, AutoCloseable {
             SortedMap<String, SimulatedTopic> others = new TreeMap<>(topics);
             others.remove(name);
             SimulatedTopic.Reader reader = new SimulatedTopic.Reader(others, random);
-            relays.put(name, new SimulatedRelay(clusters.get(name), topics.get(name), reader, usedSlots, this::nowMs));
+            relays.put(name, new SimulatedRelay(clusters.get(name), topics.get(name), reader, this::nowMs));
         }
     }
 
@@ -71,6 +71,22 @@ final class SimulatedRegions implements Regions, AutoCloseable {
     void advance(long ms) {
         nowMs += ms;
         clusters.values().stream().flatMap(SimulatedCluster::servers).forEach(server -> server.commands.advance(ms));
+    }
+
+    /** Returns whether all nodes of the other regions have heard what some regions did before a time. */
+    boolean doAllVouch(List<String> sources, long timeMs) {
+        String age = Long.toString(nowMs - timeMs);
+        for (SimulatedCluster cluster : clusters.values()) {
+            for (String other : sources) {
+                if (!other.equals(cluster.name)
+                        && !cluster.servers()
+                                .allMatch(server -> server.run(server.peer, "REGION", "FRESH", age, other)
+                                        .startsWith("+"))) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     @Override

@@ -1,8 +1,7 @@
 package dev.torc.relay;
 
-import dev.torc.nodes.ClusterClient;
-import dev.torc.nodes.NodeClient;
-import dev.torc.protocol.client.RespValue;
+import dev.torc.nodes.RateLimit;
+import dev.torc.relay.Event.Digests.Scope;
 import dev.torc.store.SlotSet;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,12 +14,13 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/** A region's relay: its real {@link Receiver} and {@link ShardChanges}, without their threads. */
+/** A region's relay: its real parts that decide, without their threads. */
 final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     private final SimulatedCluster cluster;
     private final SimulatedTopic topic;
     private final SimulatedTopic.Reader reader;
-    private final Set<Integer> usedSlots;
+    private final Retelling retelling;
+    private final Resending resending;
     private final LongSupplier clockMs;
     private final Traffic traffic = new Traffic();
 
@@ -32,23 +32,28 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     private final Set<String> forgetting = new HashSet<>();
     private Receiver receiver;
     private SlotSet owed = SlotSet.NONE;
+    private SlotSet owedHistory = SlotSet.NONE;
 
     /** The slots whose replicated keys other regions have asked for. */
     private SlotSet asked = SlotSet.NONE;
 
+    private SlotSet askedHistory = SlotSet.NONE;
+
+    /** Counts the gaps whose slots the other regions have forgotten. */
+    private long gaps;
+
     private String lastProblem = "none";
 
-    /** @param usedSlots the slots that may have keys. Mending passes over the others */
     SimulatedRelay(
             SimulatedCluster cluster,
             SimulatedTopic topic,
             SimulatedTopic.Reader reader,
-            Set<Integer> usedSlots,
             LongSupplier clockMs) {
         this.cluster = cluster;
         this.topic = topic;
         this.reader = reader;
-        this.usedSlots = usedSlots;
+        this.retelling = new Retelling(cluster, topic, new RateLimit(0), traffic);
+        this.resending = new Resending(cluster, topic, new RateLimit(0), traffic);
         this.clockMs = clockMs;
         restart(false);
     }
@@ -59,10 +64,13 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
             reader.forgetCommits();
         }
         reader.pause();
-        receiver = new Receiver(cluster.name, reader, cluster, this, traffic, clockMs);
+        receiver = new Receiver(cluster.name, reader, cluster, this, traffic, clockMs, clockMs);
         owed = SlotSet.NONE;
+        owedHistory = SlotSet.NONE;
         asked = SlotSet.NONE;
+        askedHistory = SlotSet.NONE;
         shards.clear();
+        forgetting.clear();
         for (int shard = 0; shard < SimulatedCluster.SHARDS; shard++) {
             String name = SimulatedCluster.shardName(shard);
             times.put(name, 0L);
@@ -91,49 +99,38 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
 
     private void tell(int shard) throws IOException {
         String name = SimulatedCluster.shardName(shard);
-        shards.get(shard).step(cluster.address(shard));
+        long gapsBefore = gaps;
         // The pauses between the steps that forget slots would make a life long.
-        for (int i = 0; forgetting.contains(name) && i < 260; i++) {
+        do {
             shards.get(shard).step(cluster.address(shard));
-        }
+        } while (forgetting.contains(name) && gaps == gapsBefore);
         forgetting.remove(name);
     }
 
     private void sendOwed() throws IOException {
-        sendEvents(owed);
+        long[] floors = retelling.send(owedHistory, SlotSet.NONE);
+        resending.send(owed, slot -> floors[slot]);
         owed = SlotSet.NONE;
+        owedHistory = SlotSet.NONE;
     }
 
-    /** Sends the keys that were asked for, and digests behind them. Nobody compares these. */
+    /** Sends what was asked for, and digests behind it. Nobody compares these. */
     private void answer() throws IOException {
-        sendEvents(asked);
-        List<Event.Digests> ends = new ArrayList<>();
-        for (SlotSet slots : Topics.byPartition(asked, topic.partitions())) {
-            slots.forEachRange(
-                    (first, last) -> ends.add(new Event.Digests(0, first, Collections.nCopies(last - first + 1, "0"))));
-        }
-        ask(ends);
+        long[] floors = retelling.send(askedHistory, askedHistory);
+        resending.send(asked, slot -> floors[slot]);
+        ask(ends(askedHistory, Scope.HISTORY));
+        ask(ends(asked.without(askedHistory), Scope.KEYS));
         asked = SlotSet.NONE;
+        askedHistory = SlotSet.NONE;
     }
 
-    private void sendEvents(SlotSet slots) throws IOException {
-        OwnTopic.Batch batch = topic.batch();
-        List<ClusterClient.Request> requests = usedSlots.stream()
-                .filter(slots::contains)
-                .map(slot -> new ClusterClient.Request(slot, NodeClient.words("REGION", "EVENTS", slot, 0)))
-                .toList();
-        if (slots.isEmpty()) {
-            return;
+    private List<Event.Digests> ends(SlotSet answered, Scope scope) {
+        List<Event.Digests> ends = new ArrayList<>();
+        for (SlotSet slots : Topics.byPartition(answered, topic.partitions())) {
+            slots.forEachRange((first, last) ->
+                    ends.add(new Event.Digests(0, first, Collections.nCopies(last - first + 1, "0"), scope)));
         }
-        cluster.call(requests, (index, reply) -> {
-            List<RespValue> events = reply.item(1).items();
-            for (int i = 0; i < events.size(); i += 2) {
-                batch.send(
-                        requests.get(index).slot(),
-                        new Event.Key(events.get(i).bytes(), events.get(i + 1).bytes()));
-            }
-        });
-        batch.await();
+        return ends;
     }
 
     @Override
@@ -161,8 +158,10 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     public void fetching(String shard, String region) {}
 
     @Override
-    public void resend(SlotSet slots) {
+    public void resend(SlotSet slots, boolean withHistory) {
+        owedHistory = withHistory ? owedHistory.with(slots) : owedHistory;
         owed = owed.with(slots);
+        gaps++;
     }
 
     @Override
@@ -180,8 +179,8 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     @Override
     public void compare(Event.Digests digests) {
         if (digests.rounds() == Event.ROUNDS) {
-            int first = digests.firstSlot();
-            asked = asked.with(SlotSet.range(first, first + digests.digests().size() - 1));
+            asked = asked.with(digests.slots());
+            askedHistory = digests.scope() == Scope.HISTORY ? askedHistory.with(digests.slots()) : askedHistory;
         }
     }
 }

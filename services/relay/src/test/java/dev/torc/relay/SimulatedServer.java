@@ -10,6 +10,7 @@ import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.cluster.FixedCluster;
+import dev.torc.feed.Bookmark;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
 import dev.torc.feed.RangeTarget;
@@ -74,6 +75,9 @@ final class SimulatedServer implements AutoCloseable {
     private String @Nullable [] forAllShards;
     private @Nullable String answerOfAll;
 
+    /** Relays get no changes from before this position of the journal. */
+    private long oldestKept;
+
     /** @param allShards runs a command on all shards, and returns a line of RESP without its end */
     SimulatedServer(ClusterView view, long seed, Function<String[], String> allShards) {
         this.commands = new CommandFixture(CommandFamilies.all(), seed);
@@ -106,7 +110,7 @@ final class SimulatedServer implements AutoCloseable {
         ChangesSince changes = standIn(
                 ChangesSince.class,
                 (_, method, arguments) -> method.getName().equals("own")
-                        ? ownChanges.since((Client) arguments[0], (String) arguments[1], (int) arguments[2], journal)
+                        ? ownChanges.since((Client) arguments[0], kept((String) arguments[1]), (int) arguments[2], journal)
                         : (Object) !keyspace.isHeld(Keyspace.Hold.REPLICA));
         AllShards shards = standIn(
                 AllShards.class, (_, _, arguments) -> runEverywhere((Client) arguments[0], (List<?>) arguments[2]));
@@ -116,6 +120,18 @@ final class SimulatedServer implements AutoCloseable {
             case "history" -> new Replication.History(journal.epochs().newest().toString(), "", -1, 0, -1, 0);
             default -> method.invoke(Replication.none(), arguments);
         });
+    }
+
+    /** Does what many writes do to a journal whose relay is away. */
+    void overflowJournal() {
+        oldestKept = journal.endPosition();
+    }
+
+    private String kept(String position) {
+        Bookmark since = Bookmark.parse(position);
+        return since.isIn(journal.epochs(), journal.endPosition()) && since.position() < oldestKept
+                ? Home.NOWHERE
+                : position;
     }
 
     private static <T> T standIn(Class<T> type, InvocationHandler handler) {

@@ -13,6 +13,10 @@ import java.util.random.RandomGenerator;
 /** A region's topic in Kafka. Its partitions reach a reader at different speeds. */
 final class SimulatedTopic implements OwnTopic {
     private final List<List<Event>> partitions = new ArrayList<>();
+
+    /** The offset of the oldest event in the partitions that have dropped some. */
+    private final Map<Integer, Integer> starts = new HashMap<>();
+
     boolean isDown;
 
     SimulatedTopic(int count) {
@@ -28,6 +32,11 @@ final class SimulatedTopic implements OwnTopic {
     @Override
     public int partitions() {
         return partitions.size();
+    }
+
+    /** Drops all events of a partition, as Kafka does after some days. */
+    void drop(int partition) {
+        starts.put(partition, partitions.get(partition).size());
     }
 
     void toAll(Event event) {
@@ -93,11 +102,15 @@ final class SimulatedTopic implements OwnTopic {
                     new Extent(
                             "log",
                             topics.get(partition.source()).partitions(),
-                            0,
+                            start(partition),
                             events.size(),
                             committed.getOrDefault(partition, 0L),
                             committed.containsKey(partition))));
             return extents;
+        }
+
+        private int start(Partition partition) {
+            return topics.get(partition.source()).starts.getOrDefault(partition.number(), 0);
         }
 
         @Override
@@ -118,6 +131,7 @@ final class SimulatedTopic implements OwnTopic {
                 }
             });
             List<Entry> entries = new ArrayList<>();
+            positions.entrySet().removeIf(at -> at.getValue() < start(at.getKey()));
             positions.replaceAll((partition, from) -> {
                 List<Event> events = share.get(partition);
                 boolean isLate = topics.get(partition.source()).isDown || random.nextInt(3) == 0;

@@ -56,6 +56,7 @@ public final class OneRule {
     private final Deque<Line> story = new ArrayDeque<>();
     private long versions;
     private boolean mayMiss;
+    private boolean mayMissLoaded;
     private long afterOwn;
     private long afterOthers;
     private long promised;
@@ -84,9 +85,24 @@ public final class OneRule {
         items.forEach(item -> item.promise = null);
     }
 
+    /** From now on regions may miss events. That costs the values which are not replicated, and no others. */
+    public void eventsMayGo() {
+        mayMissLoaded = true;
+        items.stream().filter(item -> !item.isReplicated()).forEach(item -> item.promise = null);
+    }
+
+    /** A region's data becomes a copy. It may refuse the tagged values that are still on their way to it. */
+    public void becomesCopy(String region) {
+        eventsMayGo();
+        items.stream()
+                .filter(item -> item.form.isTagged() && !hasHeardAll(region, item))
+                .forEach(item -> item.promise = null);
+    }
+
     /** The faults are over, and each region has heard all that the others did meanwhile. */
     public void valuesStay() {
         mayMiss = false;
+        mayMissLoaded = false;
         note("all is calm");
         List<Runnable> due = List.copyOf(repetitions);
         repetitions.clear();
@@ -121,6 +137,11 @@ public final class OneRule {
     /** Changes some rows, and tells a region. */
     public void change(String region) {
         step(region, random.nextInt(CHANGES));
+    }
+
+    /** Invalidates a tag or a pattern in a region. */
+    public void invalidate(String region) {
+        step(region, CHANGES - 1 - random.nextInt(3));
     }
 
     /** Invalidates a pattern in a region, and loads its keys again. */
@@ -219,7 +240,7 @@ public final class OneRule {
         // What a region adds to a replicated value is lost if another one has replaced that value meanwhile.
         boolean counts = isDone && isChange && (isCalm || !isAddition || !item.isReplicated());
         touch(region, item, counts ? item.version : 0, isAddition, Confirmed.WRITES);
-        if (isDone && isCalm) {
+        if (isDone && isCalm && (item.isReplicated() || !mayMissLoaded)) {
             item.promise = new Item.Promise(region, item.version, regions.nowMs());
         }
         regions.pause();

@@ -40,7 +40,9 @@ final class MarksCommand {
         boolean raises = call.is(3, "raise") && call.count() == 6;
         Marks after;
         if (raises || call.is(3, "gap") && call.count() == 7) {
-            after = before.with(Marks.parse(call.text(5))).mending(raises ? 0 : partitions(call, 6));
+            Marks news = Marks.parse(call.text(5));
+            requireNoFuture(news, call.nowMs());
+            after = raises ? before.with(news) : before.afterGap(news, partitions(call, 6));
             if (!call.text(4).equals(marks.token()) || raises && !before.fit(after.log())) {
                 throw new CommandException(
                         "CHANGED this shard has other data now (expected: its present token and log)");
@@ -63,6 +65,16 @@ final class MarksCommand {
             RegionClocks.of(call.server()).forget(source);
         }
         call.server().replication().checkWaits();
+    }
+
+    /** No time goes back, so one in the future would vouch for all changes until then. */
+    private static void requireNoFuture(Marks news, long nowMs) {
+        for (Marks.Mark mark : news.byPartition().values()) {
+            if (mark.timeMs() > nowMs + Marks.MOST_AHEAD_MS) {
+                throw new IllegalArgumentException("mark that is " + (mark.timeMs() - nowMs)
+                        + " ms in the future (expected: at most " + Marks.MOST_AHEAD_MS + "; check the clocks)");
+            }
+        }
     }
 
     private static int partitions(Call call, int i) {

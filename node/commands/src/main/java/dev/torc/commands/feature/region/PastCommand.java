@@ -3,7 +3,6 @@ package dev.torc.commands.feature.region;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.caching.PatternInvalidations;
-import dev.torc.store.Invalidations;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +24,7 @@ final class PastCommand {
         Matcher match = MATCH.matcher(text);
         long number = call.isInteger(3) ? call.integer(3) : -1;
         Keyspace keyspace = call.keyspace();
-        if (text.equals(Notes.PAST_TAGS) && Invalidations.isNumber(number)) {
+        if (text.equals(Notes.PAST_TAGS) && !RegionClock.isNumberTooFarAhead(number, call.nowMs())) {
             if (number > keyspace.notes().numberOf(0, text) && !keyspace.note(0, text, number)) {
                 throw new CommandException("ERR no room for another note (expected: fewer functions)");
             }

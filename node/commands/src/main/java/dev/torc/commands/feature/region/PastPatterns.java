@@ -7,7 +7,9 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Remembers the patterns of INVALIDATE MATCH, because older replicated values may still be on their way. They are
@@ -30,6 +32,14 @@ final class PastPatterns {
 
     private static String text(int origin, byte[] pattern) {
         return Notes.PAST_MATCH + origin + " " + NativeText.latin1(pattern);
+    }
+
+    /** Returns the patterns of this region's clients, with their times. */
+    Map<String, Long> own() {
+        String start = text(OWN, new byte[0]);
+        Map<String, Long> own = new LinkedHashMap<>();
+        keyspace.notes().of(start).forEach(note -> own.put(note.text().substring(start.length()), note.number()));
+        return own;
     }
 
     /** Returns whether {@link #remember} would change something. Needs no lock. */

@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.feature.region.state.Stamp;
+import dev.torc.store.Marks;
+import dev.torc.store.TagHistory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -11,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class RegionClock {
     /** How far the clocks of regions may be apart. Stamps that are further in the future are refused. */
-    static final long MOST_AHEAD_MS = 60_000;
+    static final long MOST_AHEAD_MS = Marks.MOST_AHEAD_MS;
 
     private final AtomicLong last = new AtomicLong();
 
@@ -36,6 +38,11 @@ final class RegionClock {
 
     static boolean isTooFarAhead(long stamp, long nowMs) {
         return Stamp.ms(stamp) > nowMs + MOST_AHEAD_MS;
+    }
+
+    /** Returns whether the number of an invalidation lies too far in the future. A negative one does. */
+    static boolean isNumberTooFarAhead(long number, long nowMs) {
+        return TagHistory.timeMs(number) > nowMs + MOST_AHEAD_MS;
     }
 
     /** Returns the last stamp. */

@@ -8,7 +8,6 @@ import dev.torc.commands.call.MemoryNeed;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.region.state.KeyState;
-import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.commands.feature.region.state.StateFormat;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbFormatException;
@@ -26,6 +25,7 @@ public final class RegionCommands {
 
     private final LocalRegion regions;
     private final InvalidateMode invalidated = new InvalidateMode();
+    private final EventCheck check = new EventCheck();
     private final ReplicateMode replicated;
     private final OutdatedValues outdated;
     private final SlotStates slots;
@@ -47,7 +47,10 @@ public final class RegionCommands {
                 .on("region|marks", Locking.ALL, MarksCommand::marks)
                 .on("region|past", Locking.ALL, PastCommand::run)
                 .onAllShards("region|forget", Locking.ALL, ForgetCommand::forget)
-                .onAllShards("region|invalidate", Locking.NONE, HeardTagsCommand::run)
+                .onAllShards("region|invalidate", Locking.NONE, HeardTagsCommand::invalidate)
+                .onAllShards("region|retold", Locking.ALL, HeardTagsCommand::retold)
+                .on("region|history", Locking.NONE, HistoryCommand::run)
+                .on("region|retain", Locking.NONE, call -> RetainCommand.run(call, of(call).replicated))
                 .on("region|digest", Locking.NONE, call -> of(call).slots.digest(call))
                 .on("region|events", Locking.NONE, call -> of(call).slots.events(call))
                 .on("region|info", Locking.NONE, call -> of(call).info(call));
@@ -174,13 +177,11 @@ public final class RegionCommands {
         if (event == null) {
             return InvalidateMode.isEvent(bytes) ? RegionErrors.OTHER_MODE : RegionErrors.BAD_EVENT;
         }
-        long newest = event.state().newest();
-        if (RegionClock.isTooFarAhead(newest, call.nowMs())) {
-            return "stamp that is " + (Stamp.ms(newest) - call.nowMs())
-                    + " ms in the future (expected: at most " + RegionClock.MOST_AHEAD_MS
-                    + "; check the clocks of both regions)";
+        String fault = check.fault(event.state(), call.nowMs());
+        if (fault != null) {
+            return fault;
         }
-        regions.clock.saw(newest);
+        regions.clock.saw(event.state().newest());
         try {
             Partition partition = call.partition(key);
             boolean isNews = isOutdated

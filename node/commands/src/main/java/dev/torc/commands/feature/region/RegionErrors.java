@@ -25,8 +25,9 @@ final class RegionErrors {
             ErrorReply.of("ERR hash slots (expected: the first and the last of at most 256 slots, 0 to 16383)");
 
     static final ErrorReply BAD_SLOT = ErrorReply.of("ERR hash slot (expected: 0 to 16383)");
+    static final ErrorReply BAD_SLOT_SET = ErrorReply.of("ERR slots (expected: like 0-99,200, from 0 to 16383)");
     static final ErrorReply BAD_CURSOR =
-            ErrorReply.of("ERR cursor (expected: 0, or the one that the last REGION EVENTS of this slot returned)");
+            ErrorReply.of("ERR cursor (expected: 0, or the one that this command has returned last for the slot)");
 
     private RegionErrors() {}
 }

@@ -16,6 +16,9 @@ public final class RegionFigures {
     /** Values that were too large to be told. */
     public final LongAdder tooLarge = new LongAdder();
 
+    /** Tagged values that were ended after a gap, because another region could not tell whether it had done so. */
+    public final LongAdder unvouched = new LongAdder();
+
     /** Missing keys that were forgotten early, because memory for them was full. */
     public final LongAdder forgotten = new LongAdder();
 

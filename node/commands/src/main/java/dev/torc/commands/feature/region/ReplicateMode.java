@@ -273,28 +273,37 @@ final class ReplicateMode {
     }
 
     /**
-     * Forgets a value that may be out of date. Another region's value comes back if that region sends it again, but no
-     * older one does. The stamps of own writes stay, because they may have yet to be told.
+     * Forgets a tagged value that may be out of date. It comes back if another region sends it again, whoever has
+     * written it, but no older one does.
      */
     void forget(Partition partition, Key key, long nowMs) {
+        KeyState known = read(partition, key, nowMs, Set.of());
         partition.forget(RegionCommands.DB, key);
-        KeyState known = stamps.read(partition, key, nowMs, Set.of());
-        if (known != null
-                && known.base() != Stamp.NONE
-                && !StampRecords.hasElements(known.type())
-                && !known.isPartlyOf(regions.config().number())) {
-            KeyState justBefore = KeyState.deleted(known.base() - 1);
-            partition.follow(() -> stamps.write(partition, key, justBefore, nowMs + regions.keptMs(), nowMs));
+        if (known.base() != Stamp.NONE && !StampRecords.hasElements(known.type())) {
+            KeyState before = justBefore(known);
+            partition.follow(() -> stamps.write(partition, key, before, nowMs + regions.keptMs(), nowMs));
         }
+    }
+
+    /** Returns the state that replaces all older values than this one. The value itself wins over it by its type. */
+    private static KeyState justBefore(KeyState state) {
+        return KeyState.stored(state.base(), KeyState.DELETED, null, state.extension(), Expiry.NEVER);
+    }
+
+    /** Ends a tagged value in all regions. Its stamps become those on which a write would build after its tag's end. */
+    void end(Partition partition, Key key, long base, long nowMs) {
+        regions.writes.ofThread().ignoring(() -> partition.delete(RegionCommands.DB, key));
+        stamps.write(partition, key, KeyState.deleted(base + 1), nowMs + regions.keptMs(), nowMs);
     }
 
     /** Returns when a key's stamps may be forgotten: some time after the key is gone. */
     long forgetAtMs(Partition partition, Key key, KeyState state, long nowMs) {
         boolean isHere = values.find(partition, key, nowMs) != 0;
-        if (isHere && state.expiry().atMs() == Expiry.NEVER) {
+        long atMs = state.expiry().atMs();
+        if (isHere && (atMs == Expiry.NEVER || atMs > Long.MAX_VALUE - regions.keptMs())) {
             return Record.NEVER;
         }
-        return (isHere ? state.expiry().atMs() : nowMs) + regions.keptMs();
+        return (isHere ? atMs : nowMs) + regions.keptMs();
     }
 
     /**
@@ -323,6 +332,23 @@ final class ReplicateMode {
         // Of an evicted collection, only the elements that count are left.
         boolean isPart = record == 0 && StampRecords.hasElements(state.type()) && state.exists(nowMs);
         return isHere ? new StateEvent(hasElements ? withLost(partition, key, state, nowMs) : state, isPart) : null;
+    }
+
+    /**
+     * Returns what a region should get that may have missed any change of a key, or null. If the value is gone here,
+     * the event ends the older values and elements. It leaves this one to the regions that have it.
+     */
+    @Nullable StateEvent toResend(Partition partition, Key key, long nowMs) {
+        StateEvent told = toTell(partition, key, nowMs, VALUE_BYTES_MAX);
+        if (values.find(partition, key, nowMs) != 0) {
+            return told;
+        }
+        KeyState known = read(partition, key, nowMs, null);
+        if (!StampRecords.hasElements(known.type())) {
+            return told != null ? told : new StateEvent(justBefore(known), false);
+        }
+        KeyState state = withLost(partition, key, known, nowMs);
+        return told != null && state.equals(known) ? told : new StateEvent(state, true);
     }
 
     /**

@@ -87,6 +87,10 @@ final class ReplicatedValues {
         return NativeText.latin1(extension.read(own).unique(0).toArray());
     }
 
+    boolean hasTags(long record) {
+        return extension.read(Record.extension(record, Record.layout(record))).tagCount() > 0;
+    }
+
     /** Returns whether another region's value has tags whose invalidation this server may not know of. */
     boolean mayBeInvalidated(KeyState state, long nowMs) {
         long told = state.extension().isEmpty() ? 0 : extension(state.extension());
@@ -140,9 +144,15 @@ final class ReplicatedValues {
                 DB, key, Record.STRING, 0, value, text.length(), expireAtMs, extension(entryExtension), nowMs);
     }
 
+    /** Returns the address of an extension, without another region's number for memcached's "cas". */
     private long extension(String bytes) {
         long address = extensions.of(bytes);
-        return Extension.isWellFormed(address, bytes.length()) ? address : 0;
+        if (!Extension.isWellFormed(address, bytes.length())) {
+            return 0;
+        }
+        return Extension.uniqueOf(address) == 0
+                ? address
+                : extension(NativeText.latin1(extension.read(address).unique(0).toArray()));
     }
 
     /**

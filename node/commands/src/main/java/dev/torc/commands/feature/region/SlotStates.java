@@ -66,21 +66,25 @@ final class SlotStates {
         }
         int slot = (int) call.integer(2);
         long first = SlotSet.firstHash(slot);
-        long behind = call.isInteger(3) ? call.integer(3) : -1;
-        if (behind < 0 || behind > SlotSet.lastHash(slot) - first) {
-            throw new CommandException(RegionErrors.BAD_CURSOR);
-        }
-        Slice slice = new Slice(call, slot, first + behind);
+        Slice slice = new Slice(call, slot, first + SlotWalk.offset(call, 3));
+        boolean wantsTagged = call.count() == 5 && call.is(4, "tagged");
         TurnWrites.of(call).addTelling();
-        call.reply().array(2);
-        call.reply().bulk(Long.toString(slice.next == 0 ? 0 : slice.next - first));
+        call.reply().array(wantsTagged ? 3 : 2);
+        call.reply().bulk(Long.toString(SlotWalk.cursor(call, slice.next == 0 ? 0 : slice.next - first)));
         call.reply().bulks(slice.events);
+        if (wantsTagged) {
+            call.reply().array(slice.tagged.size());
+            slice.tagged.forEach(call.reply()::integer);
+        }
     }
 
     /** The replicated keys of a slot from a hash on, as many as fit under one lock. */
     private final class Slice {
         /** Names and events by turns. */
         final List<byte[]> events = new ArrayList<>();
+
+        /** The fingerprints of the values with tags, for {@link RetainCommand}. */
+        final List<Long> tagged = new ArrayList<>();
 
         long digest;
 
@@ -93,6 +97,9 @@ final class SlotStates {
             boolean wantsEvents = call.spec().fullName().equals("region|events");
             partition.lock();
             try {
+                if (wantsEvents) {
+                    SlotWalk.requireLeads(call, slot);
+                }
                 Set<String> found = new LinkedHashSet<>();
                 long end = SlotSet.lastHash(slot);
                 long done = new RangeWalk(keyspace).slice(from, end, SLICE_BYTES, SLICE_BYTES, (db, _, record) -> {
@@ -119,10 +126,14 @@ final class SlotStates {
         }
 
         private void addEvent(Partition partition, String name, long nowMs) {
-            StateEvent told = mode.toTell(partition, key, nowMs, ReplicateMode.VALUE_BYTES_MAX);
+            StateEvent told = mode.toResend(partition, key, nowMs);
             if (told != null && !told.state().equals(KeyState.UNKNOWN)) {
                 events.add(name.getBytes(StandardCharsets.ISO_8859_1));
                 events.add(told.toEvent());
+            }
+            long record = mode.values().find(partition, key, nowMs);
+            if (record != 0 && mode.values().hasTags(record)) {
+                tagged.add(RetainCommand.fingerprint(key, told == null ? Stamp.NONE : told.state().base()));
             }
         }
 

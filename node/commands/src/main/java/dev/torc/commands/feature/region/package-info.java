@@ -13,12 +13,15 @@
  * REGION MERGE key event [key event …]     for each key 1 changed, 0 older or equal, or an error
  * REGION FORGET TAG hash [hash …]          another region invalidated these tags; on all shards; OK
  * REGION FORGET SLOTS first last           forgets all keys in invalidate mode; on all shards; OK
- * REGION MATCH pattern time slot cursor origin
- *                                          follows another region's INVALIDATE MATCH; next cursor (0: the end)
+ * REGION MATCH pattern time slots cursor origin
+ *                                          follows another region's INVALIDATE MATCH; slots left, next cursor
  * REGION SHARDS                            for each shard: name, host and port of its primary, slots
  * REGION INVALIDATE origin hash number …   follows another region's INVALIDATE TAG
+ * REGION HISTORY part                      the invalidations of tags and patterns that this server remembers
+ * REGION RETOLD hash number …              applies those of another region; on all shards; OK
+ * REGION RETAIN floor slots cursor list    ends old tagged values that are not listed; slots left, next cursor
  * REGION DIGEST first last                 for each slot a digest of its replicated keys: equal if these are equal
- * REGION EVENTS slot cursor                next cursor (0: the end), and a list: key, event, key, event …
+ * REGION EVENTS slot cursor [TAGGED]       next cursor (0: the end), and a list: key, event, key, event …
  * REGION INFO                              a map: region, number, clock, counters
  * </pre>
  *
@@ -40,7 +43,9 @@
  * stamps are written to the hidden database ({@code StampRecords}). {@code StampTidying} forgets them again.
  *
  * <p><b>Lost journal.</b> If a relay cannot know which keys have changed, it mends both ways: other regions forget the
- * slots (REGION FORGET SLOTS), and slots with another REGION DIGEST get all REGION EVENTS.
+ * slots (REGION FORGET SLOTS), and slots with another REGION DIGEST get all REGION EVENTS. A replicated value is not
+ * forgotten for that, because it may be the last copy. Lost invalidations are told again (REGION HISTORY). Where these
+ * are not known any more, the tagged values stay that have outlived them (REGION RETAIN).
  */
 @NullMarked
 package dev.torc.commands.feature.region;

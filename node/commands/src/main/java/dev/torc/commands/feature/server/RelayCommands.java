@@ -18,7 +18,8 @@ import java.util.List;
 final class RelayCommands {
     private static final int KEYS_MAX = 100_000;
     private static final ErrorReply BAD_CLOCK = ErrorReply.of(
-            "ERR clock (expected: a time, the number of partitions, and pairs of a partition and a time)");
+            "ERR clock (expected: a time, the number of partitions, and pairs of a partition and a time;"
+                    + " no time more than a minute in the future)");
 
     private RelayCommands() {}
 
@@ -85,7 +86,7 @@ final class RelayCommands {
      */
     static void clock(Call call) {
         for (int i = 3; i < call.count(); i++) {
-            if (!call.isInteger(i) || call.integer(i) < 0) {
+            if (!call.isInteger(i) || call.integer(i) < 0 || call.integer(i) > call.nowMs() + Marks.MOST_AHEAD_MS) {
                 throw new CommandException(BAD_CLOCK);
             }
         }

@@ -3,6 +3,9 @@ package dev.torc.commands.feature.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.store.SlotSet;
+import dev.torc.store.TagHistory;
+import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +108,43 @@ class LostChangesTest {
 
         assertThat(us.run("get r:{a}dead")).isEqualTo(NULL);
         assertThat(us.run("get r:{a}alive")).isEqualTo(ONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set r:{a} v", "set r:{a} 1", "incr r:{a}", "hset r:{a} f v", "sadd r:{a} m"})
+    void anOwnValueThatWasForgottenWithItsTagsComesBack(String write) {
+        us.run(write);
+        us.run("tag r:{a} t");
+        us.tell(eu, "r:{a}");
+        us.run("region forget slots 15495 15495 tagged");
+
+        eu.tellSlot(us, 15495);
+
+        assertThat(us.run("exists r:{a}")).isEqualTo(":1\r\n");
+        assertThat(us.run("region digest 15495 15495")).isEqualTo(eu.run("region digest 15495 15495"));
+    }
+
+    @Test
+    void anOwnValueInDoubtEndsInTheRegionsThatHaveGotItMeanwhile() {
+        us.run("set r:{a} v tags 1 t");
+        us.tell(eu, "r:{a}");
+        String floor = Long.toString(TagHistory.numberAt(us.commands.nowMs() + 1));
+        byte[] nothingLives = ByteBuffer.allocate(16)
+                .putLong(Long.MIN_VALUE)
+                .putLong(Long.MAX_VALUE)
+                .array();
+
+        us.commands.run("region", "retain", floor, "15495", "0", NativeText.latin1(nothingLives));
+        us.tellSlot(eu, 15495);
+
+        assertThat(us.run("get r:{a}") + eu.run("get r:{a}")).isEqualTo(NULL + NULL);
+    }
+
+    @Test
+    void aCursorOfAnotherProcessSkipsNoKeysOfASlot() {
+        eu.run("set r:{a} v");
+
+        assertThat(eu.run("region events 15495 " + SlotSet.lastHash(0))).contains("r:{a}");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.store.TagHistory;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,6 +53,17 @@ final class Region implements AutoCloseable {
             }
         } while (!cursor.equals("0"));
         return keys;
+    }
+
+    /** Tells another region the invalidations of tags that this one remembers. */
+    void tellHistory(Region other) {
+        TagHistory history = new TagHistory(commands.keyspace());
+        for (int part = 0; part < TagHistory.PARTS; part++) {
+            long[] pairs = history.part(part);
+            for (int i = 0; i < pairs.length; i += 2) {
+                other.run("region retold " + pairs[i] + " " + pairs[i + 1]);
+            }
+        }
     }
 
     private static List<String> strings(String reply) {
