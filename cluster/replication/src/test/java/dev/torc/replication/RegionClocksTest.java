@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A server knows how far other regions are, and some commands depend on it. */
 @Timeout(60)
 class RegionClocksTest {
-    private static final long LATER_MS = 60_000;
+    private static final long LATER_MS = 55_000;
 
     @TempDir
     Path directory;

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public record Marks(String log, int partitions, SortedMap<Integer, Mark> byPartition) {
     public static final int PARTITIONS_MAX = 10_000;
 
-    /** How far the clock of a source may be ahead. Times that lie further in the future are refused. */
+    /** How far the clock of another region may be ahead. Times that lie further in the future are refused. */
     public static final long MOST_AHEAD_MS = 60_000;
 
     /** The source whose marks say that a restore is writing old values. Meanwhile no source counts as heard. */

@@ -1,5 +1,7 @@
 package dev.torc.relay;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.torc.nodes.ClusterClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
@@ -7,7 +9,6 @@ import dev.torc.store.SlotSet;
 import dev.torc.store.TagHash;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ final class Delivery {
     private static final String FORGOTTEN = "FORGOTTEN ";
 
     /** One INVALIDATE MATCH of another region. */
-    private record Pattern(String origin, ByteBuffer bytes, long asOfMs) {}
+    private record Pattern(String origin, String latin1, long asOfMs) {}
 
     private final Nodes nodes;
     private final Traffic traffic;
@@ -57,7 +58,7 @@ final class Delivery {
                     case Event.Key key -> keys.put(i, key);
                     case Event.Match match ->
                         patterns.merge(
-                                new Pattern(origin, ByteBuffer.wrap(match.pattern()), match.asOfMs()),
+                                new Pattern(origin, new String(match.pattern(), ISO_8859_1), match.asOfMs()),
                                 match.slots(),
                                 SlotSet::with);
                     case Event.Tags tags -> {
@@ -70,7 +71,7 @@ final class Delivery {
                     }
                     case Event.Living living -> {
                         merge(keys, refusals);
-                        note(i, forget(SlotWalks.retain(nodes, living), Reason.LOST_TAGS), refusals);
+                        note(i, forget(SlotWalks.retain(nodes, origin, living), Reason.LOST_TAGS), refusals);
                     }
                     case Event.Forget slots -> {
                         merge(keys, refusals);
@@ -186,7 +187,8 @@ final class Delivery {
     }
 
     private void follow(Pattern pattern, SlotSet slots) throws IOException {
-        if (SlotWalks.match(nodes, pattern.origin, new Event.Match(pattern.bytes.array(), pattern.asOfMs, slots))) {
+        Event.Match whole = new Event.Match(pattern.latin1.getBytes(ISO_8859_1), pattern.asOfMs, slots);
+        if (SlotWalks.match(nodes, pattern.origin, whole)) {
             traffic.merged();
         } else {
             traffic.refused("a node is too old to follow INVALIDATE MATCH");

@@ -182,7 +182,8 @@ sealed interface Event {
                 }
             }
             require(partitions >= 0 && partitions <= Marks.PARTITIONS_MAX);
-            require(Stream.concat(shards.values().stream(), heard.values().stream()).allMatch(timeMs -> timeMs >= 0));
+            require(Stream.concat(shards.values().stream(), heard.values().stream())
+                    .allMatch(timeMs -> timeMs >= 0));
             return new Clock(partitions, shards, heard);
         }
     }
@@ -255,7 +256,7 @@ sealed interface Event {
      * INVALIDATE MATCH: keys of some slots whose names match a pattern are out of date.
      *
      * @param asOfMs replicated values that were written after this time stay
-     * @param slots at least one, all of one partition
+     * @param slots at least one. In a record they are all of one partition
      * @param isRetold whether it is an earlier pattern, which a region may have missed
      */
     record Match(byte[] pattern, long asOfMs, SlotSet slots, boolean isRetold) implements Event {

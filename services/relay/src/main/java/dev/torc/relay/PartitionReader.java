@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * Follows one partition for the shards of the own region: which of them needs an event, and how their marks move.
  *
  * <p>A shard's mark <b>stands still</b> at the first event that it has refused. It still gets the events behind it. A
- * <b>mending</b> mark keeps its time until the source has sent the replicated keys of the partition's slots again,
- * and after lost events also its history of invalidations.
+ * <b>mending</b> mark keeps its time until the source has sent the replicated keys of the partition's slots again, and
+ * after lost events also its history of invalidations.
  */
 final class PartitionReader {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionReader.class);

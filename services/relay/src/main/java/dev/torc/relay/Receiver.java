@@ -62,7 +62,14 @@ final class Receiver {
      * @param clockMs never goes back, and begins anywhere
      * @param wallMs Unix time
      */
-    Receiver(String own, EventLog log, Nodes nodes, Mending mending, Traffic traffic, LongSupplier clockMs, LongSupplier wallMs) {
+    Receiver(
+            String own,
+            EventLog log,
+            Nodes nodes,
+            Mending mending,
+            Traffic traffic,
+            LongSupplier clockMs,
+            LongSupplier wallMs) {
         this.own = own;
         this.log = log;
         this.nodes = nodes;

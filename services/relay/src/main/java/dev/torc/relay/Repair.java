@@ -271,5 +271,4 @@ final class Repair extends Worker implements Receiver.Mending {
         }
         batch.await();
     }
-
 }

@@ -116,7 +116,8 @@ record Resending(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic traffic) {
                 shared = new long[0];
             }
             slots.set(slot);
-            shared = LongStream.concat(Arrays.stream(shared), Arrays.stream(own)).toArray();
+            shared =
+                    LongStream.concat(Arrays.stream(shared), Arrays.stream(own)).toArray();
         }
         if (!slots.isEmpty()) {
             sendList(SlotSet.of(slots), floors.applyAsLong(slots.nextSetBit(0)), shared, batch);

@@ -139,7 +139,9 @@ record Retelling(Nodes nodes, OwnTopic topic, RateLimit rate, Traffic traffic) {
         for (SlotSet partition : Topics.byPartition(slots, topic.partitions())) {
             for (int i = 0; i + 1 < pairs.size(); i += 2) {
                 byte[] pattern = Objects.requireNonNullElse(pairs.get(i).bytes(), new byte[0]);
-                batch.send(partition.first(), new Event.Match(pattern, pairs.get(i + 1).integer(), partition, true));
+                batch.send(
+                        partition.first(),
+                        new Event.Match(pattern, pairs.get(i + 1).integer(), partition, true));
                 traffic.told();
             }
         }

@@ -45,9 +45,9 @@ final class SlotWalks {
      * @return the slots of the nodes that are too old for that
      * @throws IOException if some values may be left
      */
-    static SlotSet retain(Nodes nodes, Event.Living living) throws IOException {
-        Command command =
-                rest -> NodeClient.words("REGION", "RETAIN", living.floor(), rest.slots, rest.cursor, living.list());
+    static SlotSet retain(Nodes nodes, String origin, Event.Living living) throws IOException {
+        Command command = rest ->
+                NodeClient.words("REGION", "RETAIN", living.floor(), rest.slots, rest.cursor, living.list(), origin);
         return walk(nodes, living.slots(), command);
     }
 
@@ -67,7 +67,9 @@ final class SlotWalks {
                     left.add(
                             reply.type() == RespType.INTEGER
                                     ? new Rest(reply.integer() == 0 ? SlotSet.NONE : of, reply.integer())
-                                    : new Rest(parse(reply.item(0).text()), reply.item(1).integer()));
+                                    : new Rest(
+                                            parse(reply.item(0).text()),
+                                            reply.item(1).integer()));
                 } else if (ShardLayout.isOfOlderNode(reply.text())) {
                     unknown.add(of);
                 } else if (reply.text().startsWith(ONLY_ONE_SLOT) && of.count() > 1) {

@@ -3,8 +3,8 @@ package dev.torc.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.relay.Event.Forget.Reason;
-import dev.torc.store.Slots;
 import dev.torc.store.SlotSet;
+import dev.torc.store.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,8 @@ class EventTest {
     @Test
     void aListAndARetoldPatternKeepAllTheirParts() {
         SlotSet slots = SlotSet.parse("1-5,9");
-        for (Event event : List.of(new Event.Living(7, slots, new byte[24]), new Event.Match(bytes("p*"), 7, slots, true))) {
+        for (Event event :
+                List.of(new Event.Living(7, slots, new byte[24]), new Event.Match(bytes("p*"), 7, slots, true))) {
             assertThat(Event.read(event.recordKey(), event.recordValue()))
                     .usingRecursiveComparison()
                     .isEqualTo(event);

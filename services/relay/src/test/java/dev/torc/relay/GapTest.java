@@ -203,7 +203,8 @@ class GapTest {
         List<EventLog.Entry> entries = new ArrayList<>();
         for (SlotSet slots : Topics.byPartition(SlotSet.ALL, 12)) {
             EventLog.Partition partition = new EventLog.Partition("eu", Topics.partition(slots.first(), 12));
-            entries.add(new EventLog.Entry(partition, 0, new Event.Match("p:*".getBytes(ISO_8859_1), regions.nowMs(), slots)));
+            entries.add(new EventLog.Entry(
+                    partition, 0, new Event.Match("p:*".getBytes(ISO_8859_1), regions.nowMs(), slots)));
             entries.add(new EventLog.Entry(partition, 1, new Event.Clock(12, Map.of(), Map.of())));
             entries.add(new EventLog.Entry(partition, 2, new Event.Digests(0, 0, List.of("0"))));
         }

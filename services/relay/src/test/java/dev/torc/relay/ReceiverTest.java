@@ -147,7 +147,8 @@ class ReceiverTest {
         }
         for (Event.Digests question : questions) {
             for (int slot = question.firstSlot(), i = 0; i < question.digests().size(); i++) {
-                log.append(Topics.partition(slot + i, log.count()), new Event.Digests(1, slot + i, List.of("0"), scope));
+                log.append(
+                        Topics.partition(slot + i, log.count()), new Event.Digests(1, slot + i, List.of("0"), scope));
             }
         }
         questions.clear();
@@ -335,7 +336,8 @@ class ReceiverTest {
         change("r:dead", "1 tags 1 t");
         us.ask("set r:own 1 tags 1 u");
         run();
-        RespValue own = callAll(ofUs, "REGION", "CHANGED", "r:own").values().iterator().next();
+        RespValue own =
+                callAll(ofUs, "REGION", "CHANGED", "r:own").values().iterator().next();
         callAll(ofEu, "REGION", "MERGE", "r:own", own.item(0).bytes());
         log.append(0, invalidate("invalidate tag t"));
         log.drop(0);
@@ -370,7 +372,8 @@ class ReceiverTest {
         run();
         assertThat(us.ask("exists r:dead r:own")).isEqualTo(":0");
         assertThat(vouches(us)).isFalse();
-        RespValue state = callAll(ofEu, "REGION", "STATE", "r:own").values().iterator().next();
+        RespValue state =
+                callAll(ofEu, "REGION", "STATE", "r:own").values().iterator().next();
         append("r:own", state.item(0).bytes());
         answer(Scope.RELEASED);
         run();

@@ -296,7 +296,8 @@ class RegionSimulationTest {
                 case START_FROM_SNAPSHOT -> {
                     rule.becomesCopy(cluster.name);
                     try {
-                        cluster.restart(shard, cluster.primaries.get(shard).history.size());
+                        cluster.restart(
+                                shard, cluster.primaries.get(shard).history.size());
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }

@@ -44,11 +44,7 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
 
     private String lastProblem = "none";
 
-    SimulatedRelay(
-            SimulatedCluster cluster,
-            SimulatedTopic topic,
-            SimulatedTopic.Reader reader,
-            LongSupplier clockMs) {
+    SimulatedRelay(SimulatedCluster cluster, SimulatedTopic topic, SimulatedTopic.Reader reader, LongSupplier clockMs) {
         this.cluster = cluster;
         this.topic = topic;
         this.reader = reader;

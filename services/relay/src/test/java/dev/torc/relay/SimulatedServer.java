@@ -110,7 +110,8 @@ final class SimulatedServer implements AutoCloseable {
         ChangesSince changes = standIn(
                 ChangesSince.class,
                 (_, method, arguments) -> method.getName().equals("own")
-                        ? ownChanges.since((Client) arguments[0], kept((String) arguments[1]), (int) arguments[2], journal)
+                        ? ownChanges.since(
+                                (Client) arguments[0], kept((String) arguments[1]), (int) arguments[2], journal)
                         : (Object) !keyspace.isHeld(Keyspace.Hold.REPLICA));
         AllShards shards = standIn(
                 AllShards.class, (_, _, arguments) -> runEverywhere((Client) arguments[0], (List<?>) arguments[2]));

@@ -35,7 +35,8 @@ final class HistoryCommand {
         Reply reply = call.reply();
         reply.array(4);
         reply.integer(floor);
-        reply.integer(Math.max(floor, TagHistory.numberAt(call.server().process().startedMs())));
+        reply.integer(
+                Math.max(floor, TagHistory.numberAt(call.server().process().startedMs())));
         reply.array(tags.length);
         for (long hashOrNumber : tags) {
             reply.integer(hashOrNumber);

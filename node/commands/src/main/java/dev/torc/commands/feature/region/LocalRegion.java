@@ -6,6 +6,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.settings.RegionSettings;
 import dev.torc.settings.Setting;
 import dev.torc.store.Invalidations;
@@ -29,6 +30,7 @@ public final class LocalRegion {
     final RegionClock clock = new RegionClock();
 
     final MatchedKeys matched;
+    final ThirdRegions thirds;
 
     private final RegionFigures figures = new RegionFigures();
     private final StampTidying tidying;
@@ -38,6 +40,7 @@ public final class LocalRegion {
         this.keyspace = server.keyspace();
         this.tidying = new StampTidying(this, keyspace);
         this.matched = new MatchedKeys(this, keyspace);
+        this.thirds = new ThirdRegions(number -> heardMs(server, number));
         PatternInvalidations.of(server).deletion(matched);
         use(RegionConfig.of(settings));
         Setting.Listener listener = this::settingsChanged;
@@ -47,6 +50,15 @@ public final class LocalRegion {
 
     public static LocalRegion of(ServerState server) {
         return server.states().get(KEY);
+    }
+
+    /** Nothing is on its way from the own region, or from one that the settings do not know. */
+    private long heardMs(ServerState server, int number) {
+        return config.numbers().entrySet().stream()
+                .filter(region -> region.getValue() == number && number != config.number())
+                .mapToLong(region -> RegionClocks.of(server).heardMs(region.getKey()))
+                .findAny()
+                .orElse(Long.MAX_VALUE);
     }
 
     private @Nullable String settingsChanged() {

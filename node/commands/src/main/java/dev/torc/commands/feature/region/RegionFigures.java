@@ -17,7 +17,7 @@ public final class RegionFigures {
     public final LongAdder tooLarge = new LongAdder();
 
     /** Tagged values that were ended after a gap, because another region could not tell whether it had done so. */
-    public final LongAdder unvouched = new LongAdder();
+    public final LongAdder inDoubt = new LongAdder();
 
     /** Missing keys that were forgotten early, because memory for them was full. */
     public final LongAdder forgotten = new LongAdder();

@@ -5,6 +5,7 @@ import dev.torc.commands.feature.region.state.Expiry;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Merge;
 import dev.torc.commands.feature.region.state.Stamp;
+import dev.torc.store.Hasher;
 import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -187,7 +188,7 @@ final class ReplicateMode {
         boolean isOver = merged.type() == KeyState.DELETED || merged.expiry().isOver(nowMs);
         boolean hasSurvived = isSameLife && values.find(partition, key, nowMs) != 0;
         boolean isHere = !isOver
-                && (hasSurvived || !values.mayBeInvalidated(merged, nowMs))
+                && (hasSurvived || !mayBeInvalidated(key, merged, nowMs))
                 && (isSameLife && hasElements
                         ? changeElements(partition, key, known, merged, nowMs)
                         : hasElements
@@ -203,6 +204,15 @@ final class ReplicateMode {
         } else {
             stamps.write(partition, key, merged, forgetAtMs, nowMs);
         }
+    }
+
+    /** Counts the value if it returns true. */
+    private boolean mayBeInvalidated(Key key, KeyState state, long nowMs) {
+        if (regions.thirds.isInDoubt(Hasher.slot(key.hash()), state.base(), values.tagged(state))) {
+            regions.figures().inDoubt.increment();
+            return true;
+        }
+        return values.mayBeInvalidated(state, nowMs);
     }
 
     /**

@@ -20,6 +20,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
+import dev.torc.store.TagHistory;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.math.BigDecimal;
@@ -89,6 +90,12 @@ final class ReplicatedValues {
 
     boolean hasTags(long record) {
         return extension.read(Record.extension(record, Record.layout(record))).tagCount() > 0;
+    }
+
+    /** Returns the number that a state's value got with its tags, or {@link Long#MAX_VALUE} if it has none. */
+    long tagged(KeyState state) {
+        long told = state.extension().isEmpty() ? 0 : extension(state.extension());
+        return extension.read(told).tagCount() == 0 ? Long.MAX_VALUE : TagHistory.numberOf(told);
     }
 
     /** Returns whether another region's value has tags whose invalidation this server may not know of. */

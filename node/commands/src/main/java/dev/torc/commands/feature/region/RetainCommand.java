@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * REGION RETAIN floor slots cursor list: ends the tagged values that another region may have invalidated, in a
+ * REGION RETAIN floor slots cursor list origin: ends the tagged values that another region may have invalidated, in a
  * {@link SlotWalk}.
  *
  * <p>That region no longer knows its invalidations up to the number {@code floor}. But a value that lives there has
@@ -37,7 +37,7 @@ final class RetainCommand implements SlotWalk.Work {
         this.call = call;
         this.regions = LocalRegion.of(call.server());
         this.mode = mode;
-        this.floor = call.integer(2);
+        this.floor = Math.min(call.integer(2), TagHistory.numberAt(call.nowMs() + RegionClock.MOST_AHEAD_MS));
         this.list = new long[call.length(5) / Long.BYTES];
         ByteBuffer.wrap(call.bytes(5)).asLongBuffer().get(list);
     }
@@ -51,7 +51,10 @@ final class RetainCommand implements SlotWalk.Work {
                     + " each of two bounds and for each fingerprint)");
         }
         SlotWalk walk = new SlotWalk(call, 3);
-        walk.run(new RetainCommand(call, mode));
+        RetainCommand retain = new RetainCommand(call, mode);
+        int origin = retain.regions.config().numbers().getOrDefault(call.text(6), 0);
+        retain.regions.thirds.remember(origin, walk.slots(), retain.floor);
+        walk.run(retain);
         walk.reply();
     }
 
@@ -77,7 +80,7 @@ final class RetainCommand implements SlotWalk.Work {
         if (Stamp.ms(base) > TagHistory.timeMs(floor) || !isMissing(fingerprint(key, base))) {
             return;
         }
-        regions.figures().unvouched.increment();
+        regions.figures().inDoubt.increment();
         if (Stamp.region(base) == regions.config().number()) {
             mode.end(partition, key, base, nowMs); // it may be on its way to a third region
         } else {

@@ -133,7 +133,8 @@ final class SlotStates {
             }
             long record = mode.values().find(partition, key, nowMs);
             if (record != 0 && mode.values().hasTags(record)) {
-                tagged.add(RetainCommand.fingerprint(key, told == null ? Stamp.NONE : told.state().base()));
+                tagged.add(RetainCommand.fingerprint(
+                        key, told == null ? Stamp.NONE : told.state().base()));
             }
         }
 

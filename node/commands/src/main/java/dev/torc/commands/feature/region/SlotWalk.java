@@ -63,6 +63,10 @@ final class SlotWalk {
         this.offset = offset(call, at + 1);
     }
 
+    SlotSet slots() {
+        return slots;
+    }
+
     private int firstFrom(int lowest) {
         int first = lowest;
         while (first < Slots.COUNT && !slots.contains(first)) {

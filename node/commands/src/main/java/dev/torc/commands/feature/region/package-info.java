@@ -19,7 +19,8 @@
  * REGION INVALIDATE origin hash number …   follows another region's INVALIDATE TAG
  * REGION HISTORY part                      the invalidations of tags and patterns that this server remembers
  * REGION RETOLD hash number …              applies those of another region; on all shards; OK
- * REGION RETAIN floor slots cursor list    ends old tagged values that are not listed; slots left, next cursor
+ * REGION RETAIN floor slots cursor list origin
+ *                                          ends old tagged values that are not listed; slots left, next cursor
  * REGION DIGEST first last                 for each slot a digest of its replicated keys: equal if these are equal
  * REGION EVENTS slot cursor [TAGGED]       next cursor (0: the end), and a list: key, event, key, event …
  * REGION INFO                              a map: region, number, clock, counters

@@ -17,8 +17,8 @@ import java.util.List;
 /** What a relay between regions asks a shard's primary. */
 final class RelayCommands {
     private static final int KEYS_MAX = 100_000;
-    private static final ErrorReply BAD_CLOCK = ErrorReply.of(
-            "ERR clock (expected: a time, the number of partitions, and pairs of a partition and a time;"
+    private static final ErrorReply BAD_CLOCK =
+            ErrorReply.of("ERR clock (expected: a time, the number of partitions, and pairs of a partition and a time;"
                     + " no time more than a minute in the future)");
 
     private RelayCommands() {}

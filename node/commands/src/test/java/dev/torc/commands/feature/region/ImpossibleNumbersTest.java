@@ -128,10 +128,10 @@ class ImpossibleNumbersTest {
                 "history -1",
                 "history 256",
                 "retold 1 2 3",
-                "retain -1 0 0 0123456701234567",
-                "retain 1 16384 0 0123456701234567",
-                "retain 1 0 -1 0123456701234567",
-                "retain 1 0 0 01234567"
+                "retain -1 0 0 0123456701234567 eu",
+                "retain 1 16384 0 0123456701234567 eu",
+                "retain 1 0 -1 0123456701234567 eu",
+                "retain 1 0 0 01234567 eu"
             })
     void wrongArgumentsAreRefused(String words) {
         assertThat(us.run("region " + words)).startsWith("-ERR");

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.store.SlotSet;
 import dev.torc.store.TagHistory;
@@ -124,17 +125,35 @@ class LostChangesTest {
         assertThat(us.run("region digest 15495 15495")).isEqualTo(eu.run("region digest 15495 15495"));
     }
 
+    /** Tells us that a region has forgotten all its invalidations so far, and has no tagged value. */
+    private void retainNothing(String origin) {
+        us.commands.server().process(new FakeProcess());
+        String floor = Long.toString(TagHistory.numberAt(us.commands.nowMs() + 1));
+        ByteBuffer bounds = ByteBuffer.allocate(16).putLong(Long.MIN_VALUE).putLong(Long.MAX_VALUE);
+        us.commands.run("region", "retain", floor, "15495", "0", NativeText.latin1(bounds.array()), origin);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ap, 0", "eu, 1"})
+    void aListAlsoEndsAnOldValueThatComesLateFromAThirdRegion(String origin, int left) {
+        eu.run("set r:{a}old v tags 1 t");
+        eu.run("set r:{a}plain v");
+        eu.commands.advance(10);
+        eu.run("set r:{a}new v tags 1 t");
+        retainNothing(origin);
+
+        eu.tellSlot(us, 15495);
+
+        assertThat(us.run("exists r:{a}old")).isEqualTo(":" + left + "\r\n");
+        assertThat(us.run("exists r:{a}plain r:{a}new")).isEqualTo(":2\r\n");
+    }
+
     @Test
     void anOwnValueInDoubtEndsInTheRegionsThatHaveGotItMeanwhile() {
         us.run("set r:{a} v tags 1 t");
         us.tell(eu, "r:{a}");
-        String floor = Long.toString(TagHistory.numberAt(us.commands.nowMs() + 1));
-        byte[] nothingLives = ByteBuffer.allocate(16)
-                .putLong(Long.MIN_VALUE)
-                .putLong(Long.MAX_VALUE)
-                .array();
 
-        us.commands.run("region", "retain", floor, "15495", "0", NativeText.latin1(nothingLives));
+        retainNothing("ap");
         us.tellSlot(eu, 15495);
 
         assertThat(us.run("get r:{a}") + eu.run("get r:{a}")).isEqualTo(NULL + NULL);

@@ -31,7 +31,7 @@ final class RegionsSection {
         out.field("region_events_known", figures.known.sum());
         out.field("region_events_refused", figures.refused.sum());
         out.field("region_values_too_large", figures.tooLarge.sum());
-        out.field("region_values_in_doubt", figures.unvouched.sum());
+        out.field("region_values_in_doubt", figures.inDoubt.sum());
         out.field("region_missing_keys_bytes", figures.missingBytes());
         out.field("region_missing_keys_forgotten", figures.forgotten.sum());
         out.field("region_patterns_forgotten", figures.patternsForgotten.sum());
