@@ -99,7 +99,7 @@ class EditorTest {
         open(console, "", ".notice.bad");
         browser.until("/database shop is behind. Its commits of the last 1 h/.test(document.body.textContent)");
 
-        raiseMarks(3_600_000);
+        raiseMarks(59_000);
         browser.until("document.querySelector('.sources').textContent"
                 + " === 'database shop: all commits older than 0.1 s are applied'");
         assertThat(browser.evaluate("document.body.textContent.includes('is behind')"))

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** After {@link Torc#awaitDatabase} no read gives a value from before a commit. The tests play the follower. */
 class AwaitDatabaseTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final long HOUR_MS = 3_600_000;
+    private static final long AHEAD_MS = 59_000;
     private static final String ALONE = "+cluster_enabled:0\r\n";
     private static final String OK = "+OK\r\n";
 
@@ -71,7 +71,7 @@ class AwaitDatabaseTest {
             await().atMost(PATIENCE)
                     .until(() -> follower.call("INFO", "errorstats").text().contains("STALE"));
             follower.expect(invalidation.split(" ", -1));
-            raise(follower, HOUR_MS);
+            raise(follower, AHEAD_MS);
 
             assertThat(read.get(60, SECONDS)).isEqualTo("new");
         }

@@ -65,6 +65,7 @@ final class ServerProperties {
                 "org.apache.zookeeper.server." + (tls == null ? "NIOServerCnxnFactory" : "NettyServerCnxnFactory"));
         if (tls != null) {
             put(properties, "sslQuorum", true);
+            put(properties, "ssl.ciphersuites", ZooKeeperTls.suites(tls));
             // The caller checks the other manager's name. A certificate cannot name the address that a pod calls from.
             put(properties, "ssl.quorum.clientHostnameVerification", false);
             put(properties, "ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(tls));

@@ -122,7 +122,7 @@ public final class ClusterMember implements ServerCluster {
         folder = NodeFolder.take(directory);
         stored = new StoredTopology(directory, log);
         AnnouncedAddress.checkManagers(settings.managers.value());
-        CoordinationSettings service = ManagerAccess.of(settings);
+        CoordinationSettings service = ManagerAccess.of(settings, server.settings().tls);
         secret = ClusterSecret.of(service);
         definitions.start(directory);
         slots.awaitView();

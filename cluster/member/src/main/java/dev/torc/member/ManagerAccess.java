@@ -3,7 +3,6 @@ package dev.torc.member;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.settings.ClusterSettings;
-import dev.torc.settings.Settings;
 import dev.torc.settings.TlsSettings;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.TlsPolicy;
@@ -14,10 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads the settings for a node's connection to its managers. */
 final class ManagerAccess {
     private ManagerAccess() {}
-
-    static CoordinationSettings of(ClusterSettings settings) throws IOException {
-        return of(settings, new Settings("/").tls);
-    }
 
     /** @throws IOException if a setting is wrong; the message names it */
     static CoordinationSettings of(ClusterSettings settings, TlsSettings tls) throws IOException {

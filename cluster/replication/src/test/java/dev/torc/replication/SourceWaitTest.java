@@ -1,6 +1,7 @@
 package dev.torc.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.RespConnection;
 import dev.torc.server.TestClient;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** REGION WAIT answers when the marks of a source have passed the moment of its call. */
 @Timeout(120)
 class SourceWaitTest {
-    private static final long HOUR_MS = 3_600_000;
+    private static final long AHEAD_MS = 59_000;
     private static final String SHOP = "database:shop";
 
     @TempDir
@@ -50,15 +51,21 @@ class SourceWaitTest {
         return client;
     }
 
+    /** No time goes back, so this one would vouch for the database until then. */
+    @Test
+    void aTimeFarInTheFutureIsRefused() {
+        assertThatThrownBy(() -> raise(SHOP, 3_600_000)).hasMessageContaining("ms in the future");
+    }
+
     @Test
     void itWaitsForAllSourcesAndHoldsBackLaterCommands() throws IOException {
         raise(SHOP, 0);
         raise("database:crm", 0);
         node.ask("set price 10");
         try (TestClient client = waitingAt(node, "region wait 0\r\nget price")) {
-            raise("database:crm", HOUR_MS);
+            raise("database:crm", AHEAD_MS);
             node.ask("del price");
-            raise(SHOP, HOUR_MS);
+            raise(SHOP, AHEAD_MS);
 
             assertThat(client.reply()).isEqualTo("+OK");
             assertThat(client.reply()).isEqualTo("$-1");
@@ -92,7 +99,7 @@ class SourceWaitTest {
             FollowTest.awaitTrue(replica::isLinked);
             try (TestClient client = waitingAt(replica, "region wait 0 " + SHOP + "\r\nget price")) {
                 node.ask("del price");
-                raise(SHOP, HOUR_MS);
+                raise(SHOP, AHEAD_MS);
 
                 assertThat(client.reply()).isEqualTo("+OK");
                 assertThat(client.reply()).isEqualTo("$-1");
@@ -102,7 +109,7 @@ class SourceWaitTest {
 
     @Test
     void aRestoreHoldsItUpOnlyWhileItLasts() throws IOException {
-        raise(SHOP, HOUR_MS);
+        raise(SHOP, AHEAD_MS);
         raise("restore:backup", 0);
         try (TestClient client = waitingAt(node, "region wait 0")) {
             node.ask("region marks restore:backup drop");
@@ -135,7 +142,7 @@ class SourceWaitTest {
 
     @Test
     void aReaderMayWait() throws IOException {
-        raise(SHOP, HOUR_MS);
+        raise(SHOP, AHEAD_MS);
         node.ask("acl setuser reader on >secret +@read");
         try (TestClient client = node.connect()) {
             client.ask("auth reader secret");

@@ -38,7 +38,7 @@ public final class Invalidations {
     static final long KEPT_MS = 60_000;
 
     /** Number of low bits in an invalidation's number, after its milliseconds. */
-    private static final int COUNT_BITS = 16;
+    static final int COUNT_BITS = 16;
 
     /** About how many rows one call of {@link #tidy} visits. */
     private static final int ROWS_AT_ONCE = 4_096;

@@ -11,17 +11,14 @@ public record TagHistory(Keyspace keyspace) {
     /** The history is read in so many parts. A tag is in the same part on all servers. */
     public static final int PARTS = RecentTags.PARTS;
 
-    /** The number of an invalidation has its Unix milliseconds above so many bits. */
-    private static final int COUNT_BITS = 16;
-
     /** Returns the time in an invalidation's number. The invalidation was made then or earlier. */
     public static long timeMs(long number) {
-        return number >>> COUNT_BITS;
+        return number >>> Invalidations.COUNT_BITS;
     }
 
     /** Returns the lowest number that an invalidation at this time can have. */
     public static long numberAt(long timeMs) {
-        return timeMs << COUNT_BITS;
+        return timeMs << Invalidations.COUNT_BITS;
     }
 
     /**

@@ -138,7 +138,7 @@ class HotKeysTest {
         ProxyServer proxy = startProxy(port);
         TestClient client = connect(proxy.port());
         String token = direct.say("REGION MARKS database:shop").split(" ", -1)[2];
-        String marks = "log 1 0:1:" + (System.currentTimeMillis() + 3_600_000);
+        String marks = "log 1 0:1:" + (System.currentTimeMillis() + 59_000);
         direct.ask("REGION", "MARKS", "database:shop", "RAISE", token, marks);
         direct.say("SET k v");
 

@@ -75,6 +75,10 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private void logIn(NodeAccess login) throws IOException {
+        if (login.tls() != null && "default".equals(login.user()) && login.password() == null) {
+            attempt("RESET"); // the server may have logged in the user that our certificate names
+            return;
+        }
         try {
             client.authenticate(login.user(), login.passwordToSend());
         } catch (ErrorReplyException e) {

@@ -118,6 +118,7 @@ class CertificateLoginTest {
             assertThat(admin.ask("config set requirepass other")).isEqualTo("+OK");
             assertThat(admin.ask("auth other")).isEqualTo("+OK");
             for (SSLSocketFactory sockets : clients) {
+                story.add(admin.info("acl_access_denied_tls_cert"));
                 try (TestClient client = new TestClient(tlsPort, sockets)) {
                     story.add(client.ask("acl whoami") + ", " + takeRefusal(admin) + ", " + client.ask("reset") + ", "
                             + client.ask("acl whoami"));

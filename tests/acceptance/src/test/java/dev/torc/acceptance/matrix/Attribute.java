@@ -49,8 +49,9 @@ final class Attribute {
     private static final String CALL = "FCALL_RO f% 0; FUNCTION LIST LIBRARYNAME % WITHCODE";
     private static final String USER = "ACL SETUSER % on >secret '~a:*' &news +@read -keys '(+set ~b:*)'";
 
-    /** What {@code torc follow} leaves in a shard. The time lies in the future, so the figure is always fresh. */
-    private static final String MARKS = "REGION MARKS database:% RAISE " + Client.TOKEN + " 'log/0 1 0:17:" + FAR + "'";
+    /** What {@code torc follow} leaves in a shard. The time lies in 2023, so the figure is fresh within 31 years. */
+    private static final String MARKS =
+            "REGION MARKS database:% RAISE " + Client.TOKEN + " 'log/0 1 0:17:1700000000000'";
 
     static final Attribute NONE = ofKeys("none").twice();
 
@@ -116,7 +117,9 @@ final class Attribute {
             ofServers("user", "ACL GETUSER %").then(USER),
             ofServers("user changed meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL SETUSER % off +del"),
             ofServers("user deleted meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL DELUSER %"),
-            ofServers("marks", "REGION FRESH 0 database:%").then(MARKS).proof("REGION MARKS database:%"));
+            ofServers("marks", "REGION FRESH 1000000000000 database:%")
+                    .then(MARKS)
+                    .proof("REGION MARKS database:%"));
 
     final String name;
 

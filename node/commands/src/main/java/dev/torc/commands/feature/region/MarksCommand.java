@@ -41,9 +41,7 @@ final class MarksCommand {
         Marks after;
         if (raises || call.is(3, "gap") && call.count() == 7) {
             Marks news = Marks.parse(call.text(5));
-            if (!RegionClocks.isOutside(source)) {
-                requireNoFuture(news, call.nowMs());
-            }
+            requireNoFuture(news, call.nowMs());
             after = raises ? before.with(news) : before.afterGap(news, partitions(call, 6));
             if (!call.text(4).equals(marks.token()) || raises && !before.fit(after.log())) {
                 throw new CommandException(
@@ -69,7 +67,7 @@ final class MarksCommand {
         call.server().replication().checkWaits();
     }
 
-    /** No time goes back, so another region's time in the future would vouch for all its changes until then. */
+    /** No time goes back, so a source's time in the future would vouch for all its changes until then. */
     private static void requireNoFuture(Marks news, long nowMs) {
         for (Marks.Mark mark : news.byPartition().values()) {
             if (mark.timeMs() > nowMs + Marks.MOST_AHEAD_MS) {

@@ -116,7 +116,7 @@ final class StatsSection {
                 .field("acl_access_denied_cmd", log.count("command"))
                 .field("acl_access_denied_key", log.count("key"))
                 .field("acl_access_denied_channel", log.count("channel"))
-                .field("acl_access_denied_tls_cert", 0) // no user logs in by a certificate
+                .field("acl_access_denied_tls_cert", log.count("tls-cert"))
                 .field("acl_access_denied_db", log.count("database"));
     }
 }
