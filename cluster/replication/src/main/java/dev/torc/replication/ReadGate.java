@@ -108,7 +108,11 @@ final class ReadGate {
             return null;
         }
         Target target = role.target();
-        if (!allowsOldValues.isOn() || target != null && target.isNobody()) {
+        boolean follows = target != null && !target.isNobody();
+        if (follows && command.group().equals("pubsub")) {
+            return null; // shard channels have slots, but no data
+        }
+        if (!allowsOldValues.isOn() || target != null && !follows) {
             return Errors.CLUSTER_DOWN.text();
         }
         return command.isWrite() ? Errors.CLUSTER_DOWN_FOR_WRITES.text() : null;

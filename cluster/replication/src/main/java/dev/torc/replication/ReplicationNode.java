@@ -424,7 +424,7 @@ public final class ReplicationNode implements ServerReplication {
     public @Nullable String refusal(CommandSpec command, long nowMs) {
         ClusterRole inCluster = clusterRole;
         String refused = inCluster == null ? null : inCluster.refusal(command, nowMs);
-        if (refused != null) {
+        if (refused != null && !isLoading()) { // a replica that copies says LOADING
             return refused;
         }
         if (restarted.isRecovering()) {

@@ -66,6 +66,7 @@ class OldValuesTest {
             assertThat(ask(replica, "GET", "k")).startsWith("MOVED ");
             assertForgetsAll(cache);
             assertThat(ask(replica, "SCAN", "0")).startsWith("CLUSTERDOWN ");
+            assertThat(ask(replica, "SSUBSCRIBE", "news")).doesNotContain("CLUSTERDOWN");
             assertThat(ask(replica, "EVAL_RO", "return redis.call('GET', 'k')", "0"))
                     .startsWith("CLUSTERDOWN ");
             assertThat(cluster.metrics(replica)).contains("\ntorc_reads_refused 1");
