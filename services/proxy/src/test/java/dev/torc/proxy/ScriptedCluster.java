@@ -169,6 +169,13 @@ final class ScriptedCluster {
         loop.pass(ms * 1_000_000);
     }
 
+    /** Lets time pass, and has the proxy do its housekeeping. */
+    void tickAfter(long ms) {
+        run();
+        pass(ms);
+        proxy.tick(loop.turnStartNs());
+    }
+
     private void run() {
         for (int i = 0; i < STEPS; i++) {
             step();

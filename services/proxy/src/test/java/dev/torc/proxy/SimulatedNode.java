@@ -2,10 +2,12 @@ package dev.torc.proxy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -17,8 +19,22 @@ final class SimulatedNode {
     private final int number;
     private final IntUnaryOperator ownerOfSlot;
     private final List<String> executed;
-    private final Map<SimulatedLoop.Socket, String> unread = new HashMap<>();
+    private final Map<SimulatedLoop.Socket, String> unread = new LinkedHashMap<>();
+    private final Set<SimulatedLoop.Socket> readOnly = new HashSet<>();
     private boolean down;
+    private boolean cutOff;
+    private Copy copy = Copy.CURRENT;
+    private int reads;
+
+    /** What a node does with reads of other nodes' slots after READONLY. */
+    enum Copy {
+        /** It answers them, as a replica. */
+        CURRENT,
+        /** Its data is too old, and it names the primary. */
+        REDIRECTS,
+        /** Its data is too old, and it knows no primary. */
+        REFUSES
+    }
 
     /** @param executed gets the last word of each write, in the order in which the writes ran */
     SimulatedNode(Random random, int number, IntUnaryOperator ownerOfSlot, List<String> executed) {
@@ -31,7 +47,7 @@ final class SimulatedNode {
     void accept(SimulatedLoop.Socket socket) {
         if (down) {
             socket.end();
-        } else {
+        } else if (!cutOff) {
             unread.put(socket, "");
         }
     }
@@ -48,8 +64,26 @@ final class SimulatedNode {
         unread.clear();
     }
 
+    /** Lets the network drop all packets. Connections stay silent for ever, as in the worst case of TCP's backoff. */
+    void cutOff() {
+        cutOff = true;
+        unread.clear();
+    }
+
+    void copy(Copy now) {
+        copy = now;
+    }
+
+    /** Ends all faults. */
     void start() {
         down = false;
+        cutOff = false;
+        copy = Copy.CURRENT;
+    }
+
+    /** Returns how many reads have arrived, whatever their replies were. */
+    int reads() {
+        return reads;
     }
 
     /** Runs some of the requests that have come. */
@@ -74,7 +108,7 @@ final class SimulatedNode {
                 break;
             }
             at = next;
-            replies.append(execute(words));
+            replies.append(execute(socket, words));
         }
         unread.put(socket, input.substring(at));
         if (answers) {
@@ -105,17 +139,24 @@ final class SimulatedNode {
         return at;
     }
 
-    private String execute(List<String> words) {
+    private String execute(SimulatedLoop.Socket socket, List<String> words) {
         String command = words.getFirst();
         if (command.equals("PING")) {
             return "+PONG\r\n";
         }
+        if (command.equals("READONLY")) {
+            readOnly.add(socket);
+            return "+OK\r\n";
+        }
+        boolean isRead = !command.equals("SET");
+        boolean asReplica = isRead && readOnly.contains(socket);
+        reads += isRead ? 1 : 0;
         int slot = dev.torc.store.Slots.of(words.get(1).getBytes(StandardCharsets.ISO_8859_1));
         int owner = ownerOfSlot.applyAsInt(slot);
-        if (owner < 0) {
+        if (owner < 0 || asReplica && copy == Copy.REFUSES) {
             return "-CLUSTERDOWN The cluster is down\r\n";
         }
-        if (owner != number) {
+        if (owner != number && !(asReplica && copy == Copy.CURRENT)) {
             return "-MOVED " + slot + " 127.0.0.1:" + (owner + 1) + "\r\n";
         }
         return switch (command) {

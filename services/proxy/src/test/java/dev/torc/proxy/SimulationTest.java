@@ -3,6 +3,7 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.proxy.SimulatedNode.Copy;
 import dev.torc.proxy.client.ClientLoop;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.client.ProxyState;
@@ -22,8 +23,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A proxy between random clients and a random cluster. Requests are cut into pieces, clients read slowly, nodes die and
- * slots move. {@code -Dtorc.proxy.seeds=N} plays more runs. Each run depends only on its seed.
+ * A proxy between random clients and a random cluster. Requests are cut into pieces, clients read slowly, nodes die,
+ * replicas fall behind and slots move. {@code -Dtorc.proxy.seeds=N} plays more runs. Each run depends only on its seed.
  */
 class SimulationTest {
     private static final int NODES = 3;
@@ -60,10 +61,14 @@ class SimulationTest {
         /** The owner of each part of the slots, or -1 if it has none. */
         private final int[] owners = new int[PARTS];
 
+        /** Whether the proxy reads at replicas. Each node is the replica of the one before it. */
+        private final boolean hasZone;
+
         private boolean suspected;
 
         Life(long seed) {
             random = new Random(seed);
+            hasZone = seed % 2 == 0;
             for (int i = 0; i < NODES; i++) {
                 nodes.add(new SimulatedNode(random, i, slot -> owners[slot * PARTS / 16384], executed));
             }
@@ -83,12 +88,15 @@ class SimulationTest {
         private ClusterPlacement placement() {
             return ClusterPlacement.of(IntStream.range(0, PARTS)
                     .filter(part -> owners[part] >= 0)
-                    .mapToObj(part -> new Range(
-                            part * 16384 / PARTS,
-                            (part + 1) * 16384 / PARTS - 1,
-                            NodeAddress.of("127.0.0.1", owners[part] + 1),
-                            List.of()))
+                    .mapToObj(this::range)
                     .toList());
+        }
+
+        private Range range(int part) {
+            NodeAddress primary = NodeAddress.of("127.0.0.1", owners[part] + 1);
+            NodeAddress replica = NodeAddress.of("127.0.0.1", (owners[part] + 1) % NODES + 1);
+            int first = part * 16384 / PARTS;
+            return new Range(first, first + 16384 / PARTS - 1, primary, List.of(replica), hasZone ? replica : primary);
         }
 
         void play() {
@@ -118,6 +126,8 @@ class SimulationTest {
                 nodes.get(fate).kill();
             } else if (faults && fate < 6) {
                 owners[random.nextInt(PARTS)] = random.nextInt(NODES + 1) - 1;
+            } else if (faults && fate < 9) {
+                nodes.get(fate - 6).copy(random.nextBoolean() ? Copy.REDIRECTS : Copy.REFUSES);
             } else if (fate < 30) {
                 nodes.forEach(SimulatedNode::start);
                 for (int i = 0; i < PARTS; i++) {

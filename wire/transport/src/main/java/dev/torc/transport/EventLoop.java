@@ -67,6 +67,9 @@ public interface EventLoop extends Executor {
      * <p>Such connections do not count as clients: {@link Transport#drain} leaves them open, so that replies can still
      * arrive.
      *
+     * <p>Closing such a connection resets it. Otherwise the system would go on sending into a silent network, and a
+     * write that was given up could arrive a minute later, after newer ones.
+     *
      * @param tls whether to begin with a TLS handshake, configured by {@link TlsTransport#outgoingTls}
      */
     void connect(InetSocketAddress address, boolean tls, HandlerFactory handlers);

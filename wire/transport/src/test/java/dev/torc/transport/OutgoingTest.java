@@ -1,11 +1,14 @@
 package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.Memory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,6 +34,7 @@ class OutgoingTest {
         private final NativeBytes output = new NativeBytes(1024);
         private final NativeBytes input = new NativeBytes(1024);
         private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        private volatile Connection connection;
 
         Asking(String line) {
             byte[] bytes = line.getBytes(StandardCharsets.US_ASCII);
@@ -101,6 +105,7 @@ class OutgoingTest {
         loop.execute(() -> loop.connect(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port), kind.isTls(), connection -> {
                     assertThat(connection.remoteAddress()).isEqualTo("127.0.0.1:" + port);
+                    asking.connection = connection;
                     return asking;
                 }));
         return asking;
@@ -115,6 +120,20 @@ class OutgoingTest {
             assertThat(here.transport().connections()).as("clients").isZero();
             assertThat(here.transport().drain(30_000)).as("drained at once").isTrue();
             assertThat(asking.heard).as("still open").isEmpty();
+        }
+    }
+
+    @Test
+    void closingResetsTheConnectionSoThatNothingIsSentLater() throws Exception {
+        try (LineServer here = new LineServer(kind, 1);
+                ServerSocket there = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Asking asking = connect(here, there.getLocalPort());
+            try (Socket accepted = there.accept()) {
+                assertThat(accepted.getInputStream().read()).isNotNegative();
+                asking.connection.loop().execute(asking.connection::closeNow);
+                assertThatThrownBy(() -> accepted.getInputStream().readAllBytes())
+                        .isInstanceOf(SocketException.class);
+            }
         }
     }
 

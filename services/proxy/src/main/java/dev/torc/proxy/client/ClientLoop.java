@@ -41,6 +41,7 @@ public final class ClientLoop {
     private final RequestParser parser = new RequestParser(requests);
     private final Dispatcher dispatcher;
     private final WarmUp warmUp;
+    private final ReplicaReads replicaReads = new ReplicaReads();
     private final @Nullable HotKeys hotKeys;
     private final MemcachedDispatcher memcached;
     private final LoopStats stats;
@@ -61,7 +62,7 @@ public final class ClientLoop {
         this.warmUp = new WarmUp(this);
         int hot = proxy.settings().hotKeys();
         this.hotKeys = hot == 0 ? null : new HotKeys(this, proxy.written(), hot);
-        this.nextTrackingCheckNs = System.nanoTime();
+        this.nextTrackingCheckNs = loop.turnStartNs();
     }
 
     /**
@@ -121,6 +122,7 @@ public final class ClientLoop {
         }
         List.copyOf(tracking).forEach(Tracking::moved);
         List.copyOf(subscribers).forEach(Subscriptions::moved);
+        replicaReads.retire(node -> !isPlaced(node));
         later(RETIRE_NS, () -> links.retire(node -> !isPlaced(node)));
     }
 
@@ -208,6 +210,10 @@ public final class ClientLoop {
     /** Returns the loop's hot keys, or null if the proxy keeps none. */
     @Nullable HotKeys hotKeys() {
         return hotKeys;
+    }
+
+    ReplicaReads replicaReads() {
+        return replicaReads;
     }
 
     WarmUp warmUp() {

@@ -35,6 +35,9 @@ final class ClientRequest extends Request {
     /** Whether no replica may answer, although the request changes nothing. */
     boolean needsPrimary;
 
+    /** The replica to which the latest attempt went; null if it went to a primary. */
+    @Nullable NodeAddress replica;
+
     /** Whether this is REGION FRESH or REGION WAIT: see {@link Freshness}. */
     boolean demandsFreshness;
 

@@ -213,7 +213,7 @@ final class Dispatcher {
         ClientRequest request = new ClientRequest(client.queue());
         request.group = group;
         request.readOnly = spec.isReadonly();
-        request.needsPrimary = MultiFetch.standsForFetch(spec, words);
+        request.needsPrimary = ReplicaReads.needsPrimary(spec, words);
         request.keyWord = Math.max(0, spec.firstKey());
         request.alone = alone;
         request.written = hot == null ? null : keys.written(spec, words);
@@ -361,11 +361,7 @@ final class Dispatcher {
             if (shard == null) {
                 return "no node serves hash slot " + request.group;
             }
-            // A read that failed on the replica goes to the primary, which cannot vouch for the replica's freshness.
-            fromReplica = request.readOnly
-                    && (request.attempts == 0 || request.demandsFreshness)
-                    && !shard.reader().equals(shard.primary());
-            fromReplica &= !request.needsPrimary && !client.tracking().isOn();
+            fromReplica = loop.replicaReads().takes(client, request, shard, address, length, loop.nowNs());
             node = fromReplica ? shard.reader() : shard.primary();
             NodeAddress other = client.links().isDoubtful(node) ? standIn(request, address) : null;
             if (other != null) {
@@ -373,6 +369,7 @@ final class Dispatcher {
                 node = other;
             }
         }
+        request.replica = fromReplica ? node : null;
         int kind = client.linkKind(fromReplica);
         NodeLink link = request.own;
         if (link == null) {

@@ -78,6 +78,9 @@ final class RequestQueue {
     /** Number of unanswered requests that may write. */
     private int writes;
 
+    /** The last message that waits behind a request, or null if none does. */
+    private @Nullable ClientRequest lastMessage;
+
     private int toRepeat;
     private boolean pausing;
     private boolean muted;
@@ -236,7 +239,13 @@ final class RequestQueue {
             client.message(message); // no request is unanswered
         } else {
             answer(message);
+            lastMessage = tail;
         }
+    }
+
+    /** Whether a message waits behind a request that has been unanswered for longer than {@code ns}. */
+    boolean holdsMessagesBack(long ns) {
+        return lastMessage != null && head != null && loop.nowNs() - head.arrivedNs > ns;
     }
 
     // ---- what becomes of a request
@@ -258,6 +267,9 @@ final class RequestQueue {
             }
         }
         if (isError) {
+            if (error != null || request.sawPassingError) {
+                loop.replicaReads().failed(request, Memory.toLatin1(address + 1, length - 3), loop.nowNs());
+            }
             if ((error != null || request.sawPassingError) && (request.keepsOwn || request.watched)) {
                 endWatch(request);
                 return;
@@ -337,6 +349,7 @@ final class RequestQueue {
             return;
         }
         loop.suspectTopology();
+        loop.replicaReads().failed(request, why, loop.nowNs());
         if (fate == Fate.UNKNOWN) {
             noteWait(request);
         }
@@ -446,6 +459,7 @@ final class RequestQueue {
     private void write(ClientRequest request, long address, int length) {
         head = request.following;
         tail = head == null ? null : tail;
+        lastMessage = request == lastMessage ? null : lastMessage;
         size--;
         unblock();
         Merge merge = request.merge;
@@ -530,6 +544,7 @@ final class RequestQueue {
             String problem = loop.dispatcher().sendAgain(client, request);
             if (problem != null) {
                 loop.suspectTopology();
+                loop.replicaReads().failed(request, problem, loop.nowNs());
                 toRepeat++;
                 underWay--;
                 request.state = State.TO_REPEAT;

@@ -82,7 +82,7 @@ final class Splitter {
         ClientRequest request = new ClientRequest(client.queue());
         request.group = group;
         request.readOnly = spec.isReadonly();
-        request.needsPrimary = MultiFetch.standsForFetch(spec, words);
+        request.needsPrimary = ReplicaReads.needsPrimary(spec, words);
         request.keyWord = Math.max(0, spec.firstKey());
         request.merge = merge;
         request.written = loop.hotKeys() == null ? null : written;

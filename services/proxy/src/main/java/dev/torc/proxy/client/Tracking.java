@@ -22,9 +22,15 @@ import org.jspecify.annotations.Nullable;
  * <p><b>No change is missed.</b> A message waits behind the requests that are unanswered when it arrives. So it never
  * overtakes the reply with the value that it is about. When a connection is lost, or keys move to other nodes, the
  * client is told that all keys may have changed.
+ *
+ * <p><b>No message is held back for long.</b> While messages wait behind a slow request, the client is told once a
+ * second that all keys may have changed. That is true at any time, so it may overtake replies.
  */
 final class Tracking {
     private static final byte[] ALL_CHANGED = ">2\r\n$10\r\ninvalidate\r\n_\r\n".getBytes(StandardCharsets.US_ASCII);
+
+    /** How long a request may hold messages back. */
+    private static final long HELD_NS = 1_000_000_000;
 
     private final ClientLoop loop;
     private final Client client;
@@ -258,8 +264,11 @@ final class Tracking {
         }
     }
 
-    /** Detects silent nodes that report changes but get no requests. Called once a second. */
+    /** Detects silent nodes, and messages that are held back. Called once a second. */
     void check() {
+        if (client.queue().holdsMessagesBack(HELD_NS) && !client.isEnding()) {
+            client.message(ALL_CHANGED);
+        }
         if (broadcasts()) {
             primaries().forEach(this::link);
         }

@@ -53,6 +53,7 @@ final class Libc {
     static final int SOL_SOCKET = 1;
     static final int SO_REUSEADDR = 2;
     static final int SO_KEEPALIVE = 9;
+    private static final int SO_LINGER = 13;
     static final int IPPROTO_TCP = 6;
     static final int TCP_NODELAY = 1;
     static final int TCP_KEEPIDLE = 4;
@@ -243,6 +244,13 @@ final class Libc {
     int setOption(int fd, int level, int option, int value) {
         Memory.putInt(scratch.address(), value);
         return call(SETSOCKOPT, fd, level, option, scratch.address(), 4);
+    }
+
+    /** Makes {@code close} reset a socket's connection, and drop the bytes that the peer has not acknowledged. */
+    int resetOnClose(int fd) {
+        Memory.putInt(scratch.address(), 1); // struct linger: on, for 0 seconds
+        Memory.putInt(scratch.address() + 4, 0);
+        return call(SETSOCKOPT, fd, SOL_SOCKET, SO_LINGER, scratch.address(), 8);
     }
 
     /** Returns the value of an {@code int} option of a socket, or {@code -errno}. */

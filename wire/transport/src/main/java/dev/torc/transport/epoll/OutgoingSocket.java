@@ -19,6 +19,7 @@ final class OutgoingSocket {
             throw new IllegalStateException("cannot connect to " + address + ": " + libc.message(-fd));
         }
         libc.setOption(fd, Libc.IPPROTO_TCP, Libc.TCP_NODELAY, 1);
+        libc.resetOnClose(fd);
         long at = libc.scratch() + 8;
         int length = SocketAddresses.write(at, address.getAddress(), address.getPort());
         libc.connect(fd, at, length); // connecting goes on, or has failed and the socket's first event says so

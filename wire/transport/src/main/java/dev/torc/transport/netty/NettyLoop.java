@@ -205,6 +205,7 @@ final class NettyLoop extends AbstractLoop {
         Channel channel = transport.sockets().client();
         transport.configure(channel.config());
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
+        channel.config().setOption(ChannelOption.SO_LINGER, 0);
         channel.config().setAutoRead(false);
         NettyConnection connection = new NettyConnection(
                 this, channel, SocketInfo.to(address, -1), tls ? transport.newOutgoingTls(address) : null);

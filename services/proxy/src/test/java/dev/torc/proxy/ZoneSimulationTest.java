@@ -1,0 +1,129 @@
+package dev.torc.proxy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.memory.PageHeap;
+import dev.torc.proxy.SimulatedNode.Copy;
+import dev.torc.proxy.client.ClientLoop;
+import dev.torc.proxy.client.ClientSettings;
+import dev.torc.proxy.client.ProxyState;
+import dev.torc.proxy.client.Tenants;
+import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.link.LoopMemory;
+import dev.torc.proxy.topology.ClusterPlacement;
+import dev.torc.proxy.topology.ClusterPlacement.Range;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.server.session.NetworkMemory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A proxy with the default times reads at the replica in its zone, while nodes have faults. Time is simulated. */
+class ZoneSimulationTest {
+    private static final long MS = 1_000_000;
+    private static final long NODE_TIMEOUT_MS = 5_000;
+
+    /** A read that meets no fault is faster than this. */
+    private static final long FAST_MS = 100;
+
+    private static final PageHeap PAGES = new PageHeap(1L << 30);
+
+    enum Fault {
+        REDIRECTS(node -> node.copy(Copy.REDIRECTS)),
+        REFUSES(node -> node.copy(Copy.REFUSES)),
+        DIES(SimulatedNode::kill),
+        IS_CUT_OFF(SimulatedNode::cutOff);
+
+        private final Consumer<SimulatedNode> begin;
+
+        Fault(Consumer<SimulatedNode> begin) {
+            this.begin = begin;
+        }
+    }
+
+    private final Random random = new Random(Long.getLong("torc.seed", 1));
+    private final SimulatedNode primary = new SimulatedNode(random, 0, _ -> 0, new ArrayList<>());
+    private final SimulatedNode replica = new SimulatedNode(random, 1, _ -> 0, new ArrayList<>());
+    private final SimulatedLoop loop =
+            new SimulatedLoop(random, (address, socket) -> (address.getPort() == 1 ? primary : replica).accept(socket));
+    private final ClientLoop proxy;
+    private final SimulatedLoop.Socket client;
+    private long tickNs;
+
+    ZoneSimulationTest() {
+        LinkSettings links = new LinkSettings(null, null, false, 1_000, NODE_TIMEOUT_MS);
+        ProxyState state = new ProxyState(new ClientSettings(Tenants.open(), 100, 0, 10_000, -1, links), () -> {});
+        NodeAddress near = NodeAddress.of("127.0.0.1", 2);
+        state.placement(ClusterPlacement.of(
+                List.of(new Range(0, 16_383, NodeAddress.of("127.0.0.1", 1), List.of(near), near))));
+        proxy = new ClientLoop(loop, state, new LoopMemory(PAGES, new NetworkMemory.Budget(64L << 20)));
+        client = loop.accept("client", socket -> proxy.open(socket, false));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void readsAvoidAReplicaThatDoesNotServeAndReturnToIt(Fault fault) {
+        for (int round = 0; round < 3; round++) {
+            assertThatTheReplicaGetsAllReads();
+
+            fault.begin.accept(replica);
+            assertThat(read()).as("the read that finds the fault").isLessThan(NODE_TIMEOUT_MS + 500);
+            int before = replica.reads();
+            int seconds = 2 + random.nextInt(10);
+            assertThat(readFor(seconds * 1_000L)).as("the slowest later read").isLessThan(FAST_MS);
+            assertThat(replica.reads() - before).as("trials").isLessThanOrEqualTo(seconds);
+
+            replica.start();
+            assertThat(readFor(3_000)).as("the slowest read after the fault").isLessThan(FAST_MS);
+        }
+        assertThatTheReplicaGetsAllReads();
+    }
+
+    @Test
+    void aReadThatWaitsForASilentPrimaryGoesToTheReplicaWhenThatIsBack() {
+        replica.copy(Copy.REFUSES);
+        read();
+        replica.start();
+        primary.cutOff();
+
+        assertThat(read()).isLessThan(NODE_TIMEOUT_MS + 2_000);
+    }
+
+    private void assertThatTheReplicaGetsAllReads() {
+        int before = primary.reads();
+        readFor(500);
+        assertThat(primary.reads()).as("reads at the primary").isEqualTo(before);
+    }
+
+    /** Reads again and again. Returns the longest time of a read in milliseconds. */
+    private long readFor(long ms) {
+        long longestMs = 0;
+        for (long endNs = loop.turnStartNs() + ms * MS; loop.turnStartNs() < endNs; ) {
+            longestMs = Math.max(longestMs, read());
+        }
+        return longestMs;
+    }
+
+    /** Reads a key, which must succeed. Returns the time in milliseconds. */
+    private long read() {
+        long startNs = loop.turnStartNs();
+        client.send(TestClient.encoded("GET", "k"));
+        String reply = "";
+        while (!reply.endsWith("of k\r\n") && !(reply.startsWith("-") && reply.endsWith("\n"))) {
+            loop.step();
+            primary.step();
+            replica.step();
+            if (loop.turnStartNs() >= tickNs) {
+                tickNs = loop.turnStartNs() + proxy.tick(loop.turnStartNs());
+            }
+            reply += new String(client.take(), ISO_8859_1);
+        }
+        assertThat(reply).isEqualTo("$4\r\nof k\r\n");
+        return (loop.turnStartNs() - startNs) / MS;
+    }
+}
