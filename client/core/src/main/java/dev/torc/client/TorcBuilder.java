@@ -62,7 +62,8 @@ public final class TorcBuilder {
 
     /**
      * Sets the maximum time for opening a connection, including TLS and login. The default is 5 seconds. Calls do not
-     * wait longer than their {@link #timeout} for this.
+     * wait longer than their {@link #timeout} for this. An attempt that gets no answer from the network ends after a
+     * second, and the next one follows.
      */
     public TorcBuilder connectTimeout(Duration timeout) {
         check(timeout.toMillis() > 0, "connectTimeout", timeout, "at least 1 ms");

@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** A server of which a test writes the replies. */
@@ -21,6 +22,12 @@ final class FakeNode implements Closeable {
 
     /** Takes connections, but answers nothing. */
     volatile boolean hangs;
+
+    /** Connections whose requests do not arrive, as while TCP waits to send them again. */
+    private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+
+    /** Number of connections that the client has reset. */
+    final AtomicInteger resets = new AtomicInteger();
 
     /** @param replies as bytes of the protocol, by a command with its arguments */
     FakeNode(Function<String, String> replies) throws IOException {
@@ -56,6 +63,9 @@ final class FakeNode implements Closeable {
                     in.readLine(); // the length: no argument of the tests has a line break
                     command.append(in.readLine()).append(i == 1 ? "" : " ");
                 }
+                if (silent.contains(connection)) {
+                    continue;
+                }
                 String reply = command.toString().startsWith("HELLO")
                         ? "%1\r\n+proto\r\n:3\r\n"
                         : replies.apply(command.toString());
@@ -64,8 +74,15 @@ final class FakeNode implements Closeable {
                 }
             }
         } catch (IOException e) {
-            // Closed.
+            if (String.valueOf(e.getMessage()).contains("reset")) {
+                resets.incrementAndGet();
+            }
         }
+    }
+
+    /** Lets the open connections stay silent for ever. New ones work. */
+    void silenceConnections() {
+        silent.addAll(connections);
     }
 
     void breakConnections() {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 public final class Connector {
     private static final long PAUSE_MS_MIN = 50;
-    private static final long PAUSE_MS_MAX = 2_000;
+    private static final long PAUSE_MS_MAX = 1_000;
 
     /** Objects that all connections of a client share. */
     record Context(RedisClient client, ScheduledExecutorService timer, int waitingMax) {}

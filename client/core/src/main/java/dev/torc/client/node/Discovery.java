@@ -1,16 +1,9 @@
 package dev.torc.client.node;
 
 import dev.torc.client.error.UnavailableException;
-import io.lettuce.core.ClientOptions;
-import io.lettuce.core.ClientOptions.DisconnectedBehavior;
-import io.lettuce.core.MaintNotificationsConfig;
-import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.SocketOptions;
-import io.lettuce.core.TimeoutOptions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +31,7 @@ public final class Discovery implements AutoCloseable {
     private static final List<Request> QUESTIONS =
             List.of(Request.of("INFO"), Request.of("CLUSTER", "INFO"), Request.of("CLUSTER", "SLOTS"));
 
-    private final RedisClient client = RedisClient.create();
+    private final Sockets sockets;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "torc-client");
         thread.setDaemon(true);
@@ -77,20 +70,8 @@ public final class Discovery implements AutoCloseable {
     public Discovery(
             List<RedisURI> uris, Duration timeout, Duration connectTimeout, int waitingMax, Duration regionTimeout) {
         health = new RegionHealth(regionTimeout.toNanos());
-        ClientOptions.Builder options = ClientOptions.builder()
-                .autoReconnect(false)
-                // By default Lettuce would end each command after the connection's time-out, which may be the shorter.
-                .timeoutOptions(TimeoutOptions.enabled(Collections.max(List.of(timeout, connectTimeout))))
-                .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
-                .socketOptions(
-                        SocketOptions.builder().connectTimeout(connectTimeout).build());
-        try {
-            NewerLettuce.set(options);
-        } catch (LinkageError e) {
-            // The application uses an older Lettuce, which does not support this option.
-        }
-        client.setOptions(options.build());
-        context = new Connector.Context(client, timer, waitingMax);
+        sockets = new Sockets(timeout, connectTimeout);
+        context = new Connector.Context(sockets.client(), timer, waitingMax);
         template = uris.get(0);
         this.timeout = timeout;
         this.connectTimeout = connectTimeout;
@@ -99,13 +80,6 @@ public final class Discovery implements AutoCloseable {
         }
         look();
         timer.scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
-    }
-
-    /** Sets an option that Lettuce 6 does not have. */
-    private static final class NewerLettuce {
-        static void set(ClientOptions.Builder options) {
-            options.maintNotificationsConfig(MaintNotificationsConfig.disabled());
-        }
     }
 
     /** Runs short tasks that do not wait. */
@@ -266,7 +240,7 @@ public final class Discovery implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
-        client.shutdown(Duration.ZERO, Duration.ofSeconds(1)); // closes the connections
+        sockets.close();
         nodes.values().forEach(Node::close);
     }
 }

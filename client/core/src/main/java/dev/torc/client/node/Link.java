@@ -2,6 +2,7 @@ package dev.torc.client.node;
 
 import dev.torc.client.error.UnavailableException;
 import io.lettuce.core.RedisChannelHandler;
+import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.protocol.AsyncCommand;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One connection. After it breaks it is never used again, so its tracked keys and the order of its messages are always
- * known.
+ * known. It is closed if a reply does not come at all: after a silent network, TCP may wait a minute to send again.
  */
 public final class Link {
     private final StatefulRedisConnection<byte[], byte[]> connection;
@@ -75,6 +76,11 @@ public final class Link {
         return !end.isDone();
     }
 
+    /** Whether an attempt to connect has succeeded, and its connection is still open. */
+    static boolean isOpen(CompletableFuture<Link> link) {
+        return link.isDone() && !link.isCompletedExceptionally() && link.join().isOpen();
+    }
+
     /**
      * Sends requests together. The replies come in the same order.
      *
@@ -96,7 +102,12 @@ public final class Link {
         List<CompletableFuture<List<Object>>> replies = new ArrayList<>(count);
         for (Request request : requests) {
             AsyncCommand<byte[], byte[], List<Object>> command = request.toLettuce();
-            command.whenComplete((reply, failure) -> waiting.decrementAndGet());
+            command.whenComplete((reply, failure) -> {
+                waiting.decrementAndGet();
+                if (failure instanceof RedisCommandTimeoutException && isOpen()) {
+                    close();
+                }
+            });
             commands.add(command);
             replies.add(command);
         }

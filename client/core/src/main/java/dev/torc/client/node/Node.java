@@ -9,7 +9,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,12 +32,12 @@ public final class Node {
 
     private final AtomicBoolean down = new AtomicBoolean();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private @Nullable Connector replica;
-    private volatile long distanceNanos;
+    private final Replica replica;
 
     Node(Connector.Context context, RedisURI uri) {
         this.context = context;
         this.uri = uri;
+        replica = new Replica(context, uri);
         connector = new Connector(context, uri, this::askForConfirmedDeletes);
     }
 
@@ -62,22 +61,21 @@ public final class Node {
 
     /** A connection for requests to keys of which this server is the primary. */
     CompletableFuture<Link> link() {
-        if (isSilent()) {
+        CompletableFuture<Link> link = connector.link();
+        if (isSilent() && !link.isCompletedExceptionally()) {
             long due = tryAgainNanos.get();
             long now = System.nanoTime();
-            if (now - due < 0 || !tryAgainNanos.compareAndSet(due, now + pauseNanos())) {
+            // The trial is saved for an open connection, so it takes place as soon as the network is back.
+            if (!link.isDone() || now - due < 0 || !tryAgainNanos.compareAndSet(due, now + pauseNanos())) {
                 throw new UnavailableException(this + " does not answer");
             }
         }
-        return connector.link();
+        return link;
     }
 
-    /** A connection for reads of which this server is a replica. On the other one it would refuse them. */
-    synchronized CompletableFuture<Link> replicaLink() {
-        if (replica == null) {
-            replica = new Connector(context, uri, link -> link.send(List.of(Request.of("READONLY"))));
-        }
-        return replica.link();
+    /** Returns this server in its role as a replica. */
+    Replica replica() {
+        return replica;
     }
 
     /** One more connection to this server, which the caller closes. */
@@ -100,17 +98,6 @@ public final class Node {
         return down.getAndSet(now) != now;
     }
 
-    /** How long this server usually takes to answer a read as a replica; 0: not known. */
-    long distanceNanos() {
-        return distanceNanos;
-    }
-
-    /** Counts the time of a reply. If two threads call it at once, one time is lost. */
-    void tookNanos(long nanos) {
-        long before = distanceNanos;
-        distanceNanos = before == 0 ? nanos : before + (nanos - before) / 8;
-    }
-
     void answered() {
         if (timeouts.get() != 0) {
             timeouts.set(0);
@@ -128,11 +115,9 @@ public final class Node {
         return ThreadLocalRandom.current().nextLong(OPEN_NANOS / 2, OPEN_NANOS * 3 / 2);
     }
 
-    synchronized void close() {
+    void close() {
         connector.close();
-        if (replica != null) {
-            replica.close();
-        }
+        replica.close();
     }
 
     @Override

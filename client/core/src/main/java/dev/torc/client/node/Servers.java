@@ -27,11 +27,15 @@ import org.jspecify.annotations.Nullable;
  * Sends requests to the owners of their keys, and waits for the replies. It never waits longer than the time-out.
  *
  * <p>A request is repeated if a server has certainly not run it: always after MOVED, and for patient requests also
- * while a shard has no reachable primary.
+ * while a shard has no reachable primary. A read that a {@link Replica} does not answer goes to another server. So a
+ * replica gets only half of the time that is left.
  */
 public final class Servers implements AutoCloseable {
     private static final Set<String> NOT_NOW =
-            Set.of("CLUSTERDOWN", "LOADING", "MASTERDOWN", "TRYAGAIN", "READONLY", "ASK", "BUSY");
+            Set.of("CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "TRYAGAIN", "READONLY", "ASK", "BUSY");
+
+    /** Number of attempts of a read that may go to replicas. Later ones go to the primary. */
+    private static final int REPLICA_ROUNDS = 3;
 
     private final Regions regions;
     private final long timeoutNanos;
@@ -160,16 +164,20 @@ public final class Servers implements AutoCloseable {
         Arrays.setAll(open, i -> i);
         for (int round = 0; open.length > 0; round++) {
             Discovery discovery = regions.current();
-            Sent[] sent = send(discovery, requests, to, open, deadline);
+            Attempt[] attempts = send(discovery, requests, to, open, round < REPLICA_ROUNDS, deadline);
             int again = 0;
             boolean pause = false;
             for (int k = 0; k < open.length; k++) {
                 int i = open[k];
-                Result result = sent[k].await(deadline);
-                Node moved = movedTo(discovery, result, sent[k].node());
+                Attempt attempt = attempts[k];
+                Result result = attempt.sent.await(attempt.deadline);
+                Node moved = movedTo(discovery, result, attempt.target.node());
                 boolean refused = moved == null && isRefused(discovery, result.failure());
+                boolean elsewhere = avoidsReplica(attempt.target, result.failure(), moved != null || refused);
                 if (moved != null && round < 5) {
                     to[i] = moved;
+                    open[again++] = i;
+                } else if (elsewhere) {
                     open[again++] = i;
                 } else if (refused && !closed && requests.get(i).isPatient() && deadline - System.nanoTime() > 0) {
                     pause = true;
@@ -185,75 +193,98 @@ public final class Servers implements AutoCloseable {
         return Arrays.asList(results);
     }
 
-    private Sent[] send(Discovery discovery, List<Request> requests, @Nullable Node[] to, int[] open, long deadline) {
-        Sent[] sent = new Sent[open.length];
+    /** A request on its way, and the time until which its server may answer. */
+    private record Attempt(Target target, Sent sent, long deadline) {}
+
+    private static Attempt[] send(
+            Discovery discovery,
+            List<Request> requests,
+            @Nullable Node[] to,
+            int[] open,
+            boolean toReplicas,
+            long deadline) {
+        Attempt[] attempts = new Attempt[open.length];
         Topology topology;
         try {
             topology = discovery.topology(deadline);
         } catch (TorcException e) {
-            Arrays.fill(sent, Sent.failed(discovery.anyNode(), e));
-            return sent;
+            Node any = discovery.anyNode();
+            Arrays.fill(attempts, new Attempt(Target.primary(any), Sent.failed(any, e), deadline));
+            return attempts;
         }
         if (open.length == 1) {
             Request request = requests.get(open[0]);
-            sent[0] = sendTo(target(discovery, request, to[open[0]], topology), List.of(request), deadline)
-                    .get(0);
-            return sent;
+            Target target = target(discovery, request, to[open[0]], topology, toReplicas);
+            attempts[0] = sendTo(target, List.of(request), deadline).get(0);
+            return attempts;
         }
-        Map<Node, List<Integer>> byNode = new HashMap<>();
+        Map<Target, List<Integer>> byTarget = new HashMap<>();
         for (int k = 0; k < open.length; k++) {
-            Node node = target(discovery, requests.get(open[k]), to[open[k]], topology);
-            byNode.computeIfAbsent(node, n -> new ArrayList<>()).add(k);
+            Target target = target(discovery, requests.get(open[k]), to[open[k]], topology, toReplicas);
+            byTarget.computeIfAbsent(target, t -> new ArrayList<>()).add(k);
         }
 
         // Nodes without an open connection come last, because waiting for it must not use up the time of others.
-        List<Map.Entry<Node, List<Integer>>> groups = new ArrayList<>();
-        byNode.entrySet().forEach(group -> groups.add(group.getKey().isReady() ? 0 : groups.size(), group));
-        for (Map.Entry<Node, List<Integer>> group : groups) {
+        List<Map.Entry<Target, List<Integer>>> groups = new ArrayList<>();
+        byTarget.entrySet().forEach(group -> groups.add(group.getKey().isReady() ? 0 : groups.size(), group));
+        for (Map.Entry<Target, List<Integer>> group : groups) {
             List<Integer> places = group.getValue();
             List<Request> own = places.stream().map(k -> requests.get(open[k])).toList();
-            Iterator<Sent> each = sendTo(group.getKey(), own, deadline).iterator();
-            places.forEach(k -> sent[k] = each.next());
+            Iterator<Attempt> each = sendTo(group.getKey(), own, deadline).iterator();
+            places.forEach(k -> attempts[k] = each.next());
         }
-        return sent;
+        return attempts;
     }
 
-    private static Node target(Discovery discovery, Request request, @Nullable Node fixed, Topology topology) {
+    private static Target target(
+            Discovery discovery, Request request, @Nullable Node fixed, Topology topology, boolean toReplicas) {
         if (fixed != null) {
-            return fixed;
+            return Target.primary(fixed);
         }
         byte[] key = request.key();
         Shard shard = key == null ? null : topology.owner(key);
         if (shard == null) {
-            return discovery.anyNode();
+            return Target.primary(discovery.anyNode());
         }
-        List<Node> replicas = shard.replicas();
-        boolean replica = request.mayGoToReplica() && !replicas.isEmpty();
-        return replica ? Nearest.of(replicas, Node::distanceNanos, ThreadLocalRandom.current()) : shard.primary();
+        return toReplicas && request.mayGoToReplica() ? Target.reader(shard, request) : Target.primary(shard.primary());
     }
 
-    private static List<Sent> sendTo(Node node, List<Request> requests, long deadline) {
+    private static List<Attempt> sendTo(Target target, List<Request> requests, long callDeadline) {
+        Node node = target.node();
+        long deadline = target.isReplica() ? callDeadline - (callDeadline - System.nanoTime()) / 2 : callDeadline;
+        List<Attempt> attempts = new ArrayList<>(requests.size());
         try {
-            CompletableFuture<Link> link = requests.get(0).mayGoToReplica() ? node.replicaLink() : node.link();
-            Link ready = Sent.await(link, node, deadline);
+            Link ready = Sent.await(target.link(), node, deadline);
             long start = System.nanoTime();
             if (start - deadline >= 0) {
                 // Other servers have used up the time, so this is not a time-out of this server.
                 throw new UnavailableException("no time was left to ask " + node);
             }
-            List<Sent> sent = sendOver(new Route(node, ready), requests);
-            CompletableFuture<?> first = sent.get(0).reply();
-            if (first != null && requests.get(0).mayGoToReplica()) {
-                first.thenRun(() -> node.tookNanos(System.nanoTime() - start));
+            sendOver(new Route(node, ready), requests).forEach(one -> attempts.add(new Attempt(target, one, deadline)));
+            CompletableFuture<?> first = attempts.get(0).sent.reply();
+            if (first != null && target.isReplica()) {
+                first.thenRun(() -> node.replica().tookNanos(System.nanoTime() - start));
             }
-            return sent;
+            return attempts;
         } catch (TorcException e) {
             // Nothing was sent, even if only the connection was not ready in time.
             TorcException why = e instanceof UnavailableException
                     ? e
                     : new UnavailableException(node + " cannot be reached: " + e.getMessage(), e);
-            return Collections.nCopies(requests.size(), Sent.failed(node, why));
+            return Collections.nCopies(requests.size(), new Attempt(target, Sent.failed(node, why), deadline));
         }
+    }
+
+    /** Avoids a replica that has declined a read or has not answered. Returns whether that is the case. */
+    private static boolean avoidsReplica(Target target, @Nullable TorcException failure, boolean declined) {
+        if (!target.isReplica() || failure == null || Thread.currentThread().isInterrupted()) {
+            return false;
+        }
+        if (declined || failure instanceof UnknownOutcomeException) {
+            target.node().replica().avoid(failure);
+            return true;
+        }
+        return false;
     }
 
     /** Returns the owner of a key whose request was refused with MOVED, or null if it was not. */
@@ -273,12 +304,16 @@ public final class Servers implements AutoCloseable {
 
     /** Returns whether a request was certainly not run and may be run later. */
     private static boolean isRefused(Discovery discovery, @Nullable TorcException failure) {
-        if (failure instanceof UnavailableException || failure instanceof UnknownOutcomeException) {
+        String error = failure instanceof ServerException
+                ? String.valueOf(failure.getMessage()).split(" ", -1)[0]
+                : "";
+        // A primary that answers CLUSTERDOWN may be cut off, and have a successor of which it does not know.
+        if (failure instanceof UnavailableException
+                || failure instanceof UnknownOutcomeException
+                || error.equals("CLUSTERDOWN")) {
             discovery.lookSoon();
         }
-        return failure instanceof UnavailableException
-                || failure instanceof ServerException
-                        && NOT_NOW.contains(String.valueOf(failure.getMessage()).split(" ", -1)[0]);
+        return failure instanceof UnavailableException || NOT_NOW.contains(error);
     }
 
     private static Result unavailable(Result refused) {
