@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** docs/reliability/REPORT.md, whose sections different tests measure. */
-final class Report {
+public final class Report {
     private static final Path FILE = Project.ROOT.resolve("docs/reliability/REPORT.md");
     private static final String HEADING = "\n## ";
 
     private Report() {}
 
     /** Replaces the section of this title, or adds it. */
-    static void write(String title, String text) throws IOException {
+    public static void write(String title, String text) throws IOException {
         Files.writeString(FILE, replace(Files.readString(FILE), title, text));
     }
 

@@ -1,0 +1,72 @@
+package dev.torc.acceptance.partitions;
+
+import dev.torc.acceptance.failover.Report;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The promises hold while a real network splits. The suite plays the same few faults each time.
+ * {@code -Dtorc.partitions=60} plays each fault alone and then as many random rounds, and writes
+ * docs/reliability/REPORT.md. {@code -Dtorc.seed=N} chooses other hosts, times and faults.
+ */
+class PartitionsTest {
+    private static final int ROUNDS = Integer.getInteger("torc.partitions", 0);
+    private static final long SEED = Long.getLong("torc.seed", 1);
+
+    private static final String COMMAND = """
+            Written by this command, as root, on %s, with seed %d:
+
+            ```
+            ./torc test -pl tests/acceptance -am -Dtest=PartitionsTest -Dsurefire.failIfNoSpecifiedTests=false -Dtorc.partitions=%d
+            ```
+
+            """;
+
+    private static final String CLUSTER = """
+            Three managers, two shards with two replicas each, a proxy and an application with the Java client each have a
+            network namespace. A firewall drops their packets, and tells neither end. Each fault comes alone, and then in
+            random pairs, with `min-replicas-to-ack 1` or without it. Most last about ten seconds, the black hole 29.
+
+            Clients write, invalidate, lock and read at every node, on both sides of each cut. The test fails if:
+
+            - a value is older than its bound, counted from the acknowledgement of the next write or invalidation;
+            - a primary acknowledges a write after its successor has;
+            - two clients hold a lock at the same time, unless a failover was allowed to lose one of their writes;
+            - with `min-replicas-to-ack 1`, a write is lost, or the primaries' replies are not linearizable;
+            - a kind of client is not served 15 seconds after the network has healed.
+
+            """;
+
+    private static final String REGIONS = """
+            Two regions of one server, their relays and Kafka each have a network namespace. A firewall drops the packets of
+            the relays. A client changes rows in both regions, and tells the caches by writes, DEL, tags and patterns. The
+            test fails if a value is older than a change in its own region, or than one for which `REGION FRESH` vouches.
+            It also fails if a region vouches for its data and lacks a replicated value.
+
+            """;
+
+    @BeforeAll
+    static void requireNamespaces() throws Exception {
+        Sandbox.require();
+    }
+
+    @Test
+    void aClusterKeepsItsPromises(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
+        report("Partitions in a cluster", CLUSTER + Sandbox.run(ClusterRun.class, home, SEED, ROUNDS));
+    }
+
+    @Test
+    void regionsKeepTheirPromises(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
+        report("Partitions between regions", REGIONS + Sandbox.run(RegionRun.class, home, SEED, ROUNDS));
+    }
+
+    private static void report(String title, String text) throws Exception {
+        if (ROUNDS > 0) {
+            Report.write(title, COMMAND.formatted(LocalDate.now(), SEED, ROUNDS) + text);
+        }
+    }
+}
