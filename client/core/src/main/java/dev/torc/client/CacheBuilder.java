@@ -149,8 +149,8 @@ public final class CacheBuilder<K, V> {
     }
 
     /**
-     * Sends reads to the nearest replica. It is mostly some milliseconds behind, and at most the cluster's node timeout.
-     * While no replica can answer, the primary does. Loads and near caches always use primaries.
+     * Sends reads to the nearest replica. It is mostly some milliseconds behind, and at most the cluster's node
+     * timeout. While no replica can answer, the primary does. Loads and near caches always use primaries.
      */
     public CacheBuilder<K, V> readFromReplicas() {
         readFromReplicas = true;

@@ -203,6 +203,7 @@ class PartitionTest {
             assertThat(cache.getIfPresent("k")).isEqualTo(instead);
         }
         int asked = replica.reads.get() - before;
-        assertThat((long) asked).isLessThanOrEqualTo(1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
+        assertThat((long) asked)
+                .isLessThanOrEqualTo(1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
     }
 }

@@ -179,7 +179,11 @@ final class Clients {
     // ---- writes
 
     /** A write's reply, the times around it, and its witness. */
-    private record Written(RespReply reply, long sentNs, long endNs, @Nullable Witness witness) {}
+    private record Written(
+            RespReply reply,
+            long sentNs,
+            long endNs,
+            @Nullable Witness witness) {}
 
     private Written write(Observer at, int shard, String... command) {
         long sentNs = Time.nowNs();
@@ -265,7 +269,8 @@ final class Clients {
         long sentNs = Time.nowNs();
         RespReply reply = at.call("GET", key.name());
         if (Observer.isDone(reply)) {
-            history.reads().add(new Read(way, key, reply.isText() ? reply.text() : null, sentNs, Time.nowNs(), at.host));
+            history.reads()
+                    .add(new Read(way, key, reply.isText() ? reply.text() : null, sentNs, Time.nowNs(), at.host));
         }
     }
 
@@ -287,7 +292,8 @@ final class Clients {
         AtomicBoolean isValid = new AtomicBoolean(true);
         at.listen(message -> {
             RespReply names = message.items().getLast();
-            if (!names.isAggregate() || names.items().stream().anyMatch(name -> name.text().equals(key.name()))) {
+            if (!names.isAggregate()
+                    || names.items().stream().anyMatch(name -> name.text().equals(key.name()))) {
                 isValid.set(false);
             }
         });

@@ -24,13 +24,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Plays rounds of faults on a cluster. In a round, clients begin, faults come, the network heals, and service returns. */
+/**
+ * Plays rounds of faults on a cluster. In a round, clients begin, faults come, the network heals, and service returns.
+ */
 final class ClusterRun {
     /** How long service may take to return on a quiet machine. TCP's backoff after the black hole is longer. */
     private static final Duration RETURN = Duration.ofSeconds(15);
 
     /**
-     * Faults that happen together, each aimed at another shard.
+     * Faults that happen together. They are aimed at the shards in turn.
      *
      * @param isStrict whether writes wait for a replica
      */
@@ -39,9 +41,9 @@ final class ClusterRun {
     private static final List<Round> SHORT = List.of(
             new Round(true, List.of(REPLICA_CUT_FROM_PRIMARY, SUCCESSOR_CUT_OFF)),
             new Round(true, List.of(BLIND_MANAGER, REPLICA_CUT_OFF)),
-            new Round(true, List.of(ONE_WAY, PARTIAL)),
+            new Round(true, List.of(ONE_WAY, PARTIAL, FLAPPING)),
             new Round(true, List.of(BLACK_HOLE)),
-            new Round(false, List.of(SUCCESSOR_OUT_OF_SYNC, FLAPPING)));
+            new Round(false, List.of(SUCCESSOR_OUT_OF_SYNC)));
 
     private final Random random;
     private final SplitCluster cluster;
@@ -109,7 +111,9 @@ final class ClusterRun {
         long healedNs = Time.nowNs();
         Time.tell("the network is whole");
         if (!awaitService(history, RETURN, "after the faults")) {
-            Time.await("service returns", () -> Progress.unserved(history, healedNs).isEmpty());
+            Time.await(
+                    "service returns",
+                    () -> Progress.unserved(history, healedNs).isEmpty());
         }
         long returnNs = Progress.untilWritesReturnedNs(history, healedNs);
         round.faults.forEach(fault -> figures.returned(fault, returnNs));

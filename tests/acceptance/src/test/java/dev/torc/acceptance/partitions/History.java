@@ -58,7 +58,13 @@ record History(Queue<Change> changes, Queue<Read> reads, Queue<Hold> holds) {
      * @param by the host that was asked
      * @param witness null if none was acknowledged
      */
-    record Change(Key key, @Nullable String value, long sentNs, long endNs, String by, @Nullable Witness witness) {
+    record Change(
+            Key key,
+            @Nullable String value,
+            long sentNs,
+            long endNs,
+            String by,
+            @Nullable Witness witness) {
         boolean isAcknowledged() {
             return endNs != Operation.UNKNOWN;
         }
@@ -83,7 +89,12 @@ record History(Queue<Change> changes, Queue<Read> reads, Queue<Hold> holds) {
     }
 
     /** The time in which a client was sure to hold a lock. */
-    record Hold(String lock, long fromNs, long untilNs, String by, @Nullable Witness witness) {
+    record Hold(
+            String lock,
+            long fromNs,
+            long untilNs,
+            String by,
+            @Nullable Witness witness) {
         @Override
         public String toString() {
             return "%s from %s (%s to %s)".formatted(lock, by, Time.seconds(fromNs), Time.seconds(untilNs));

@@ -148,7 +148,8 @@ final class Hosts {
     /** Returns the hosts whose process has ended. */
     List<String> ended() {
         return names.stream()
-                .filter(host -> processes.containsKey(host) && !processes.get(host).isAlive())
+                .filter(host ->
+                        processes.containsKey(host) && !processes.get(host).isAlive())
                 .toList();
     }
 
@@ -175,7 +176,8 @@ final class Hosts {
         List<String> rules = new ArrayList<>();
         for (String sender : from) {
             for (String receiver : to) {
-                rules.add("ip saddr %s ip daddr %s %s drop".formatted(address(sender), address(receiver), loss.condition));
+                rules.add("ip saddr %s ip daddr %s %s drop"
+                        .formatted(address(sender), address(receiver), loss.condition));
             }
         }
         return rules;

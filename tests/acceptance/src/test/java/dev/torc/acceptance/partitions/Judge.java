@@ -118,8 +118,8 @@ final class Judge {
 
     private void checkOrder(List<Change> changes, List<Read> reads) {
         List<Operation> operations = new ArrayList<>();
-        changes.forEach(change ->
-                operations.add(new Operation(Kind.WRITE, change.value(), change.sentNs(), change.endNs(), change.by())));
+        changes.forEach(change -> operations.add(
+                new Operation(Kind.WRITE, change.value(), change.sentNs(), change.endNs(), change.by())));
         reads.stream()
                 .filter(read -> read.way() == Way.PRIMARY)
                 .forEach(read ->

@@ -42,6 +42,9 @@ final class RegionRun {
     /** Pause between two steps, which keeps the load small. */
     private static final long STEP_MS = 5;
 
+    /** More than a server remembers, however small its backlog is set. */
+    private static final int OVERFLOW_BYTES = 32 << 20;
+
     private final Random random;
     private final SplitRegions regions;
     private final Hosts hosts;
@@ -75,10 +78,14 @@ final class RegionRun {
             stepFor(1_000);
             calmDown();
             rule.valuesMayGo(); // events may come twice
+            long gaps = regions.gaps();
             play(fault);
             hosts.heal();
             tell("the network is whole");
             long returnNs = calmDown();
+            if (fault == Fault.LONGER_THAN_THE_BACKLOG || fault == Fault.LONGER_THAN_BOTH_BACKLOGS) {
+                assertThat(regions.gaps()).as("gaps that relays have found").isGreaterThan(gaps);
+            }
             figures.returned(fault, returnNs);
             tell("both regions vouch after " + Time.seconds(returnNs));
         }
@@ -131,7 +138,7 @@ final class RegionRun {
         stepFor(2_000);
         String value = "x".repeat(2_000);
         for (String region : away) {
-            for (int i = 0; i < 10 * SplitRegions.BACKLOG_BYTES / value.length() / 100; i++) {
+            for (int i = 0; i < OVERFLOW_BYTES / value.length() / 100; i++) {
                 expect(region, Collections.nCopies(100, List.of("SET", "filler" + i, value)));
             }
         }

@@ -87,7 +87,9 @@ final class Sandbox {
     static void enter(Path home, Callable<String> run) {
         int status = 1;
         try {
-            assertThat(ProcessHandle.current().pid()).as("the sandbox's process").isOne();
+            assertThat(ProcessHandle.current().pid())
+                    .as("the sandbox's process")
+                    .isOne();
             assertThat(Files.readAllLines(Path.of("/proc/net/route")))
                     .as("routes, below their heading")
                     .hasSizeLessThan(2);

@@ -117,10 +117,13 @@ final class SplitCluster {
         return topology.members(topology.shards().get(shard));
     }
 
-    /** Returns the hosts of a shard, the primary first. The next is the replica in the proxy's zone, if there is one. */
+    /**
+     * Returns the hosts of a shard, the primary first. The next is the replica in the proxy's zone, if there is one.
+     */
     List<String> members(int shard) {
         List<Node> nodes = new ArrayList<>(nodes(shard));
-        nodes.subList(1, nodes.size()).sort(Comparator.comparing(node -> !node.zone().equals(PROXY_ZONE)));
+        nodes.subList(1, nodes.size())
+                .sort(Comparator.comparing(node -> !node.zone().equals(PROXY_ZONE)));
         return nodes.stream().map(node -> hosts.at(node.host())).toList();
     }
 

@@ -17,10 +17,24 @@ import java.util.concurrent.locks.LockSupport;
 final class SplitRegions implements Regions {
     static final Path BROKER_JARS = Project.ROOT.resolve("tests/kafka/target/broker");
     static final String KAFKA = "kafka";
-    static final int BACKLOG_BYTES = 1 << 20;
 
     private static final List<String> NAMES = List.of("eu", "us");
     private static final int TIMEOUT_MS = 60_000;
+
+    private static final String SETTINGS = """
+            port %d
+            bind 0.0.0.0
+            protected-mode no
+            admin-port 0
+            save ""
+            event-loops 1
+            maxmemory 100mb
+            repl-backlog-size 1mb
+            regions "eu=1 us=2"
+            region %s
+            region-replicate r*
+            region-homes "%s"
+            """;
 
     final Hosts hosts;
     private final Map<String, Observer> servers = new HashMap<>();
@@ -28,13 +42,9 @@ final class SplitRegions implements Regions {
     SplitRegions(Path home) throws IOException, InterruptedException {
         hosts = new Hosts(home, KAFKA, List.of("eu", "us", relay("eu"), relay("us")));
         for (String region : NAMES) {
-            hosts.start(
-                    region,
-                    List.of(("server|--port|%d|--bind|0.0.0.0|--protected-mode|no|--admin-port|0|--save||--event-loops|1"
-                                    + "|--maxmemory|100mb|--repl-backlog-size|%d|--regions|eu=1 us=2|--region|%s"
-                                    + "|--region-replicate|r*|--region-homes|%s")
-                            .formatted(Hosts.PORT, BACKLOG_BYTES, region, HOMES)
-                            .split("\\|")));
+            Path file =
+                    Files.writeString(home.resolve(region + ".conf"), SETTINGS.formatted(Hosts.PORT, region, HOMES));
+            hosts.start(region, List.of("server", file.toString()));
             servers.put(region, new Observer(hosts, region, TIMEOUT_MS, List.of()));
         }
         LocalBroker.start(
@@ -46,7 +56,9 @@ final class SplitRegions implements Regions {
                 "advertised.listeners=BROKER://" + hosts.endpoint(KAFKA));
         Path properties = Files.writeString(home.resolve("kafka.properties"), "metadata.max.age.ms=1000\n");
         for (String region : NAMES) {
-            Time.await(region + " serves", () -> Observer.isDone(servers.get(region).call("DBSIZE")));
+            Time.await(
+                    region + " serves",
+                    () -> Observer.isDone(servers.get(region).call("DBSIZE")));
             hosts.start(
                     relay(region),
                     List.of(
@@ -61,6 +73,17 @@ final class SplitRegions implements Regions {
 
     static String relay(String region) {
         return region + "-relay";
+    }
+
+    /** Returns how often a relay has found that its server no longer knows what has changed. */
+    long gaps() throws IOException {
+        long gaps = 0;
+        for (String region : NAMES) {
+            gaps += Files.readAllLines(hosts.log(relay(region))).stream()
+                    .filter(line -> line.contains("Other regions forget"))
+                    .count();
+        }
+        return gaps;
     }
 
     /** Whether each region says that it has all that the other did before a time. */
