@@ -4,7 +4,6 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.client.error.UnavailableException;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,9 +61,8 @@ class WaitingTest {
             try (Socket attempt = silent.accept()) {
                 attempt.setSoTimeout(30_000);
 
-                assertThatCode(attempt.getInputStream()::readAllBytes)
-                        .as("the client closes the connection")
-                        .doesNotThrowAnyException();
+                assertThatThrownBy(attempt.getInputStream()::readAllBytes, "the client resets the connection")
+                        .isInstanceOf(SocketException.class);
             }
         }
     }
