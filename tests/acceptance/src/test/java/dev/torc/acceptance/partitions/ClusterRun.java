@@ -111,7 +111,7 @@ final class ClusterRun {
         long healedNs = Time.nowNs();
         Time.tell("the network is whole");
         if (!awaitService(history, RETURN, "after the faults")) {
-            Time.await(
+            cluster.hosts.await(
                     "service returns",
                     () -> Progress.unserved(history, healedNs).isEmpty());
         }

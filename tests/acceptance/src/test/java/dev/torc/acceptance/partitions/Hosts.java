@@ -12,6 +12,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /**
  * Hosts on one bridge, inside a {@link Sandbox}. Each is a network namespace; this JVM's own is the first.
@@ -145,12 +147,23 @@ final class Hosts {
         return home.resolve(host + ".log");
     }
 
-    /** Returns the hosts whose process has ended. */
-    List<String> ended() {
-        return names.stream()
-                .filter(host ->
-                        processes.containsKey(host) && !processes.get(host).isAlive())
-                .toList();
+    /** Waits for a condition without which the run cannot go on. No fault ends a process, so that fails at once. */
+    void await(Supplier<String> what, Callable<Boolean> condition) throws InterruptedException {
+        boolean isMet = Time.within(Time.PATIENCE, () -> {
+            processes.forEach((host, process) -> {
+                if (!process.isAlive()) {
+                    throw new AssertionError("the process of " + host + " has ended, see " + log(host));
+                }
+            });
+            return condition.call();
+        });
+        if (!isMet) {
+            throw new AssertionError("waited in vain until " + what.get());
+        }
+    }
+
+    void await(String what, Callable<Boolean> condition) throws InterruptedException {
+        await(() -> what, condition);
     }
 
     // ---- cuts

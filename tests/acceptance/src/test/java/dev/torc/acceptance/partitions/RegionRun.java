@@ -175,7 +175,7 @@ final class RegionRun {
     private long calmDown() throws InterruptedException {
         long startNs = Time.nowNs();
         long calmMs = regions.nowMs();
-        Time.await("both regions vouch", () -> regions.vouchFor(calmMs));
+        hosts.await("both regions vouch", () -> regions.vouchFor(calmMs));
         long waitedNs = Time.nowNs() - startNs;
         for (String region : regions.names()) {
             List<RespReply> values = regions.callPrimaries(

@@ -70,7 +70,7 @@ final class SplitCluster {
                 Hosts.PORT,
                 managers,
                 PROXY_ZONE);
-        Time.await("the proxy serves", () -> Observer.isDone(Observer.expect(hosts, PROXY, "DBSIZE")));
+        hosts.await("the proxy serves", () -> Observer.isDone(Observer.expect(hosts, PROXY, "DBSIZE")));
     }
 
     private static List<String> numbered(String name, int count) {
@@ -90,13 +90,10 @@ final class SplitCluster {
     void awaitWhole(Predicate<ClusterReport> also) throws IOException, InterruptedException {
         AtomicReference<ClusterReport> last = new AtomicReference<>();
         try (ClusterObserver observer = observe()) {
-            boolean isWhole = Time.within(Time.PATIENCE, () -> {
+            hosts.await(() -> "the cluster is whole: " + last, () -> {
                 last.set(observer.look());
                 return last.get().isComplete() && last.get().spares().isEmpty() && also.test(last.get());
             });
-            if (!isWhole) {
-                throw new AssertionError("the cluster is not whole; ended: " + hosts.ended() + "; " + last);
-            }
         }
         topology = last.get().topology();
     }

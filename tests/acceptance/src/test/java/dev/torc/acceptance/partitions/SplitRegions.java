@@ -56,7 +56,7 @@ final class SplitRegions implements Regions {
                 "advertised.listeners=BROKER://" + hosts.endpoint(KAFKA));
         Path properties = Files.writeString(home.resolve("kafka.properties"), "metadata.max.age.ms=1000\n");
         for (String region : NAMES) {
-            Time.await(
+            hosts.await(
                     region + " serves",
                     () -> Observer.isDone(servers.get(region).call("DBSIZE")));
             hosts.start(

@@ -57,11 +57,4 @@ final class Time {
         }
         return false;
     }
-
-    /** Waits for a condition without which the run cannot go on. */
-    static void await(String what, Callable<Boolean> condition) throws InterruptedException {
-        if (!within(PATIENCE, condition)) {
-            throw new AssertionError("waited in vain until " + what);
-        }
-    }
 }
