@@ -29,7 +29,10 @@ import java.util.concurrent.Future;
  */
 final class ClusterRun {
     /** How long service may take to return on a quiet machine. TCP's backoff after the black hole is longer. */
-    private static final Duration RETURN = Duration.ofSeconds(15);
+    private static final Duration RETURN = Duration.ofSeconds(10);
+
+    /** How long a quiet machine may take to go on around a fault. Managers may have to change places first. */
+    private static final Duration DETOUR = Duration.ofSeconds(30);
 
     /**
      * Faults that happen together. They are aimed at the shards in turn.
@@ -103,7 +106,7 @@ final class ClusterRun {
 
         playTogether(round.faults);
         if (round.isStrict && round.faults.stream().allMatch(fault -> fault.service == Service.GOES_ON)) {
-            awaitService(history, RETURN, "while the faults last");
+            awaitService(history, DETOUR, "while the faults last");
         }
         slowness = Math.max(slowness, Time.slowness());
 

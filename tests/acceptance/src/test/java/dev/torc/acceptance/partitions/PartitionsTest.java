@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The promises hold while a real network splits. The suite plays the same few faults each time.
- * {@code -Dtorc.partitions=60} plays each fault alone and then as many random rounds, and writes
+ * {@code -Dtorc.partitions=30} plays each fault alone and then as many random rounds, and writes
  * docs/reliability/REPORT.md. {@code -Dtorc.seed=N} chooses other hosts, times and faults.
  */
 class PartitionsTest {
@@ -37,7 +37,7 @@ class PartitionsTest {
             - a primary acknowledges a write after its successor has;
             - two clients hold a lock at the same time, unless a failover was allowed to lose one of their writes;
             - with `min-replicas-to-ack 1`, a write is lost, or the primaries' replies are not linearizable;
-            - a kind of client is not served 15 seconds after the network has healed.
+            - a kind of client is not served 10 seconds after the network has healed.
 
             """;
 
