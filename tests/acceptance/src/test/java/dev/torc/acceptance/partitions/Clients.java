@@ -327,7 +327,8 @@ final class Clients {
         for (int shard = 0; shard < SHARDS; shard++) {
             String key = witnesses(shard);
             List<String> members = cluster.members(shard);
-            cluster.hosts.await("a primary answers", () -> members.stream().anyMatch(node -> addMembers(node, key, ids)));
+            cluster.hosts.await(
+                    "a primary answers", () -> members.stream().anyMatch(node -> addMembers(node, key, ids)));
         }
         return ids;
     }
