@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.client.error.UnknownOutcomeException;
+import dev.torc.peers.FreePort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,7 @@ class PartitionTest {
         /** The error with which this node answers reads, or null. */
         volatile String refusal;
 
-        /** How many of the first deletes this node refuses for lack of replicas. */
+        /** How many of the first deletes this node refuses too. */
         volatile int refusedDeletes;
 
         Member(String name) throws IOException {
@@ -66,7 +67,7 @@ class PartitionTest {
                 return slots();
             }
             if (command.startsWith("DEL")) {
-                return deletes.incrementAndGet() <= refusedDeletes ? "-NOREPLICAS not yet\r\n" : ":1\r\n";
+                return deletes.incrementAndGet() <= refusedDeletes ? error : ":1\r\n";
             }
             return "+cluster_enabled:1\r\n";
         }
@@ -158,15 +159,28 @@ class PartitionTest {
         }
     }
 
-    /** With {@code min-replicas-to-ack}, a new primary refuses writes until its replicas have found it. */
-    @Test
-    void aWriteWaitsForTheReplicasOfANewPrimary() {
-        primary.refusedDeletes = 2;
+    /** A new primary may lack its replicas for a moment, and nodes may name each other as the primary. */
+    @ParameterizedTest
+    @ValueSource(strings = {"NOREPLICAS not yet", "MOVED 1 127.0.0.1:PRIMARY"})
+    void aWriteWaitsUntilAFailoverIsOver(String refusal) {
+        primary.refusal = refusal.replace("PRIMARY", Integer.toString(primary.node.port()));
+        primary.refusedDeletes = 10;
         try (Torc torc = client(ofSeconds(60)).connect()) {
             torc.cache("c", String.class).build().invalidate("k");
         }
 
-        assertThat(primary.deletes).hasValue(3);
+        assertThat(primary.deletes).hasValue(11);
+    }
+
+    @Test
+    void aWriteDoesNotStayWithALostNodeToWhichItWasRedirected() {
+        primary.refusal = "MOVED 1 127.0.0.1:" + FreePort.find();
+        primary.refusedDeletes = 1;
+        try (Torc torc = client(ofSeconds(60)).connect()) {
+            torc.cache("c", String.class).build().invalidate("k");
+        }
+
+        assertThat(primary.deletes).hasValue(2);
     }
 
     @Test

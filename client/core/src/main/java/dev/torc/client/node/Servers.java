@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends requests to the owners of their keys, and waits for the replies. It never waits longer than the time-out.
  *
- * <p>A request is repeated if a server has certainly not run it: always after MOVED, and for patient requests also
- * while a shard has no reachable primary. A read that a {@link Replica} does not answer goes to another server. So a
- * replica gets only half of the time that is left.
+ * <p>A request is repeated if a server has certainly not run it: after MOVED, and for patient requests also while a
+ * shard has no reachable primary. A read that a {@link Replica} does not answer goes to another server. So a replica
+ * gets only half of the time that is left.
  */
 public final class Servers implements AutoCloseable {
     private static final Set<String> NOT_NOW =
@@ -36,6 +36,9 @@ public final class Servers implements AutoCloseable {
 
     /** Number of attempts of a read that may go to replicas. Later ones go to the primary. */
     private static final int REPLICA_ROUNDS = 3;
+
+    /** Number of attempts that may be redirected at once. Later a redirect counts as a refusal: the nodes disagree. */
+    private static final int QUICK_ROUNDS = 5;
 
     private final Regions regions;
     private final long timeoutNanos;
@@ -155,8 +158,9 @@ public final class Servers implements AutoCloseable {
         return List.copyOf(topology().primaries());
     }
 
-    /** @param to node for each request; null for the primary of its key */
-    private List<Result> callAll(List<Request> requests, @Nullable Node[] to) {
+    /** @param asked node for each request; null for the primary of its key */
+    private List<Result> callAll(List<Request> requests, @Nullable Node[] asked) {
+        @Nullable Node[] to = asked.clone();
         long deadline = System.nanoTime() + timeoutNanos;
         int count = requests.size();
         Result[] results = new Result[count];
@@ -172,14 +176,15 @@ public final class Servers implements AutoCloseable {
                 Attempt attempt = attempts[k];
                 Result result = attempt.sent.await(attempt.deadline);
                 Node moved = movedTo(discovery, result, attempt.target.node());
-                boolean refused = moved == null && isRefused(discovery, result.failure());
+                boolean refused = moved == null ? isRefused(discovery, result.failure()) : round >= QUICK_ROUNDS;
                 boolean elsewhere = avoidsReplica(attempt.target, result.failure(), moved != null || refused);
-                if (moved != null && round < 5) {
+                if (moved != null && !refused) {
                     to[i] = moved;
                     open[again++] = i;
                 } else if (elsewhere) {
                     open[again++] = i;
                 } else if (refused && !closed && requests.get(i).isPatient() && deadline - System.nanoTime() > 0) {
+                    to[i] = moved == null ? asked[i] : moved; // the node of an earlier redirect may be lost
                     pause = true;
                     open[again++] = i;
                 }

@@ -152,7 +152,6 @@ final class Clients {
                     Thread.sleep(random.nextLong(PAUSE_MS_MAX));
                 }
             } catch (InterruptedException | RuntimeException e) {
-                Time.tell("a client has failed: " + e);
                 failures.add(e);
             } finally {
                 end.run();
@@ -310,15 +309,19 @@ final class Clients {
 
     // ---- what came of it
 
-    /** Stops the clients, and throws if one has failed in a way that no fault explains. */
+    /** Throws if a client has failed in a way that no fault explains. */
+    void check() {
+        if (!failures.isEmpty()) {
+            throw new AssertionError("a client has failed", failures.peek());
+        }
+    }
+
     void stop() throws InterruptedException {
         stopped = true;
         for (Thread thread : threads) {
             thread.join();
         }
-        if (!failures.isEmpty()) {
-            throw new AssertionError("a client has failed", failures.peek());
-        }
+        check();
     }
 
     /** Returns the witnesses that the primaries have. The cluster must be whole. */

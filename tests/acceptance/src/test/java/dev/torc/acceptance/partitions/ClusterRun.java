@@ -100,31 +100,28 @@ final class ClusterRun {
         Time.tell("round %d: %s, min-replicas-to-ack %d, shards %s and %s"
                 .formatted(number, round.faults, round.isStrict ? 1 : 0, cluster.members(0), cluster.members(1)));
         Clients clients = new Clients(cluster, caches, number, new Random(random.nextLong()));
-        History history = clients.history;
-        awaitService(history, Time.PATIENCE, "before the faults");
+        awaitService(clients, Time.PATIENCE, "before the faults");
         double slowness = Time.slowness();
 
         playTogether(round.faults);
         if (round.isStrict && round.faults.stream().allMatch(fault -> fault.service == Service.GOES_ON)) {
-            awaitService(history, DETOUR, "while the faults last");
+            awaitService(clients, DETOUR, "while the faults last");
         }
         slowness = Math.max(slowness, Time.slowness());
 
         cluster.hosts.heal();
         long healedNs = Time.nowNs();
         Time.tell("the network is whole");
-        if (!awaitService(history, RETURN, "after the faults")) {
-            cluster.hosts.await(
-                    "service returns",
-                    () -> Progress.unserved(history, healedNs).isEmpty());
+        if (!awaitService(clients, RETURN, "after the faults")) {
+            cluster.hosts.await("service returns", () -> isServed(clients, healedNs));
         }
-        long returnNs = Progress.untilWritesReturnedNs(history, healedNs);
+        long returnNs = Progress.untilWritesReturnedNs(clients.history, healedNs);
         round.faults.forEach(fault -> figures.returned(fault, returnNs));
         Time.tell("writes returned after " + Time.seconds(returnNs));
 
         cluster.awaitWhole(_ -> true);
         clients.stop();
-        new Judge(history, round.isStrict, clients.survivors(), figures)
+        new Judge(clients.history, round.isStrict, clients.survivors(), figures)
                 .verdict(Math.max(slowness, Time.slowness()))
                 .forEach(this::fail);
     }
@@ -148,14 +145,19 @@ final class ClusterRun {
     }
 
     /** Returns whether all kinds of clients succeed from now on. If not, a promise is broken. */
-    private boolean awaitService(History history, Duration limit, String when) throws InterruptedException {
+    private boolean awaitService(Clients clients, Duration limit, String when) throws InterruptedException {
         long sinceNs = Time.nowNs();
-        if (Time.within(limit, () -> Progress.unserved(history, sinceNs).isEmpty())) {
+        if (Time.within(limit, () -> isServed(clients, sinceNs))) {
             return true;
         }
         fail("for %s %s there were no %s"
-                .formatted(Time.seconds(Time.nowNs() - sinceNs), when, Progress.unserved(history, sinceNs)));
+                .formatted(Time.seconds(Time.nowNs() - sinceNs), when, Progress.unserved(clients.history, sinceNs)));
         return false;
+    }
+
+    private static boolean isServed(Clients clients, long sinceNs) {
+        clients.check();
+        return Progress.unserved(clients.history, sinceNs).isEmpty();
     }
 
     private void fail(String promise) {
