@@ -20,6 +20,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
+import dev.torc.store.TagHistory;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.math.BigDecimal;
@@ -87,6 +88,16 @@ final class ReplicatedValues {
         return NativeText.latin1(extension.read(own).unique(0).toArray());
     }
 
+    boolean hasTags(long record) {
+        return extension.read(Record.extension(record, Record.layout(record))).tagCount() > 0;
+    }
+
+    /** Returns the number that a state's value got with its tags, or {@link Long#MAX_VALUE} if it has none. */
+    long tagged(KeyState state) {
+        long told = state.extension().isEmpty() ? 0 : extension(state.extension());
+        return extension.read(told).tagCount() == 0 ? Long.MAX_VALUE : TagHistory.numberOf(told);
+    }
+
     /** Returns whether another region's value has tags whose invalidation this server may not know of. */
     boolean mayBeInvalidated(KeyState state, long nowMs) {
         long told = state.extension().isEmpty() ? 0 : extension(state.extension());
@@ -140,9 +151,15 @@ final class ReplicatedValues {
                 DB, key, Record.STRING, 0, value, text.length(), expireAtMs, extension(entryExtension), nowMs);
     }
 
+    /** Returns the address of an extension, without another region's number for memcached's "cas". */
     private long extension(String bytes) {
         long address = extensions.of(bytes);
-        return Extension.isWellFormed(address, bytes.length()) ? address : 0;
+        if (!Extension.isWellFormed(address, bytes.length())) {
+            return 0;
+        }
+        return Extension.uniqueOf(address) == 0
+                ? address
+                : extension(NativeText.latin1(extension.read(address).unique(0).toArray()));
     }
 
     /**
