@@ -72,6 +72,10 @@ jobs:
             test: MovingSlotsTest,RandomFaultsTest,PlannedFailoverTest
             options: -Dtorc.moves=50 -Dtorc.faults=100 -Dtorc.planned=60 -Dtorc.seed=${{ github.run_number }}
           - module: tests/acceptance
+            test: PartitionsTest
+            options: -Dtorc.partitions=30 -Dtorc.seed=${{ github.run_number }}
+            as: sudo -E env "PATH=$PATH" # network namespaces need root
+          - module: tests/acceptance
             test: RandomSequencesTest,BlockingSequencesTest
             options: -Dtorc.differential.sequences=50000 -Dtorc.seed=${{ github.run_number }}
           - module: tests/acceptance
@@ -102,5 +106,5 @@ jobs:
           micromamba create -y -q -p "$RUNNER_TEMP/postgresql" -c conda-forge postgresql=${{ matrix.postgresql }}
           echo "$RUNNER_TEMP/postgresql/bin" >> "$GITHUB_PATH"
       - run: >
-          ./torc test -pl ${{ matrix.module }} -am -Dtest='${{ matrix.test }}' -Dsurefire.failIfNoSpecifiedTests=false
-          ${{ matrix.options }}
+          ${{ matrix.as }} ./torc test -pl ${{ matrix.module }} -am -Dtest='${{ matrix.test }}'
+          -Dsurefire.failIfNoSpecifiedTests=false ${{ matrix.options }}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
+import dev.torc.commands.call.client.Client;
 import org.junit.jupiter.api.Test;
 
 class MessageRelayTest {
@@ -11,9 +12,13 @@ class MessageRelayTest {
     void anotherServerGetsMessagesWhenSubscribersHaveTakenAllMemory() {
         try (CommandFixture commands = new CommandFixture()) {
             PubSub pubSub = PubSub.of(commands.server());
-            for (byte[] name = new byte[1 << 20]; name.length > 0; ) {
-                if (!pubSub.subscribe(commands.newClient(), Kind.CHANNEL, name)) {
-                    name = new byte[name.length / 2];
+            Client greedy = commands.newClient();
+            int number = 0;
+            for (int length = 1 << 20; length > 0; ) {
+                byte[] name = new byte[length];
+                name[0] = (byte) number++;
+                if (!pubSub.subscribe(greedy, Kind.CHANNEL, name)) {
+                    length /= 2;
                 }
             }
 
