@@ -8,6 +8,7 @@ import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.store.Extension;
 import dev.torc.store.Record;
 import dev.torc.store.TagHistory;
+import dev.torc.store.types.ValueType;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +38,17 @@ final class EventCheck {
     }
 
     private static boolean isPossible(KeyState state) {
-        return state.type() <= Record.STREAM
+        return isPossibleType(state.type())
                 && state.base() >= 0
                 && state.expiry().stamp() >= 0
                 && state.expiry().atMs() >= Expiry.NEVER
                 && arePossible(state.parts())
                 && state.elements().values().stream().allMatch(EventCheck::isPossible);
+    }
+
+    /** A state has the type of a plain hash even if its fields expire. */
+    private static boolean isPossibleType(int type) {
+        return type == KeyState.DELETED || ValueType.exists(type) && type != Record.EXPIRING_HASH;
     }
 
     private static boolean isPossible(Element element) {
