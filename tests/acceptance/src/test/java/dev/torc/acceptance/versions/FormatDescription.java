@@ -133,7 +133,7 @@ final class FormatDescription {
         classes("topology.Lease", "topology.Lease$State", "topology.Request", "topology.Request$Kind");
         classes("topology.SharedSettings", "topology.FailedNodes", "topology.NodeFormats", "topology.Pulse");
 
-        section("regions", FormatLevel.STREAMS);
+        section("regions", 4); // the last level that has changed them
         classes("relay.Event");
         constants("commands.feature.region.state.StateFormat", "(?!.*_MAX$).*");
 
