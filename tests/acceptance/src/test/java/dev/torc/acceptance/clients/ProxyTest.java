@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.peers.RespConnection;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
@@ -14,6 +15,7 @@ import dev.torc.proxy.topology.NodeLogin;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.api.sync.RedisCommands;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -130,6 +133,7 @@ class ProxyTest {
             int swaps = 6;
             List<RedisFuture<Long>> counted = new ArrayList<>();
             for (int i = 0; i < swaps; i++) {
+                awaitKnownOwners(connection.sync(), i);
                 for (int n = 0; n < 200; n++) {
                     counted.add(connection.async().append("appended" + n % 20 + "-" + i, "x"));
                 }
@@ -147,5 +151,30 @@ class ProxyTest {
             nodes.primaries(0, 1);
             lettuce.shutdown(0, 1, TimeUnit.SECONDS);
         }
+    }
+
+    /**
+     * Waits until the proxy sends a round's keys straight to their owner. With an old table it would send them to the
+     * next owner, which may refuse one write and take the following one. The proxy must then report the first.
+     */
+    private static void awaitKnownOwners(RedisCommands<String, String> client, int round) {
+        Awaitility.await().pollInSameThread().atMost(60, TimeUnit.SECONDS).until(() -> {
+            List<String> before = errorCounts();
+            for (int n = 0; n < 20; n++) {
+                client.get("appended" + n + "-" + round);
+            }
+            return errorCounts().equals(before);
+        });
+    }
+
+    /** Returns the two primaries' counts of their errors, which include redirects. */
+    private static List<String> errorCounts() throws IOException {
+        List<String> counts = new ArrayList<>();
+        for (int server = 0; server < 2; server++) {
+            try (RespConnection node = new RespConnection("127.0.0.1", nodes.port(server))) {
+                counts.add(node.expect("INFO", "errorstats").text());
+            }
+        }
+        return counts;
     }
 }
