@@ -338,8 +338,8 @@ public final class ClusterRole {
         }
         reads.look();
         PrimaryLink current = role.link();
-        if (current != null && reads.isOutdated() && primarySilentNs() >= SILENCE_NS) {
-            current.giveUp();
+        if (current != null && reads.isOutdated()) {
+            current.giveUpIfSilentFor(SILENCE_NS);
         }
         noteWritesOver();
     }

@@ -2,6 +2,7 @@ package dev.torc.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.links.Connector;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.server.RunningServer;
@@ -9,14 +10,19 @@ import dev.torc.server.ServerReplication;
 import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
 import dev.torc.store.Keyspace;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,12 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** The roles of these servers are decided by a cluster. */
 class ClusterRoleTest {
     private static final class InCluster implements TorcServer.Surroundings {
+        private @Nullable Connector connector;
         private @Nullable ReplicationNode node;
         private @Nullable ClusterRole role;
 
         @Override
         public ServerReplication replication(TorcServer server) {
-            node = new ReplicationNode(server, new SocketConnector(server));
+            node = new ReplicationNode(server, connector != null ? connector : new SocketConnector(server));
             role = node.joinCluster();
             return node;
         }
@@ -80,6 +87,43 @@ class ClusterRoleTest {
 
             FollowTest.awaitTrue(role::isLinked);
             assertThat(keyspace.mayDelete()).isFalse();
+        }
+    }
+
+    /** The value needs longer than a replica that answers no reads waits for a silent primary. */
+    @Test
+    void aValueThatArrivesSlowlyIsNoSilence() throws IOException {
+        InCluster cluster = new InCluster();
+        cluster.connector = SlowSocket::new;
+        try (Node primary = new Node(directory, "primary");
+                Node replica = new Node(directory, "replica", cluster)) {
+            ClusterRole role = Objects.requireNonNull(cluster.role);
+            role.follow("127.0.0.1", primary.port, 0);
+            FollowTest.awaitTrue(role::isLinked);
+
+            primary.ask("set large " + "x".repeat(30_000));
+
+            Awaitility.await()
+                    .atMost(25, TimeUnit.SECONDS)
+                    .until(() -> replica.server().state().keyspace().size() == 1);
+        }
+    }
+
+    /** Reads at most 10 KB a second. */
+    private static final class SlowSocket extends Socket {
+        SlowSocket(String host, int port) throws IOException {
+            super(host, port);
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+                    return in.read(bytes, offset, Math.min(length, 1_000));
+                }
+            };
         }
     }
 

@@ -93,6 +93,11 @@ public final class PrimaryLink {
     private volatile boolean isReading;
 
     private volatile boolean hasGivenUp;
+
+    /** The received bytes that {@link #giveUpIfSilentFor} saw last, and since when. */
+    private long seenBytes = -1;
+
+    private long seenBytesNs;
     private volatile @Nullable Socket socket;
     private volatile @Nullable Inbox inbox;
 
@@ -178,10 +183,18 @@ public final class PrimaryLink {
         Joining.await(thread);
     }
 
-    /** Ends the connection of a link that follows a silent primary. The link then dials again. */
-    public void giveUp() {
+    /**
+     * Ends the connection if no byte has come since a call at least so long ago. The link then dials again. Bytes
+     * count, not messages, because a large value may take longer. One thread calls this regularly.
+     */
+    public void giveUpIfSilentFor(long ns) {
+        long bytes = receivedBytes();
+        if (bytes != seenBytes || !isReading) {
+            seenBytes = bytes;
+            seenBytesNs = server.nanoTime();
+        }
         Socket open = socket;
-        if (state == State.FOLLOWING && isReading && open != null) {
+        if (state == State.FOLLOWING && open != null && server.nanoTime() - seenBytesNs >= ns) {
             hasGivenUp = true;
             Connector.close(open);
         }
