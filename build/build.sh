@@ -179,66 +179,6 @@ train_aside() {
     [ -n "${TORC_NO_BUILD-}" ] || trained || [ ! -w "$runtime" ] || (nice -n 19 "$home/torc" train >/dev/null 2>&1 </dev/null &)
 }
 
-# ---- tests -----------------------------------------------------------------------------------------------------------
-
-# Names the tests that this run skipped because something is missing on the machine, one reason a line.
-skipped() {
-    find "$home"/*/target/surefire-reports "$home"/*/*/target/surefire-reports -name 'TEST-*.xml' -newer "$work/tested" -exec cat {} + \
-        2>/dev/null | awk '
-        BEGIN { RS = "<" }
-        /^testcase / { match($0, / classname="[^"]*"/); class = substr($0, RSTART + 12, RLENGTH - 13); sub(/.*\./, "", class) }
-        # The first line of the stack trace has the reason. A class that is skipped as a whole has no other message.
-        isSkipped && sub(/^!\[CDATA\[[^ ]*: (Assumption failed: )?/, "") {
-            reason = substr($0, 1, index($0 "\n", "\n") - 1)
-            if (!seen[reason, class]++) classes[reason] = classes[reason] " " class
-        }
-        { isSkipped = /^skipped .*type="/ }
-        END { for (reason in classes) print "torc: skipped, since " reason ":" classes[reason] }' | sort >&2
-}
-
-# Runs the tests, and the static analysis with the processor time that they leave. A failure of one ends the other.
-run_tests() {
-    mkdir -p "$work"
-    find_maven
-    . "$home/build/programs.sh"
-    # The JVM's second compiler would take a core from the tests.
-    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}"
-    : >"$work/tested"
-    cd "$home" || exit
-    # Without mdep.skip, both runs would copy Kafka's jars into one folder.
-    nice -n 19 "$maven" -B -ntp -T1C -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile "$@" \
-        >"$work/analysis.log" 2>&1 </dev/null &
-    analysis=$!
-    trap 'kill "$analysis" 2>/dev/null' EXIT
-    need_training
-    export TORC_NO_BUILD=1                 # tests that use the launcher must not start a build inside this one
-    "$maven" -B -ntp -T3 verify "$@" <&0 & # three modules at a time, as many tests mostly wait
-    tests=$!
-    trap 'kill "$tests" 2>/dev/null; exit 130' INT TERM HUP
-    while kill -0 "$tests" 2>/dev/null && kill -0 "$analysis" 2>/dev/null; do
-        sleep 1
-    done
-    if kill -0 "$analysis" 2>/dev/null; then
-        wait "$tests" || {
-            status=$?
-            skipped
-            return "$status"
-        }
-        say "the tests have passed; waiting for Spotless, Error Prone and NullAway"
-    fi
-    trap - EXIT
-    if ! wait "$analysis"; then
-        kill "$tests" 2>/dev/null
-        wait "$tests"
-        grep -E -A 2 '^\[(ERROR|WARNING)\]' "$work/analysis.log" | sed '/-> \[Help 1\]/q' | head -n 100 >&2
-        die 70 "Spotless, Error Prone or NullAway has failed; all of its output is in $work/analysis.log"
-    fi
-    wait "$tests"
-    status=$?
-    skipped
-    return "$status"
-}
-
 # ---- the commands ----------------------------------------------------------------------------------------------------
 
 # Runs a command that only the sources have, and ends with it; comes back from all others.
@@ -246,7 +186,7 @@ build_command() {
     case ${1-} in
         test)
             shift
-            need_build
+            . "$home/build/test.sh"
             run_tests "$@"
             exit
             ;;

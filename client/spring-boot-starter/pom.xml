@@ -19,5 +19,6 @@
     <dependency><groupId>dev.torc</groupId><artifactId>torc-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-app</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -8,6 +8,7 @@
     <dependency><groupId>dev.torc</groupId><artifactId>torc-commands</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jcstress</groupId><artifactId>jcstress-core</artifactId><version>${jcstress.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

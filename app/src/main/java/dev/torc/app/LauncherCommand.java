@@ -24,8 +24,8 @@ abstract sealed class LauncherCommand implements Callable<Integer> {
 
     @Command(
             name = "test",
-            description = "In Torc's sources: run the tests; arguments go to Maven.",
-            customSynopsis = "torc test [MAVEN-ARGUMENT...]")
+            description = "In Torc's sources: run the quick tests, all tests, or one by its name.",
+            customSynopsis = "torc test [--all | --large | NAME...] [MAVEN-ARGUMENT...]")
     static final class Test extends LauncherCommand {}
 
     @Command(name = "package", description = "In Torc's sources: write an archive, a Debian package or an image.")

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Sinks;
 
 /** An application on one version of Spring Boot: every kind of result is cached, has its tags, and needs no server. */
+@Tag("large")
 class ApplicationTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -14,6 +14,7 @@ import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console's page in Chromium, in front of a cluster in this process. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class ConsolePageTest {
     private static final NodeAccess ACCESS = LocalServers.ACCESS;

@@ -10,6 +10,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.ShardState;
 import dev.torc.nodes.LocalServers;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
 import dev.torc.topology.Request.Kind;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A whole cluster in this process. */
+@Large
 class TryClusterTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final Duration READY = Duration.ofSeconds(60);

@@ -10,6 +10,7 @@ import dev.torc.console.users.Trusted;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * In Chromium, the editor changes what its user has changed, and the command line quotes as redis-cli does. The
  * overview of the same server shows its sources.
  */
+@Large
 @SuppressWarnings("NullAway.Init")
 class EditorTest {
     @TempDir

@@ -9,6 +9,7 @@ import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The console behind Debian's nginx, both started as docs/console.md shows. Only ports and paths are replaced. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class ReverseProxyTest {
     private static final Path NGINX = Path.of("/usr/sbin/nginx");

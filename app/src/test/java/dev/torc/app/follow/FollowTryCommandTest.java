@@ -9,6 +9,7 @@ import dev.torc.app.Main;
 import dev.torc.follow.postgres.Database;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command as a process, with a folder of its own for temporary files. */
+@Large
 class FollowTryCommandTest {
     private static final Duration PATIENCE = Duration.ofSeconds(150);
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.server.info.Totals;
 import dev.torc.load.wire.ServerChannel;
+import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.settings.Settings;
@@ -20,6 +21,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class RehearsalTest {
     @Test
     void aLineChoosesAndSeparatesCommands() {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.client.error.UnknownOutcomeException;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client and a shard whose nodes cannot vouch for their data, or are silent. Each node's name is its value. */
+@Large
 class PartitionTest {
     private static final int READS = 50;
 

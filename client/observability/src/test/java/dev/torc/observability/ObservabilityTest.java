@@ -8,6 +8,7 @@ import dev.torc.client.Cache;
 import dev.torc.client.Torc;
 import dev.torc.client.error.ServerException;
 import dev.torc.client.error.TorcException;
+import dev.torc.peers.Large;
 import dev.torc.testing.TorcExtension;
 import io.lettuce.core.RedisClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -20,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Large
 class ObservabilityTest {
     @RegisterExtension
     static final TorcExtension TORC = new TorcExtension();

@@ -9,6 +9,7 @@ import dev.torc.client.Torc;
 import dev.torc.client.error.LoadException;
 import dev.torc.client.error.TorcException;
 import dev.torc.client.value.FieldJson;
+import dev.torc.peers.Large;
 import dev.torc.testing.TorcExtension;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -43,6 +44,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.test.util.AopTestUtils;
 
 /** An application with the starter and Spring's annotations, twice: what one process caches the other one finds. */
+@Large
 class TorcStarterTest {
     @RegisterExtension
     static final TorcExtension TORC = new TorcExtension();

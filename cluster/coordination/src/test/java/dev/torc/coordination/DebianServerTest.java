@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Coordination;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Torc also works with an ensemble of older ZooKeeper servers. The test stops the only server without ending it, so
  * requests get no answer.
  */
+@Large
 class DebianServerTest extends ZooKeeperContract {
     private static DebianServer server;
 

@@ -2,6 +2,7 @@ package dev.torc.coordination;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.SilentNetwork;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class SilentConnectionsTest {
     @Test
     void serversAndClientsReplaceConnectionsThatStaySilent(@TempDir Path folder) throws Exception {

@@ -3,6 +3,7 @@ package dev.torc.links;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.SilentNetwork;
 import dev.torc.transport.ClientSockets;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class SilentLinksTest {
     @Test
     void linksGiveUpOnASilentNetworkButNotOnASlowProcess(@TempDir Path folder) throws Exception {

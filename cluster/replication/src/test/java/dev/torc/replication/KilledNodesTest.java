@@ -3,7 +3,7 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Slow;
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Kills the primary or the replica under load. Soon after the restart both have the same data, including all data of
  * the survivor. {@code -Dtorc.kills=100} sets the number of kills.
  */
-@Slow
+@Large
 class KilledNodesTest {
     private static final int KILLS = Integer.getInteger("torc.kills", 2);
 

@@ -3,13 +3,14 @@ package dev.torc.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.follow.postgres.LocalPostgres;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
-import dev.torc.peers.Slow;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+@Large
 class ShopTest {
     @BeforeAll
     static void needPostgres() {
@@ -17,7 +18,6 @@ class ShopTest {
     }
 
     @Test
-    @Slow
     void databaseIsAskedOnceForEachProductAndCustomersSeeNoError() throws Exception {
         List<Main.Result> results = Main.run(Duration.ofSeconds(8), 60);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two regions with a real Kafka broker between them. */
+@Large
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RegionsTest {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What region us hears of eu, through a real broker whose topics have a prefix and Kafka's own limit of 1 MB. */
+@Large
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TellingTest {

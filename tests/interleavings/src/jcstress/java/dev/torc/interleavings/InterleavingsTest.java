@@ -3,6 +3,7 @@ package dev.torc.interleavings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Plays the lock-free code of our own with jcstress: it runs two threads against each other some million times, in each
  * way of compiling them. {@code -Dtorc.jcstress.mode=default} (or {@code tough}) plays for longer.
  */
+@Large
 class InterleavingsTest {
     private static final String MODE = System.getProperty("torc.jcstress.mode", "quick");
 

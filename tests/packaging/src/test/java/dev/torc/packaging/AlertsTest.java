@@ -4,6 +4,7 @@ import static dev.torc.packaging.Chart.at;
 import static dev.torc.packaging.Chart.maps;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.terminal.Json;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** Prometheus's own tool plays cases against the alerts of the docs, and against those of a release of the chart. */
+@Large
 class AlertsTest {
     private static final Path RULES = Commands.ROOT.resolve("docs/prometheus-rules.yml");
     private static final Path CASES = Commands.ROOT.resolve("tests/packaging/src/test/resources");

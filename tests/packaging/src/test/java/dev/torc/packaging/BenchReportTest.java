@@ -2,8 +2,8 @@ package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
-import dev.torc.peers.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tries {@code bench/report} with scripts that measure nothing. */
+@Large
 class BenchReportTest {
     @TempDir
     Path folder;
@@ -49,7 +50,6 @@ class BenchReportTest {
     }
 
     @Test
-    @Slow
     void theScriptsOfThePageExistAndKnowTheirOptions() throws Exception {
         List<String> commands = Commands.run(
                         Commands.ROOT.resolve("bench/report").toString(), "--all", "--list")

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
-import dev.torc.peers.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the chart's pods run, played by processes of this machine. */
+@Large
 class ChartPodsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String PASSWORD = "of-clients";
@@ -54,7 +55,6 @@ class ChartPodsTest {
     }
 
     @Test
-    @Slow
     void theyAreThatWithTlsAndUsersToo() throws Exception {
         Chart chart = render(
                 "managers.count=2", // so that managers talk to each other

@@ -9,6 +9,7 @@ import dev.torc.coordination.CoordinationSettings;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.placement.Separation;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades that change the size, in Helm's order: first the hook, then the number of pods. Pods are processes. */
+@Large
 class ChartResizeTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String PASSWORD = "of-clients";

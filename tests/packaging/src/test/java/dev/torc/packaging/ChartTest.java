@@ -6,6 +6,7 @@ import static dev.torc.packaging.Chart.maps;
 import static dev.torc.packaging.Chart.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the chart for Kubernetes renders. */
+@Large
 class ChartTest {
     private static final String ALL_PARTS =
             "backup.to=s3://backups/shop,console.enabled=true,relay.region=eu,relay.kafka=broker:9092,"

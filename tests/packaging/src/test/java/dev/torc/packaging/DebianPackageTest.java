@@ -2,7 +2,7 @@ package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Slow;
+import dev.torc.peers.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package, which dpkg installs into a root of the test's own. */
-@Slow
+@Large
 class DebianPackageTest {
     @TempDir
     Path root;

@@ -3,8 +3,8 @@ package dev.torc.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
-import dev.torc.peers.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The container image, which runs here with no file of this machine. */
-@Slow
+@Large
 class ImageTest {
     @TempDir
     static Path folder;

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real API server takes the chart, and a real scheduler places its pods on made-up machines. All namespaces enforce
  * the restricted level of pod security, so a pod that exists has passed it.
  */
+@Large
 @SuppressWarnings("NullAway.Init")
 class KubernetesTest {
     private static final String CHART = Chart.FOLDER.toString();

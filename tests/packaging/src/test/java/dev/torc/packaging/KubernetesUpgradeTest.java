@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which pods an upgrade takes, with Kubernetes' real controllers and the chart's updater as a process. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class KubernetesUpgradeTest {
     private static final String NEXT = "--set=image.tag=next";

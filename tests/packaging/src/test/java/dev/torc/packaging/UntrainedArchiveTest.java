@@ -2,6 +2,7 @@ package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class UntrainedArchiveTest {
     /** No JVM starts with this flag, and the training is the only JVM that an archive needs. */
     private static final Map<String, String> NO_TRAINING =

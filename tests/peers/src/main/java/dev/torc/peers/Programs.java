@@ -30,9 +30,13 @@ public final class Programs {
      * Skips the calling test if something that it needs is not there.
      *
      * @param lack says what is missing, and where to get it
-     * @throws IllegalStateException instead of skipping in continuous integration, which sets {@code CI=true}
+     * @throws IllegalStateException instead of skipping in continuous integration, which sets {@code CI=true}; and
+     *     in each quick run, which must pass with a JDK alone
      */
     public static void require(boolean present, String lack) {
+        if (Boolean.getBoolean("torc.quick")) {
+            throw new IllegalStateException("mark this test @Large, since it is skipped where " + lack);
+        }
         if (!present && Boolean.parseBoolean(System.getenv("CI"))) {
             throw new IllegalStateException(lack + "; with CI=true no test is skipped for that");
         }

@@ -12,6 +12,7 @@ import dev.torc.nodes.RefusedException;
 import dev.torc.objects.FolderStore;
 import dev.torc.objects.ObjectStore;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.store.SlotSet;
 import dev.torc.terminal.CommandRunner;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a backup carries beside values, and what a restore does to a target that is in use. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class BackupContentsTest {
     @TempDir

@@ -11,6 +11,7 @@ import dev.torc.objects.FolderStore;
 import dev.torc.objects.ObjectStore;
 import dev.torc.objects.S3Store;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.S3Server;
 import dev.torc.store.SlotSet;
 import dev.torc.terminal.ProgressLine;
@@ -36,6 +37,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** The servers here know no cluster: the test says who has which slots. Slots: a 15495, b 3300, c 7365, foo 12182. */
+@Large
 class BackupTest {
     private static final ProgressLine NO_PROGRESS = new ProgressLine(new PrintWriter(Writer.nullWriter()), false);
 

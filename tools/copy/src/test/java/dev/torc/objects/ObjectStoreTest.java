@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.objects.ObjectStore.Item;
+import dev.torc.peers.Large;
 import dev.torc.peers.S3Server;
 import java.io.EOFException;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Folders and buckets behave alike. */
+@Large
 class ObjectStoreTest {
     @TempDir
     Path directory;

@@ -10,6 +10,7 @@ import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.terminal.CommandRunner;
 import dev.torc.warm.WarmCommand;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers restart, fail over or exchange slots during a copy, or between two of its runs. */
+@Large
 @Timeout(180)
 class ChangingServersTest {
     private final Path directory;

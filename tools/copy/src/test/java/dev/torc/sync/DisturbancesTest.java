@@ -10,6 +10,7 @@ import dev.torc.copy.Audit;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.Node;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Slots move and keys go while a copy runs. The key {@code a} is in slot 15495, and {@code b} in slot 3300. */
+@Large
 @Timeout(180)
 class DisturbancesTest {
     private final Path directory;

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.copy.Audit;
 import dev.torc.copy.Losses;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What does not reach the target is counted and named, and all but users and scripts prevents a switch. */
+@Large
 @Timeout(180)
 class LossesTest {
     private final SyncLab lab;

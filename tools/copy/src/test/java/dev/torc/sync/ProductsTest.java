@@ -3,6 +3,7 @@ package dev.torc.sync;
 import static dev.torc.sync.SyncLab.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies between Redis 7.0, Redis 8, Valkey 9 and Torc. */
+@Large
 @Timeout(180)
 class ProductsTest {
     private final SyncLab lab;

@@ -5,6 +5,7 @@ import static dev.torc.sync.SyncLab.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A source with replicas is read at one of them. */
+@Large
 @Timeout(180)
 class ReplicaSourceTest {
     private final SyncLab lab;

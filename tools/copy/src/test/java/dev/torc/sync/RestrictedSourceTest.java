@@ -4,6 +4,7 @@ import static dev.torc.sync.SyncLab.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sources that forbid commands, demand TLS and users, or must be read slowly. */
+@Large
 @Timeout(180)
 class RestrictedSourceTest {
     private final SyncLab lab;

@@ -8,6 +8,7 @@ import dev.torc.copy.scan.Filter;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.SlotMap;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.Node;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+@Large
 class SyncCommandTest {
     private static final Filter ALL = Filter.ALL;
 

@@ -3,6 +3,7 @@ package dev.torc.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.replay.ReplayCommand;
 import dev.torc.terminal.CommandRunner;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code torc bench} and {@code torc replay} against a server that wants TLS and a client's certificate. */
+@Large
 @Timeout(120)
 class TlsLoadTest {
     private final TestCertificates certificates = TestCertificates.shared();

@@ -10,6 +10,7 @@ import dev.torc.follow.apply.Follower;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.relay.KafkaAccess;
 import dev.torc.relay.LocalBroker;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower between a real broker and a real server. */
+@Large
 class DebeziumSourceTest {
     private static final Path JARS = Path.of("../../tests/kafka/target/broker");
     private static final String RULES = """

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
 import dev.torc.follow.apply.ChangeBatch;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a commit at a real PostgreSQL invalidates, and what it leaves alone. */
+@Large
 class ChangedRowsTest {
     private static final String RULES = """
             products:

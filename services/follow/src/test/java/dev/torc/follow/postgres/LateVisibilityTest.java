@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** PostgreSQL sends a commit before its readers see it. A load in that gap must not keep the old row. */
+@Large
 class LateVisibilityTest {
     private static final String RULES = "products: {keys: 'product:{id}'}";
     private static final String PRICE = "SELECT price FROM products";

@@ -9,6 +9,7 @@ import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.Follower;
 import dev.torc.nodes.Cluster;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Signals;
 import dev.torc.store.Marks;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a follower does when it, the cache or the slot has lost something. */
+@Large
 class RecoveryTest {
     private static final String CHANGE_FIRST = "UPDATE products SET price = price + 1 WHERE id = 1";
     private static final String[] KEYS = {"product:1", "product:2", "session:1"};

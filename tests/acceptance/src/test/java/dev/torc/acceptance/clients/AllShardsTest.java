@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /** INVALIDATE in a cluster: it reaches all shards, whichever node gets it, and says which one it has not reached. */
+@Large
 @Timeout(300)
 class AllShardsTest {
     private static final ProtocolCommand TORC = () -> "TORC".getBytes(StandardCharsets.US_ASCII);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import io.lettuce.core.ReadFrom;
 import io.lettuce.core.RedisFuture;
@@ -26,6 +27,7 @@ import redis.clients.jedis.ClusterPipeline;
 import redis.clients.jedis.Response;
 
 /** Cluster clients find their way, also after nodes have changed their places. */
+@Large
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class ClusterClientsTest {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.differential.ProcessServer;
+import dev.torc.peers.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
 /** Jedis as applications use it, over each transport. */
+@Large
 @ParameterizedClass
 @ValueSource(strings = {"epoll", "netty"})
 @Timeout(300)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.differential.ProcessServer;
+import dev.torc.peers.Large;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.KeyScanCursor;
 import io.lettuce.core.LettuceFutures;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lettuce as applications use it, over each transport. */
+@Large
 @ParameterizedClass
 @ValueSource(strings = {"epoll", "netty"})
 @Timeout(300)

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.differential.ProcessServer;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,6 +33,7 @@ import redis.clients.jedis.params.SetParams;
 /**
  * What monitoring reads: redis_exporter and RedisInsight from INFO and other commands, Prometheus from the admin port.
  */
+@Large
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class MonitoringTest {

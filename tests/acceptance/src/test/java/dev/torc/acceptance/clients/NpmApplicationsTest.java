@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.differential.ProcessServer;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Applications for Redis from npm, in the versions of {@code src/test/npm}: they live on scripts and streams. Skipped
  * without npm or its registry.
  */
+@Large
 @Timeout(300)
 class NpmApplicationsTest {
     @TempDir

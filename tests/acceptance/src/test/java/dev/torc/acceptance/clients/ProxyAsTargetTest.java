@@ -10,6 +10,7 @@ import dev.torc.copy.Losses;
 import dev.torc.copy.Watch;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.proxy.ProxyServer;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A tool that copies keys through the proxy learns what the servers behind it have lost. */
+@Large
 @Timeout(300)
 class ProxyAsTargetTest {
     private static ClusterClient client(ProxyServer proxy) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ClusterClient.Request;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.proxy.ProxyServer;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A cluster may have several databases; clients of the proxy can use them. */
+@Large
 @Timeout(300)
 class ProxyDatabasesTest {
     private static final int KEYS = 20;

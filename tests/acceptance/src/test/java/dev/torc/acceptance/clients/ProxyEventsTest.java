@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.proxy.ProxyServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.redisson.api.map.event.EntryCreatedListener;
 import org.redisson.config.Config;
 
 /** Redisson's listeners work through a proxy in front of two shards. */
+@Large
 @Timeout(300)
 class ProxyEventsTest {
     @Test

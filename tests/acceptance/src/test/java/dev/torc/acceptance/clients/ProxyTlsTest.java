@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
@@ -28,6 +29,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.SslOptions;
 
 /** TLS on both sides of a proxy, and another password on each. */
+@Large
 @Timeout(300)
 class ProxyTlsTest {
     @Test

@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.proxy.ProxyServer;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Users that ACL SETUSER makes at a node may do the same at each proxy of the cluster. */
+@Large
 @Timeout(300)
 class ProxyUsersTest {
     private static ThreeNodes nodes;

@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
@@ -35,6 +36,7 @@ import redis.clients.jedis.csc.CacheConfig;
 import redis.clients.jedis.csc.CacheFactory;
 
 /** Lettuce and Jedis subscribe, and keep values in caches of their own. */
+@Large
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class PubSubClientsTest {

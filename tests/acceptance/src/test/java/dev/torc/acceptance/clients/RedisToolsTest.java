@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.differential.ProcessServer;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** redis-cli's modes and redis-benchmark. */
+@Large
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class RedisToolsTest {

@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.differential.ProcessServer;
+import dev.torc.peers.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
 /** What applications use Redisson for. Nearly each of its calls is a script. */
+@Large
 @Timeout(300)
 @SuppressWarnings({"NullAway.Init", "deprecation"}) // applications still use delayed queues
 class RedissonTest {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Debian's Redis Sentinel watches a primary with two replicas. */
+@Large
 @Timeout(300)
 class SentinelTest {
     private static final String NAME = "torc";

@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 
 /** Locks and queues beside a cache: eviction takes the cache's keys only. */
+@Large
 @Timeout(300)
 class SparedKeysTest {
     private static final int KEPT = 300;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.differential.ProcessServer;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisConnectionException;
@@ -25,6 +26,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** One server with a password and a TLS port beside the plain one. */
+@Large
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class TlsAndPasswordTest {

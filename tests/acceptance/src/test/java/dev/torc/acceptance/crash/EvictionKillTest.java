@@ -3,6 +3,7 @@ package dev.torc.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code ./torc server} that evicts while it keeps a journal, killed by SIGKILL. A key that is there after the start
  * has no older value than the last acknowledged; and what had been evicted before the load ended stays away.
  */
+@Large
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class EvictionKillTest {
     private static final int KILLS = Integer.getInteger("torc.kills", 10) / 5;

@@ -3,6 +3,7 @@ package dev.torc.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A disk that is full or fails, under load, and then no longer: writes are refused meanwhile, and what was acknowledged
  * before is on the disk as soon as they are accepted again, whatever the policy.
  */
+@Large
 @Timeout(300)
 class FailingDiskTest {
     private static final long SEED = Long.getLong("torc.seed", 1);

@@ -3,6 +3,7 @@ package dev.torc.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.persistence.DirectoryCheck;
 import dev.torc.persistence.DirectoryReport;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * is lost: what was appended since the last round of the journal's thread. {@code -Dtorc.kills=200} kills that often,
  * {@code -Dtorc.seed} replays a run's decisions, though not its timing.
  */
+@Large
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class KillTest {
     private static final int KILLS = Integer.getInteger("torc.kills", 12);

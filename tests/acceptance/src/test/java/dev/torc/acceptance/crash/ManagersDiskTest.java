@@ -9,6 +9,7 @@ import dev.torc.coordination.EmbeddedZooKeeper;
 import dev.torc.coordination.Managers;
 import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The only manager's disk is full for a while. */
+@Large
 @Timeout(300)
 class ManagersDiskTest {
     private static final String FILES = "version-2";

@@ -2,6 +2,7 @@ package dev.torc.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The power fails while several connections write: what was not synced is lost in part or whole, page by page, at
  * random. Also while the journal is rewritten, and while the start after the failure before is under way.
  */
+@Large
 @Timeout(300)
 class PowerFailureTest {
     private static final long SEED = Long.getLong("torc.seed", 1);

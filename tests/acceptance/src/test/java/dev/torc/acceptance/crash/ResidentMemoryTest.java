@@ -2,6 +2,7 @@ package dev.torc.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/limits.md says a process needs for its {@code maxmemory}, while the sizes of values change. */
+@Large
 @EnabledOnOs(OS.LINUX)
 class ResidentMemoryTest {
     private static final int MB = 1 << 20;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file system of the kernel's that is really full: a tmpfs of a few megabytes, in a mount namespace of its own. */
+@Large
 @Timeout(300)
 class SmallDiskTest {
     private static final List<String> SETTINGS = List.of("--save", "", "--appendonly", "yes");

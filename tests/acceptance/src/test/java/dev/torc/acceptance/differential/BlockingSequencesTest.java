@@ -2,12 +2,14 @@ package dev.torc.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Quoting;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Several clients, some of which wait for keys: who gets what, and when. Seeds as for {@link RandomSequencesTest}. */
+@Large
 class BlockingSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 60);

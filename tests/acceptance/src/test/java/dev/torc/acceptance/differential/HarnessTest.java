@@ -3,7 +3,7 @@ package dev.torc.acceptance.differential;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Slow;
+import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The harness itself: silent about Redis beside Redis, and not about servers that are wrong on purpose. */
+@Large
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HarnessTest {
     private static final int SEQUENCES = 60;
@@ -47,7 +48,6 @@ class HarnessTest {
     }
 
     @Test
-    @Slow
     void findsAnOptionThatIsIgnored() {
         assertThat(failures(8 * SEQUENCES, words -> without(words, "SET", "XX"), reply -> reply))
                 .anySatisfy(report -> assertThat(report).containsIgnoringCase(" xx"));
@@ -55,7 +55,6 @@ class HarnessTest {
 
     /** No reply shows this fault at once. */
     @Test
-    @Slow
     void findsAnIgnoredOptionThatOnlyKeepsAnExpiry() {
         assertThat(failures(8 * SEQUENCES, words -> without(words, "SET", "KEEPTTL"), reply -> reply))
                 .anySatisfy(report -> assertThat(report).containsIgnoringCase("KEEPTTL"));

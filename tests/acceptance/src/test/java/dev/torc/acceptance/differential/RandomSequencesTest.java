@@ -2,10 +2,12 @@ package dev.torc.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.torc.peers.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Generated commands: the same seeds every time, or others by system properties (see the package). */
+@Large
 class RandomSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 750);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.torc.peers.Large;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /** The hand-picked scripts, one test each and protocol. */
+@Large
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ScriptsTest {
     private static final List<String> FILES = List.of(

@@ -7,6 +7,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.feature.server.CommandCommand;
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReader;
 import dev.torc.peers.RespReply;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The committed command specs against the table of redis-server, without any server of ours. */
+@Large
 @ExtendWith(SoftAssertionsExtension.class)
 class SpecRepliesTest {
     /** What Valkey has and Redis lacks. */

@@ -3,6 +3,7 @@ package dev.torc.acceptance.differential;
 import static dev.torc.acceptance.differential.StreamSequences.LONG_IDLE_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Streams with busy groups and producers get Redis's replies, in all but their times. Their payloads go both ways. */
+@Large
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the tests
 class StreamSequencesTest {

@@ -2,6 +2,7 @@ package dev.torc.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * Generated commands with the options that only Valkey has. They are all well formed, because Valkey words many errors
  * differently from Redis.
  */
+@Large
 class ValkeySequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 100);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The users' password is changed by CONFIG SET, and nobody tells the managers. */
+@Large
 class ChangedPasswordTest {
     private static final String NEW = "changed";
     private static final Shape SHAPE = new Shape(1, 1, 1, false, false);

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.SharedSettings;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One cluster, in which every write waits for a replica, has one fault after the other. No acknowledged write may ever
  * be missing.
  */
+@Large
 class ClusterFaultsTest {
     private static final int NODES = 3;
     private static final int STALE = 50;

@@ -6,6 +6,7 @@ import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a cluster and its clients have after processes were started again. */
+@Large
 class ClusterStartTest {
     private static final int KEYS = 150;
 

@@ -1,5 +1,6 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.peers.Large;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Measures what clients notice of faults, {@code -Dtorc.failovers} times each, and writes docs/reliability/REPORT.md.
  */
+@Large
 @EnabledIfSystemProperty(named = "torc.failovers", matches = "[1-9][0-9]{0,3}")
 class FailoverTimesTest {
     private static final int ROUNDS = Integer.getInteger("torc.failovers", 1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Each fault comes once, in a random order; {@code -Dtorc.rounds=N} plays more.
  */
+@Large
 class FollowerFaultsTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int ROUNDS = Integer.getInteger("torc.rounds", 1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.store.Marks;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of two shards falls silent, refuses commands, and dies. The follower goes on at the other one. */
+@Large
 class FollowerMissingShardTest {
     private static final String SOURCE = "database:postgres";
     private static final String[] SETTINGS = {"--cluster-require-full-coverage", "no", "--appendonly", "yes"};

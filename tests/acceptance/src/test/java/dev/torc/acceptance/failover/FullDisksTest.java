@@ -8,6 +8,7 @@ import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.Coordination.Change;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes whose disks are full. */
+@Large
 class FullDisksTest {
     /** A primary with a full disk would refuse every write, though its replica could take them. */
     @Test

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.SharedSettings;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Strangers talk to the ports of nodes and managers. The cluster goes on, and nobody is replaced. */
+@Large
 class HostilePeersTest {
     private static final int ATTACKS = 60;
     /** Managers take 60 connections from one address, and the nodes of this test share it. */

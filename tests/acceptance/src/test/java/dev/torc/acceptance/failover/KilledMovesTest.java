@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.failover.TestCluster.Shape;
+import dev.torc.peers.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>A few cases in a random order; {@code -Dtorc.steps=.*} plays all whose name matches, {@code "source killed at
  * target-safe"} for example.
  */
+@Large
 class KilledMovesTest {
     private static final int SOME = 2;
     private static final int SLOTS = 700;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.clients.NpmFolder;
 import dev.torc.app.logging.Logging;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.topology.Topology;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Lettuce, node-redis and redis-py count up with a short time-out, while servers hand over and restart.
  * {@code -Dtorc.rounds=N} lets a cluster hand over or move a slot more than twice.
  */
+@Large
 @Timeout(600)
 class MaintenanceNoticesTest {
     @TempDir

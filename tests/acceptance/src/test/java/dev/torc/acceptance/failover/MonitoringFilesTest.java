@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.Project;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** The alert rules and the dashboard ask only for what servers tell. */
+@Large
 class MonitoringFilesTest {
     private static final Path RULES = Project.ROOT.resolve("docs/prometheus-rules.yml");
     private static final Path DASHBOARD = Project.ROOT.resolve("docs/grafana-dashboard.json");

@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.clients.PatientJedis;
+import dev.torc.peers.Large;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -26,6 +27,7 @@ import redis.clients.jedis.params.SetParams;
  * Shards come and go, and their processes are killed, while Jedis and Lettuce write. Every value has to be found
  * afterwards. {@code -Dtorc.moves=50} plays as many rounds.
  */
+@Large
 class MovingSlotsTest {
     private final ReadWriteLock flushes = new ReentrantReadWriteLock();
     private final long seed = Long.getLong("torc.seed", 1);

@@ -4,6 +4,7 @@ import static dev.torc.acceptance.failover.TestCluster.await;
 import static dev.torc.acceptance.failover.TestCluster.nodeName;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node answers a read only while it can show how old its data may be. */
+@Large
 class OldValuesTest {
     private static final long NODE_TIMEOUT_MS = 3_000;
     private static final String MANAGER = TestCluster.managerName(0);

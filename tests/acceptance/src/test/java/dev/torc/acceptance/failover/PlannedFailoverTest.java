@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Clients notice a planned failover by one redirect and a short wait, and by no error. {@code -Dtorc.planned=24} for
  * more failovers.
  */
+@Large
 class PlannedFailoverTest {
     private static final int FAILOVERS = Integer.getInteger("torc.planned", 2);
     private static final int CLIENTS = 4;

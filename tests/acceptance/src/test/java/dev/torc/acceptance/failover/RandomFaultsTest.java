@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * cache could not have shown it, but for what a failover may lose. The test suite plays the same two pairs each time.
  * {@code -Dtorc.faults=100} plays as many random ones, after each fault alone, and writes docs/reliability/REPORT.md.
  */
+@Large
 class RandomFaultsTest {
     private static final int PAIRS = Integer.getInteger("torc.faults", 0);
 

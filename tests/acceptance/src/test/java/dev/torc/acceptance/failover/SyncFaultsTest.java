@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.sync.SyncCommand;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code torc sync} while its target fails over, and after it was killed itself. */
+@Large
 class SyncFaultsTest {
     private static final int KEYS = 3_000;
 

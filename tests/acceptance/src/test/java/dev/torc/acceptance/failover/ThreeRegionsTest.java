@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.client.Cache;
 import dev.torc.client.Torc;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
-import dev.torc.peers.Slow;
 import dev.torc.relay.RelayCommand;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
@@ -28,9 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Three regions and a secured Kafka broker. Each server and each relay is a process. */
+@Large
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Slow
 class ThreeRegionsTest {
     private static final List<String> REGIONS = List.of("eu", "us", "ap");
     private static final int EU = 0;

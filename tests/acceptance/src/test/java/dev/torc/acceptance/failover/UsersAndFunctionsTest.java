@@ -4,6 +4,7 @@ import static dev.torc.acceptance.failover.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two shards with a replica each, and a spare. Only the user {@code admin} may log in, and no file names it. */
+@Large
 class UsersAndFunctionsTest {
     private static final TestCluster.Shape SHAPE = new TestCluster.Shape(1, 2, 1, false, false);
     private static final int PATIENCE_MS = 60_000;

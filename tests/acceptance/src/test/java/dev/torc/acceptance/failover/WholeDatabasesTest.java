@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
 import dev.torc.coordination.CoordinationSettings;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Through the proxy, a whole database of a cluster with two shards is like a database of one server. */
+@Large
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class WholeDatabasesTest {

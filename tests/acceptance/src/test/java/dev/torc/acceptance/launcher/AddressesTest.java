@@ -8,6 +8,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What commands take from their process: the JVM's authorities, the environment and signals. */
+@Large
 class AddressesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -3,6 +3,7 @@ package dev.torc.acceptance.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.transport.OpensslProgram;
 import dev.torc.transport.TestCertificates;
 import java.io.BufferedReader;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When {@code ./torc server} loads BoringSSL, and what it does where that fails. */
+@Large
 @Timeout(300)
 @EnabledOnOs(OS.LINUX)
 class NativeLibraryTest {

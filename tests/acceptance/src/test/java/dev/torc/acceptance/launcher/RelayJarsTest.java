@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jars that the relay needs to log in at Kafka. */
+@Large
 @Timeout(300)
 class RelayJarsTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.ServerOptions;
+import dev.torc.peers.Large;
 import dev.torc.relay.KafkaAccess;
 import dev.torc.transport.MountedSecret;
 import dev.torc.transport.TestCertificates;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Services that run for months show a renewed certificate, to the nodes and to Kafka. */
+@Large
 class RenewedCertificatesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

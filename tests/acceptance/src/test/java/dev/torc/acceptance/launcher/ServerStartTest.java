@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.Project;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.Signals;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code ./torc server} begins and ends, as the one who started it sees it. */
+@Large
 @Timeout(300)
 class ServerStartTest {
     private static final String BIND = "127.0.0.1";

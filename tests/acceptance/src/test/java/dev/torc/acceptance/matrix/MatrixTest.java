@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.torc.app.logging.Logging;
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /** {@code -Dtorc.paths='sync|warm'} plays only the paths with these names. */
+@Large
 @Timeout(900)
 class MatrixTest {
     private static final long SEED = Long.getLong("torc.seed", 1);

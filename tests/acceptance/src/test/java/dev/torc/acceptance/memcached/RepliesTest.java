@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.clients.LocalServer;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.MemcachedServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks memcached and Torc the same; their replies must be the same but for the numbers that values have for "cas". */
+@Large
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class RepliesTest {

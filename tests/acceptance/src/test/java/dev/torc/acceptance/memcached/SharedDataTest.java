@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.clients.LocalServer;
 import dev.torc.acceptance.clients.PatientJedis;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** One server, its data used over memcached's protocol and Redis's at the same time. */
+@Large
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class SharedDataTest {

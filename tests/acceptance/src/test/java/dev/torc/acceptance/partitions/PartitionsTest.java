@@ -1,6 +1,7 @@
 package dev.torc.acceptance.partitions;
 
 import dev.torc.acceptance.failover.Report;
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dtorc.partitions=30} plays each fault alone and then as many random rounds, and writes
  * docs/reliability/REPORT.md. {@code -Dtorc.seed=N} chooses other hosts, times and faults.
  */
+@Large
 class PartitionsTest {
     private static final int ROUNDS = Integer.getInteger("torc.partitions", 0);
     private static final long SEED = Long.getLong("torc.seed", 1);

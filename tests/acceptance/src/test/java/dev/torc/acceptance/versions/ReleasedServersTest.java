@@ -6,19 +6,19 @@ import static dev.torc.acceptance.versions.Program.HOST;
 import static dev.torc.acceptance.versions.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Single servers of the releases meet today's servers and files. */
-@EnabledIfSystemProperty(named = "torc.releases", matches = "true")
+@Large
 class ReleasedServersTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;

@@ -6,6 +6,7 @@ import static dev.torc.acceptance.versions.MixedCluster.SHARDS;
 import static dev.torc.acceptance.versions.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespReply;
 import dev.torc.store.FormatLevel;
 import java.io.IOException;
@@ -15,14 +16,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A cluster of a release is upgraded and taken back as docs/install.md says, while a client writes. */
-@EnabledIfSystemProperty(named = "torc.releases", matches = "true")
+@Large
 class RollingUpgradeTest {
     private static final List<String> MOVED = List.of("text", "list", "hash", "leased", "stream", "fields");
     private static final int WRITES_MAX = 20_000;
