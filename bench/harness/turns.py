@@ -120,8 +120,3 @@ def _residual(lengths, allowance_s):
         if total - count * following >= allowance_s:
             return max(0.0, (total - allowance_s) / count)
     return 0.0
-
-
-def loop_cpu_ms(threads):
-    """Processor time of these threads so far, as of their last sleep or the scheduler's last tick."""
-    return sum(int(Path(f"/proc/{thread}/schedstat").read_text().split()[0]) for thread in threads) / 1e6

@@ -7,6 +7,8 @@ import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tries {@code bench/report} with scripts that measure nothing. */
 @Large
 class BenchReportTest {
+    /** A row whose last cell is a command without its {@code bench/}. */
+    private static final Pattern FURTHER_FIGURE = Pattern.compile("(?m)\\| `([a-z-]+(?: [^`]+)?)` \\|$");
+
     @TempDir
     Path folder;
 
@@ -51,13 +56,19 @@ class BenchReportTest {
 
     @Test
     void theScriptsOfThePageExistAndKnowTheirOptions() throws Exception {
-        List<String> commands = Commands.run(
-                        Commands.ROOT.resolve("bench/report").toString(), "--all", "--list")
+        List<String> reported = Commands.run(
+                        Commands.ROOT.resolve("bench/report").toString(), "--list")
                 .lines()
                 .toList();
+        List<String> further = FURTHER_FIGURE
+                .matcher(Files.readString(Commands.ROOT.resolve("docs/benchmarks.md")))
+                .results()
+                .map(row -> "bench/" + row.group(1))
+                .toList();
 
-        assertThat(commands).isNotEmpty();
-        for (String command : commands) {
+        assertThat(reported).isNotEmpty();
+        assertThat(further).isNotEmpty();
+        for (String command : Stream.concat(reported.stream(), further.stream()).toList()) {
             // Quoted words are values, such as options for torc replay.
             List<String> words = List.of(command.replaceAll("'[^']*'", "").split(" "));
             String help = Commands.run(Commands.ROOT.resolve(words.getFirst()).toString(), "--help");
@@ -66,15 +77,11 @@ class BenchReportTest {
     }
 
     @Test
-    void furtherFiguresAreMeasuredOnlyOnDemand() throws Exception {
-        Path page = Files.writeString(
-                folder.resolve("page.md"), block("first", "a") + "\n## Further figures\n\n" + block("second", "b"));
+    void aWordChoosesTheCommands() throws Exception {
+        Path page = Files.writeString(folder.resolve("page.md"), block("first", "a") + block("second", "b"));
         String report = Commands.ROOT.resolve("bench/report").toString();
 
         assertThat(Commands.run(report, "--page", page.toString(), "--list").lines())
-                .containsExactly("first");
-        assertThat(Commands.run(report, "--page", page.toString(), "--list", "--all")
-                        .lines())
                 .containsExactly("first", "second");
         assertThat(Commands.run(report, "--page", page.toString(), "--list", "sec")
                         .lines())
