@@ -37,8 +37,7 @@ copy_torc() {
     mkdir -p "$1/runtime" "$1/.mvn"
     cp -R "$home/torc" "$home/torc.conf" "$home/LICENSE" "$home/THIRD-PARTY.md" "$home/docs" \
         "$home"/app/src/main/archive/* "$1"
-    rm "$1/docs/benchmarks.md" # it is about scripts among the sources
-    cp "$home/mvnw" "$1"       # torc regions try fetches Kafka by Maven
+    cp "$home/mvnw" "$1" # torc regions try fetches Kafka by Maven
     cp -R "$home/.mvn/wrapper" "$1/.mvn"
     cp -R "$runtime/torc.jar" "$runtime/lib" "$flags" "$1/runtime"
 }
@@ -90,10 +89,9 @@ write_archive() {
 
 # ---- the Debian package ----------------------------------------------------------------------------------------------
 
-write_deb() {
-    mkdir "$stage/deb"
-    cd "$stage/deb" || return
-    mkdir -p DEBIAN etc/torc usr/bin usr/lib/systemd/system usr/share/doc/torc
+# Puts the bundle's files where Debian has them, below the current folder.
+lay_out_deb() {
+    mkdir -p etc/torc usr/bin usr/lib/systemd/system usr/share/doc/torc
     cp -a "$stage/bundle" usr/lib/torc
     ln -s ../lib/torc/torc usr/bin/torc
     for unit in torc.service torc-manager.service torc-follow.service; do
@@ -104,7 +102,12 @@ write_deb() {
     mv usr/lib/torc/docs usr/lib/torc/THIRD-PARTY.md usr/share/doc/torc
     mv usr/lib/torc/LICENSE usr/share/doc/torc/copyright
     rm usr/lib/torc/*.service usr/lib/torc/torc.conf usr/lib/torc/README.md
+}
 
+write_deb() {
+    mkdir -p "$stage/deb/DEBIAN"
+    cd "$stage/deb" || return
+    lay_out_deb
     glibc=$(find usr/lib/torc/runtime/java -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -V | tail -n 1)
     sed "s/@VERSION@/$deb_version/; s/@ARCHITECTURE@/$architecture/; s/@GLIBC@/${glibc#GLIBC_}/
         s/@KILOBYTES@/$(du -sk usr | cut -f 1)/" "$home/build/debian/control" >DEBIAN/control

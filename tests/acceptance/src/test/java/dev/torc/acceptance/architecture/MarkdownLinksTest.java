@@ -1,14 +1,12 @@
 package dev.torc.acceptance.architecture;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +17,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every relative link in the project's Markdown files leads to a file, and its anchor to a heading there. */
+/**
+ * Every relative link in a Markdown file leads to a file, and its anchor to a heading there: in the sources, and in
+ * what {@code ./torc package} packs. The sources are not packed, so a page in {@code docs/} names their files without a
+ * link.
+ */
 class MarkdownLinksTest {
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern CODE_SPAN = Pattern.compile("`[^`]*`");
@@ -27,10 +29,40 @@ class MarkdownLinksTest {
     private static final Pattern LINK = Pattern.compile("(?:]\\(|<a href=\"|<img src=\")([^\\s\")]+)");
     private static final Pattern URL = Pattern.compile("[a-z]+:.*");
 
+    /** The pages in this folder link as from the archive's top, where they are packed. */
+    private static final String ONLY_PACKED = "app/src/main/archive/";
+
+    /** Lays out the folder of the archive and the image, and the Debian package. No jar is needed for that. */
+    private static final String PACK = """
+            home=$1 work=$2 runtime=$2/runtime flags=$1/app/src/main/jvm
+            . "$home/build/package.sh"
+            mkdir -p "$runtime/lib" "$stage/deb"
+            : >"$runtime/torc.jar"
+            copy_torc "$stage/bundle"
+            cd "$stage/deb"
+            lay_out_deb
+            """;
+
     @Test
     void everyRelativeLinkLeadsSomewhere() throws IOException {
-        assertThat(pages(Project.ROOT)).contains(Project.ROOT.resolve("docs/limits.md"));
-        assertThat(brokenLinks(Project.ROOT)).isEmpty();
+        assertThat(Pages.below(Project.ROOT)).contains(Project.ROOT.resolve("docs/limits.md"));
+        assertThat(brokenLinks(Project.ROOT))
+                .filteredOn(link -> !link.startsWith(ONLY_PACKED))
+                .isEmpty();
+    }
+
+    @Test
+    void linksOfThePackedPagesLeadToPackedFiles(@TempDir Path work) throws Exception {
+        Process packing = new ProcessBuilder("sh", "-ec", PACK, "sh", Project.ROOT.toString(), work.toString())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(packing.getInputStream().readAllBytes(), UTF_8);
+        assertThat(packing.waitFor()).as(said).isZero();
+
+        Path packed = work.resolve("package");
+        assertThat(Pages.below(packed))
+                .contains(packed.resolve("bundle/README.md"), packed.resolve("deb/usr/share/doc/torc/docs/limits.md"));
+        assertThat(brokenLinks(packed)).isEmpty();
     }
 
     @Test
@@ -49,7 +81,7 @@ class MarkdownLinksTest {
 
     private static List<String> brokenLinks(Path root) throws IOException {
         List<String> broken = new ArrayList<>();
-        for (Path page : pages(root)) {
+        for (Path page : Pages.below(root)) {
             Matcher links = LINK.matcher(CODE_SPAN.matcher(prose(page)).replaceAll(""));
             while (links.find()) {
                 String link = links.group(1);
@@ -65,7 +97,9 @@ class MarkdownLinksTest {
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
         return Files.exists(target)
-                && (parts.length == 1 || !isPage(target) || anchors(target).contains(parts[1]));
+                && (parts.length == 1
+                        || !Pages.isPage(target)
+                        || anchors(target).contains(parts[1]));
     }
 
     /** Returns the anchors that GitHub gives to a page's headings. It numbers those that repeat. */
@@ -88,31 +122,5 @@ class MarkdownLinksTest {
 
     private static String prose(Path page) throws IOException {
         return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
-    }
-
-    private static boolean isPage(Path file) {
-        return file.toString().endsWith(".md");
-    }
-
-    /** Returns the Markdown files below a folder, without those that builds and tools have put there. */
-    private static List<Path> pages(Path root) throws IOException {
-        List<Path> pages = new ArrayList<>();
-        Files.walkFileTree(root, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                String name = String.valueOf(root.relativize(folder).getFileName());
-                boolean isOfTools = name.startsWith(".") || name.equals("target") || name.equals("node_modules");
-                return isOfTools ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (isPage(file)) {
-                    pages.add(file);
-                }
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return pages;
     }
 }
