@@ -3,6 +3,8 @@ package dev.torc.acceptance.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import dev.torc.app.logging.Logging;
 import dev.torc.peers.Large;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
+import org.slf4j.LoggerFactory;
 
 /** {@code -Dtorc.paths='sync|warm'} plays only the paths with these names. */
 @Large
@@ -29,6 +32,7 @@ class MatrixTest {
     @Test
     void everyTypeWithEveryAttributeSurvivesEveryPath(@TempDir Path home) throws Exception {
         Logging.setLevel("nothing");
+        ((Logger) LoggerFactory.getLogger("dev.torc")).setLevel(Level.WARN); // servers say why they close a connection
         Story story = new Story(SEED);
         try (Server reference = new Server(home.resolve("reference"), false)) {
             story.record(reference, () -> RowChecks.assertTypes(story, reference));

@@ -48,6 +48,7 @@ final class Server implements AutoCloseable {
                 "appendfsync no",
                 "auto-aof-rewrite-percentage 0",
                 "enable-debug-command yes",
+                "replica-ack-timeout " + REPLY_MS, // a busy machine must not cause UNCERTAIN, which ends a connection
                 "cluster-whole-databases " + (Attribute.WHOLE_DATABASE + 1 - WholeDatabases.FIRST),
                 "maxmemory 0",
                 "maxmemory-policy allkeys-lru",
@@ -110,7 +111,16 @@ final class Server implements AutoCloseable {
     }
 
     synchronized List<RespReply> call(List<List<String>> commands) {
-        return connection.callAll(commands);
+        List<RespReply> replies = connection.callAll(commands);
+        if (!replies.isEmpty() && replies.getLast().kind() == RespReply.CLOSED) {
+            List<RespReply> answered = replies.stream()
+                    .takeWhile(reply -> reply.kind() != RespReply.CLOSED)
+                    .toList();
+            throw new IllegalStateException("the server closed the connection at %s, after the reply %s"
+                    .formatted(
+                            commands.get(answered.size()).getFirst(), answered.isEmpty() ? "" : answered.getLast()));
+        }
+        return replies;
     }
 
     /** Sends commands, written as {@link Step} describes, and returns the last reply. An error fails the path. */
@@ -122,7 +132,7 @@ final class Server implements AutoCloseable {
         List<RespReply> replies = call(commands);
         for (int i = 0; i < replies.size(); i++) {
             RespReply reply = replies.get(i);
-            if (reply.isError() || reply.kind() == RespReply.CLOSED || reply.kind() == RespReply.BROKEN) {
+            if (reply.isError() || reply.kind() == RespReply.BROKEN) {
                 throw new IllegalStateException(
                         commands.get(i).stream().limit(3).toList() + ": " + reply);
             }
