@@ -3,7 +3,7 @@ on:
   push:
   pull_request:
   schedule:
-    - cron: "17 2 * * *" # the slow tests, and the long forms of the random tests
+    - cron: "17 2 * * *" # the long forms of the random tests
   workflow_dispatch:
 
 permissions:
@@ -12,12 +12,11 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    # Beyond the limit that .ci/run sets for the tests.
-    timeout-minutes: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 350 || 120 }}
-    env:
-      MODE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '--night' || '' }}
+    timeout-minutes: 120 # beyond the limits that .ci/run sets for the tests
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the releases are built from git's history
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -25,7 +24,7 @@ jobs:
           cache: maven
       - uses: mamba-org/setup-micromamba@v2 # for helm, ruff, seaweedfs and a newer Redis
       # As root, because tests install the Debian package and run the image.
-      - run: sudo -E env "PATH=$PATH" .ci/run "$MODE"
+      - run: sudo -E env "PATH=$PATH" .ci/run
 
   night:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -64,7 +63,7 @@ jobs:
             options: -Dtorc.replication.runs=100
           - module: cluster/replication
             test: KilledNodesTest
-            options: -Dtorc.slow=true -Dtorc.kills=100 -Dtorc.seed=${{ github.run_number }}
+            options: -Dtorc.kills=100 -Dtorc.seed=${{ github.run_number }}
           - module: tests/acceptance
             test: KillTest,EvictionKillTest
             options: -Dtorc.kills=200 -Dtorc.seed=${{ github.run_number }}
@@ -81,9 +80,6 @@ jobs:
           - module: tests/acceptance
             test: StreamSequencesTest
             options: -Dtorc.differential.sequences=2000 -Dtorc.seed=${{ github.run_number }}0000
-          - module: tests/acceptance
-            test: RollingUpgradeTest,ReleasedServersTest
-            options: -Dtorc.releases=true
           - module: tests/interleavings
             test: InterleavingsTest
             options: -Dtorc.jcstress.mode=default
@@ -92,15 +88,13 @@ jobs:
             options: -Dtorc.staleness.seconds=600 -Dtorc.seed=${{ github.run_number }}
     steps:
       - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0 # the releases are built from git's history
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
           java-version: 25
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run --programs # ./torc test finds them by itself
+      - run: build/install-programs # ./torc test finds them by itself
       - if: matrix.postgresql
         run: |
           micromamba create -y -q -p "$RUNNER_TEMP/postgresql" -c conda-forge postgresql=${{ matrix.postgresql }}

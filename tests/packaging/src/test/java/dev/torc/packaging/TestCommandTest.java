@@ -1,6 +1,7 @@
 package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,13 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code ./torc test} does around Maven. It runs in a copy of its scripts, whose Maven prints its variables. */
+/** What {@code ./torc test} does around Maven. It runs in a copy of its scripts, whose Maven prints what it gets. */
 @SuppressWarnings("NullAway.Init")
 class TestCommandTest {
     private Path home;
@@ -22,19 +24,86 @@ class TestCommandTest {
     @BeforeEach
     void copyScripts(@TempDir Path folder) throws IOException {
         home = folder.toRealPath();
-        for (String script : List.of("torc", "build/build.sh", "build/programs.sh")) {
+        for (String script : List.of("torc", "build/build.sh", "build/test.sh", "build/programs.sh")) {
             write(script, Files.readString(Commands.ROOT.resolve(script)));
         }
-        write("mvnw", "#!/bin/sh\nenv\n");
+        write("mvnw", """
+                #!/bin/sh
+                echo "maven $*"
+                env
+                case $* in *-Panalysis*) echo '[ERROR] a finding'; exit ${ANALYSIS-0} ;; *verify*) exit ${TESTS-0} ;; esac
+                """);
         write("app/target/runtime/torc.jar", "");
     }
 
     @Test
-    void testsFindTheProgramsThatCiHasInstalled() throws Exception {
+    void theQuickRunLeavesOutTheLargeTestsAndSaysSoLast() throws Exception {
+        report("""
+                <testsuite xmlns:xsi="x" version="3" name="dev.torc.FastTest" time="2.5" tests="1">
+                <testcase name="a" classname="dev.torc.FastTest" time="2.5"/>
+                <testsuite xmlns:xsi="x" version="3" name="dev.torc.SlowTest" time="10.1" tests="2">
+                <testcase name="b" classname="dev.torc.SlowTest" time="10.1"/>
+                <testcase name="c" classname="dev.torc.SlowTest" time="0"><skipped message="disabled"/></testcase>
+                """);
+
+        List<String> lines = run("CI=");
+
+        assertThat(lines)
+                .anyMatch(line -> line.endsWith("verify -DexcludedGroups=large -Dtorc.quick=true"))
+                .containsSequence("    10  dev.torc.SlowTest", "     2  dev.torc.FastTest");
+        assertThat(lines.getLast()).startsWith("torc: 2 tests passed in ").contains("Left out: ", "./torc test --all");
+        assertThat(home.resolve(".torc/analysis.log")).content().contains("-Panalysis");
+    }
+
+    @Test
+    void theLargeRunRepeatsNothingOfTheQuickOne() throws Exception {
+        assertThat(run("CI=", "--large")).anyMatch(line -> line.endsWith("verify -Dgroups=large"));
+        assertThat(home.resolve(".torc/analysis.log")).doesNotExist();
+    }
+
+    @Test
+    void allHasBothSizesAndTheStaticChecks() throws Exception {
+        assertThat(run("CI=", "--all", "-Dtorc.seed=7")).anyMatch(line -> line.endsWith("verify -Dtorc.seed=7"));
+        assertThat(home.resolve(".torc/analysis.log")).content().contains("-Panalysis");
+    }
+
+    @Test
+    void aTestIsFoundByItsName() throws Exception {
+        for (String module : List.of("data/store", "script")) {
+            write(module + "/pom.xml", "");
+        }
+        write("data/store/src/test/java/dev/torc/store/ModelTest.java", "");
+        write("script/src/test/java/dev/torc/script/ModelTest.java", "");
+        report("<testcase name=\"a\" classname=\"dev.torc.store.ModelTest\"/>");
+
+        assertThat(run("CI=", "ModelTest#a*", "-Dtorc.seed=7"))
+                .anyMatch(line -> line.matches(".* -pl data/store,script -am -Dtest=ModelTest#a\\* .* -Dtorc.seed=7"));
+        assertThat(run("CI=", "dev.torc.script.ModelTest")).anyMatch(line -> line.contains(" -pl script -am "));
+    }
+
+    @Test
+    void aNameThatMatchesNothingIsNoSuccess() throws Exception {
+        write("script/pom.xml", "");
+        write("script/src/test/java/ModelTest.java", "");
+
+        assertThatThrownBy(() -> run("CI=", "MotelTest")).hasMessageContaining("no test is named MotelTest");
+        assertThatThrownBy(() -> run("CI=", "ModelTest#b")).hasMessageContaining("no test matches ModelTest#b");
+    }
+
+    @Test
+    void aFindingOrAFailedTestFailsTheRun() {
+        assertThatThrownBy(() -> run("ANALYSIS=1"))
+                .hasMessageContainingAll("[ERROR] a finding", "NullAway has failed")
+                .hasMessageNotContaining("passed in");
+        assertThatThrownBy(() -> run("TESTS=1")).hasMessageContaining("verify").hasMessageNotContaining("passed in");
+    }
+
+    @Test
+    void largeTestsFindTheInstalledPrograms() throws Exception {
         Path redis = write(".torc/newer-redis/bin/redis-server", "");
         write(".torc/valkey/bin/valkey-server", "");
 
-        assertThat(run("TORC_VALKEY=/my/valkey"))
+        assertThat(run("TORC_VALKEY=/my/valkey", "--all"))
                 .contains("TORC_NEWER_REDIS=" + redis, "TORC_VALKEY=/my/valkey")
                 .contains("PATH=%s:%2$s/.torc/programs/bin:%2$s/.torc/programs-kubernetes/bin"
                         .formatted(System.getenv("PATH"), home))
@@ -44,7 +113,7 @@ class TestCommandTest {
     /** Surefire writes these three forms for a skipped class, a skipped method, and a test that is disabled. */
     @Test
     void skippedClassesAndMethodsAreNamed() throws Exception {
-        Path report = write("script/target/surefire-reports/TEST-all.xml", """
+        report("""
                 <testcase name="a" classname="dev.torc.WholeTest" time="0.0">
                   <skipped type="org.opentest4j.TestAbortedException"><![CDATA[%1$s
                   at dev.torc.WholeTest.start(WholeTest.java:1)
@@ -60,15 +129,20 @@ class TestCommandTest {
                 </testcase>
                 """.formatted(
                         "org.opentest4j.TestAbortedException: Assumption failed: it's missing"));
-        Files.setLastModifiedTime(report, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
 
         assertThat(run("CI="))
                 .filteredOn(line -> line.startsWith("torc: skipped"))
                 .containsExactly("torc: skipped, since it's missing: WholeTest PartTest");
     }
 
-    private List<String> run(String variable) throws Exception {
-        List<String> command = List.of(
+    /** Writes a report that counts as one of the next run. */
+    private void report(String xml) throws IOException {
+        Path report = write("script/target/surefire-reports/TEST-all.xml", xml);
+        Files.setLastModifiedTime(report, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
+    }
+
+    private List<String> run(String variable, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
                 "env",
                 "-i",
                 "PATH=" + System.getenv("PATH"),
@@ -76,7 +150,8 @@ class TestCommandTest {
                 "TORC_NO_BUILD=1",
                 variable,
                 home.resolve("torc").toString(),
-                "test");
+                "test"));
+        command.addAll(List.of(arguments));
         return Commands.run(Map.of(), command).lines().toList();
     }
 
