@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "check",
-        description = "Inspect snapshot and journal of a server that is not running, and say what a start would do.",
+        description =
+                "Inspect snapshot and journal (AOF) of a server that is not running, and say what a start would do.",
         exitCodeOnInvalidInput = CheckCommand.NOT_CHECKED,
         footer = {
             "",

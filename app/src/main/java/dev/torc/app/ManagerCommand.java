@@ -88,7 +88,7 @@ final class ManagerCommand extends TerminalCommand {
     @Option(
             names = "--distrust-refusals",
             description =
-                    "a refused connection does not prove that a node's process has ended: for networks that answer in a host's name. Failovers then wait for the lease")
+                    "a refused connection does not prove that a node's process has ended: for networks that answer in a host's name. Failovers then wait for the primary lease")
     private boolean distrustsRefusals;
 
     @Option(

@@ -181,7 +181,9 @@ final class ServerCommand implements Callable<Integer> {
         }
         long memory = MachineMemory.bytes();
         if (memory != 0 && memory < WarmUp.MACHINE_BYTES) {
-            LOG.info("No rehearsal: it needs a machine or container of {} MB", WarmUp.MACHINE_BYTES / 1_000_000);
+            LOG.info(
+                    "No JIT warm-up (rehearsal): it needs a machine or container of {} MB",
+                    WarmUp.MACHINE_BYTES / 1_000_000);
             return false;
         }
         return true;

@@ -6,8 +6,8 @@ import dev.torc.app.process.LocalPorts;
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.app.process.Signals;
 import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
-import dev.torc.follow.apply.Follower;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.follow.postgres.PostgresSource;
 import dev.torc.follow.rules.Rule;
@@ -98,7 +98,7 @@ public final class FollowTryCommand extends TerminalCommand {
                     new PostgresSource.Options(postgres.database(), List.of(), slot, slot, Duration.ZERO),
                     rules,
                     status);
-            try (Follower _ = Follower.start(source, rules, cluster, status);
+            try (DatabaseFollower _ = DatabaseFollower.start(source, rules, cluster, status);
                     TryShop shop = new TryShop(postgres.database(), cluster)) {
                 new TryPrompt(shop, status, out, end).run(postgres.database(), welcome(postgres, server.port()));
             }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the user's statements, and shows which values leave the cache. It learns that from the cache alone: it asks for
- * all values each millisecond, until the follower's figure has passed the statement.
+ * all values each millisecond, until the follower's watermark has passed the statement.
  */
 final class TryPrompt {
     private static final String PROMPT = "sql> ";
@@ -35,7 +35,7 @@ final class TryPrompt {
     private static final long IDLE_LOOK_MS = 50;
     private static final int ROWS_SHOWN = 20;
 
-    /** How long a follower may have a problem before the wait for its figure is given up. */
+    /** How long a follower may have a problem before the wait for its watermark is given up. */
     private static final long PROBLEM_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final TryShop shop;
@@ -163,12 +163,12 @@ final class TryPrompt {
         return new String[] {value.key(), when, tag == null ? "" : "tag " + tag};
     }
 
-    /** Tells of each value that goes, until the figure has passed this moment. Returns false if it has not. */
+    /** Tells of each value that goes, until the watermark has passed this moment. Returns false if it has not. */
     private boolean watch(Consumer<TryShop.Value> gone) throws IOException, InterruptedException {
         long nowMs = System.currentTimeMillis();
         long healthyNs = System.nanoTime();
         while (!end.isDone()) {
-            boolean hasPassed = shop.figureMs(status.source()) > nowMs;
+            boolean hasPassed = shop.watermarkMs(status.source()) > nowMs;
             shop.takeGone().forEach(gone);
             if (hasPassed) {
                 return true;
@@ -177,7 +177,7 @@ final class TryPrompt {
             if (problem == null) {
                 healthyNs = System.nanoTime();
             } else if (System.nanoTime() - healthyNs > PROBLEM_NS) {
-                print("The follower's figure stands still: " + problem);
+                print("The follower's watermark stands still: " + problem);
                 return false;
             }
             Thread.sleep(1);

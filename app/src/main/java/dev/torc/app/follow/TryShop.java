@@ -120,7 +120,7 @@ final class TryShop implements AutoCloseable {
     }
 
     /** Returns the time before which the cache has all commits of a source. */
-    long figureMs(String source) throws IOException {
+    long watermarkMs(String source) throws IOException {
         return Marks.parse(cache.ask("REGION", "MARKS", source).item(2).text()).heardMs();
     }
 

@@ -187,7 +187,7 @@ public final class ClusterMember implements ServerCluster {
 
     private void enter(LocalNode started, ZooKeeperCoordination service) {
         node = started;
-        replication.onVoucher(() -> decisions.submit(started::voucherCame));
+        replication.onWatermark(() -> decisions.submit(started::watermarkCame));
         started.start();
         follow(service, Paths.FORMATS, "The nodes' format levels", formats::read);
         follow(service, Paths.FAILED, "The list of nodes that do not answer", place::readFailures);

@@ -2,7 +2,8 @@ package dev.torc.member;
 
 import dev.torc.journal.JournalEnd;
 import dev.torc.replication.ClusterRole;
-import dev.torc.replication.replica.Vouchers;
+import dev.torc.replication.primary.ConnectedReplica;
+import dev.torc.replication.replica.ReplicaWatermarks;
 import dev.torc.topology.Health;
 import dev.torc.topology.Node;
 import dev.torc.topology.ShardControl;
@@ -57,13 +58,13 @@ final class ShardReplication implements ShardControl {
             replication.processName(process);
             connect(); // the primary must know this node by its registered name
         }
-        askFollowers();
+        askReplicas();
     }
 
     @Override
-    public void askFollowers() {
+    public void askReplicas() {
         if (replication.leads(epoch)) {
-            replication.askFollowers();
+            replication.askReplicas();
         }
     }
 
@@ -135,9 +136,9 @@ final class ShardReplication implements ShardControl {
     }
 
     @Override
-    public @Nullable Voucher voucher() {
-        Vouchers.Voucher newest = replication.voucher();
-        return newest == null ? null : new Voucher(fromServer(newest.asOfNs()), newest.topologyEpoch());
+    public @Nullable Watermark watermark() {
+        ReplicaWatermarks.Watermark newest = replication.watermark();
+        return newest == null ? null : new Watermark(fromServer(newest.asOfNs()), newest.topologyEpoch());
     }
 
     @Override
@@ -149,7 +150,9 @@ final class ShardReplication implements ShardControl {
     public Map<String, Long> promises() {
         Map<String, Long> promises = new HashMap<>();
         if (replication.leads(epoch)) {
-            replication.followers().forEach(each -> promises.put(each.process(), fromServer(each.promisedNs())));
+            replication
+                    .connectedReplicas()
+                    .forEach(each -> promises.put(each.process(), fromServer(each.promisedNs())));
         }
         return promises;
     }
@@ -193,18 +196,19 @@ final class ShardReplication implements ShardControl {
     }
 
     @Override
-    public List<Follower> followers() {
+    public List<ReplicaProgress> connectedReplicas() {
         if (!replication.leads(epoch)) {
             return List.of();
         }
         long now = clocks.nanos(); // must be read before the journal's end
         long end = replication.journalEnd();
-        List<Follower> known = new ArrayList<>();
-        for (dev.torc.replication.primary.Follower follower : replication.followers()) {
-            long applied = follower.applied();
+        List<ReplicaProgress> known = new ArrayList<>();
+        for (ConnectedReplica replica : replication.connectedReplicas()) {
+            long applied = replica.applied();
             if (applied >= 0) {
-                long caughtUp = applied >= end ? now : clocks.fromServer(follower.caughtUpNs());
-                known.add(new Follower(follower.process(), applied, caughtUp, clocks.fromServer(follower.echoNs())));
+                long caughtUp = applied >= end ? now : clocks.fromServer(replica.caughtUpNs());
+                known.add(
+                        new ReplicaProgress(replica.process(), applied, caughtUp, clocks.fromServer(replica.echoNs())));
             }
         }
         return known;

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's changes from a position on, with a copy first if needed. Replicas, slot moves, tools, relays and CLIENT
- * MISSED all read it. They differ only in the messages that they make of it.
+ * The replication stream: a server's changes from a position on, with a copy first if needed. Replicas, slot moves,
+ * tools, relays and CLIENT MISSED all read it. They differ only in the messages that they make of it.
  *
  * <p><b>Why the copy is right.</b> The copy walks the keys in the order of their hashes. {@link RangeSource} reads a
  * slice and the journal's end under the same lock. So the journal before that position has all changes of the slice's

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * 16   8  its wall clock, Unix milliseconds
  * 24   8  its monotonic clock, nanoseconds: the replica sends it back
  *         only in a cluster, from format level 4 on:
- * 32   8  the replica's monotonic time for which the primary vouches
+ * 32   8  the replica's watermark, in its monotonic time
  * 40   8  epoch of the primary's topology
  * 48   8  number of changes of the cluster's users and functions that the primary knows
  * 56   8  1 if the primary asks for a promise, else 0
@@ -30,12 +30,12 @@ public record Heartbeat(
     /**
      * What primary and replica need to answer reads in a cluster.
      *
-     * @param vouchedNs every write that was acknowledged before this time of the replica lies before the heartbeat's
+     * @param watermarkNs every write that was acknowledged before this time of the replica lies before the heartbeat's
      *     position; {@link #NO_TIME} if the primary cannot tell
      * @param definitions how many changes of the cluster's users and functions the primary knows
      * @param asksForPromise whether the replica shall promise not to lead for a while
      */
-    public record Reads(long vouchedNs, long topologyEpoch, long definitions, boolean asksForPromise) {
+    public record Reads(long watermarkNs, long topologyEpoch, long definitions, boolean asksForPromise) {
         public static final long NO_TIME = Long.MIN_VALUE;
     }
 
@@ -45,7 +45,7 @@ public record Heartbeat(
         to.appendLong(wallMs);
         to.appendLong(sentNs);
         if (reads != null) {
-            to.appendLong(reads.vouchedNs);
+            to.appendLong(reads.watermarkNs);
             to.appendLong(reads.topologyEpoch);
             to.appendLong(reads.definitions);
             to.appendLong(reads.asksForPromise ? 1 : 0);

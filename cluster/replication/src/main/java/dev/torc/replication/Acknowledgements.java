@@ -1,8 +1,8 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.environment.ReplyGate;
-import dev.torc.replication.primary.Follower;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplica;
+import dev.torc.replication.primary.ConnectedReplicas;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -70,13 +70,13 @@ final class Acknowledgements implements ReplyGate {
     }
 
     /** Compares the replicas' positions with the conditions. Returns whether more writes are safe than before. */
-    synchronized boolean update(Followers followers, boolean onDisk) {
+    synchronized boolean update(ConnectedReplicas connectedReplicas, boolean onDisk) {
         if (!wantReplicas()) {
             return false;
         }
-        long position = ofAny(followers.all(), onDisk);
+        long position = ofAny(connectedReplicas.all(), onDisk);
         for (String process : processes) {
-            position = Math.min(position, followers.reachedBy(process, onDisk));
+            position = Math.min(position, connectedReplicas.reachedBy(process, onDisk));
         }
         if (position <= safe) {
             return false;
@@ -85,13 +85,13 @@ final class Acknowledgements implements ReplyGate {
         return true;
     }
 
-    private long ofAny(List<Follower> followers, boolean onDisk) {
+    private long ofAny(List<ConnectedReplica> connectedReplicas, boolean onDisk) {
         int count = replicas;
         if (count == 0) {
             return Long.MAX_VALUE;
         }
-        long[] positions = followers.stream()
-                .mapToLong(follower -> follower.reached(onDisk))
+        long[] positions = connectedReplicas.stream()
+                .mapToLong(replica -> replica.reached(onDisk))
                 .toArray();
         Arrays.sort(positions);
         return positions.length < count ? -1 : positions[positions.length - count];

@@ -6,7 +6,7 @@ import dev.torc.commands.feature.maintenance.Destination;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.links.Connector;
 import dev.torc.links.Login;
-import dev.torc.replication.primary.Follower;
+import dev.torc.replication.primary.ConnectedReplica;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
@@ -46,7 +46,7 @@ final class ClientMove {
     }
 
     /** Begins a move, or returns null if no client can follow or the replica would let them wait for too long. */
-    static @Nullable ClientMove begin(ServerState server, Connector connector, Follower replica) {
+    static @Nullable ClientMove begin(ServerState server, Connector connector, ConnectedReplica replica) {
         boolean isTls = replica.client().connection().isTls();
         Destination to = new Destination(replica.host(), replica.port(), isTls, replica.isHostAnnounced());
         boolean keepsUp = server.nanoTime() - replica.caughtUpNs() < ExpectedClients.WAIT_NS / 2;

@@ -9,11 +9,11 @@ import dev.torc.journal.Journal;
 import dev.torc.links.Heartbeat;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.replication.primary.Follower;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplica;
+import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.replication.replica.PrimaryLink;
+import dev.torc.replication.replica.ReplicaWatermarks;
 import dev.torc.replication.replica.Target;
-import dev.torc.replication.replica.Vouchers;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.server.session.HeldReplies;
@@ -57,7 +57,7 @@ public final class ClusterRole {
     private final ReplicationJournal log;
     private final TaskThread thread;
     private final ServerRole role;
-    private final Followers followers;
+    private final ConnectedReplicas connectedReplicas;
     private final Acknowledgements gate;
     private final ReadGate reads;
     private final InSyncReplicas inSync;
@@ -65,10 +65,10 @@ public final class ClusterRole {
     private final Runnable progress;
     private final AtomicReference<@Nullable Runnable> onLinked = new AtomicReference<>();
 
-    private volatile Runnable onVoucher = () -> {};
+    private volatile Runnable onWatermark = () -> {};
 
-    /** The last voucher for which {@link #onVoucher} ran. */
-    private volatile Vouchers.@Nullable Voucher noticed;
+    /** The last watermark for which {@link #onWatermark} ran. */
+    private volatile ReplicaWatermarks.@Nullable Watermark noticed;
 
     /** An order that could not be carried out yet, or null. */
     private @Nullable Order due;
@@ -97,7 +97,7 @@ public final class ClusterRole {
             TorcServer torc,
             TaskThread thread,
             ServerRole role,
-            Followers followers,
+            ConnectedReplicas connectedReplicas,
             Acknowledgements gate,
             InSyncReplicas inSync,
             BooleanSupplier lacksReplicas,
@@ -107,13 +107,13 @@ public final class ClusterRole {
         this.log = torc.persistence().replicationJournal();
         this.thread = thread;
         this.role = role;
-        this.followers = followers;
+        this.connectedReplicas = connectedReplicas;
         this.gate = gate;
         this.inSync = inSync;
         this.lacksReplicas = lacksReplicas;
         this.progress = progress;
         this.reads = new ReadGate(server, role);
-        followers.vouchBy(reads::vouchFor);
+        connectedReplicas.sendWatermarks(reads::watermarkFor);
         gate.shut();
         inSync.list(List.of());
     }
@@ -228,7 +228,7 @@ public final class ClusterRole {
 
     /** Limits the reads of READONLY clients at this replica to some slots. */
     public void readAsReplica(SlotSet slots) {
-        reads.vouchedSlots(slots);
+        reads.watermarkSlots(slots);
     }
 
     /** Lets this primary's heartbeats ask the replicas for the promise not to lead for a while. */
@@ -310,8 +310,8 @@ public final class ClusterRole {
     }
 
     /** Asks all replicas for their positions. This also tells them that this server runs. */
-    public void askFollowers() {
-        followers.askToAcknowledge();
+    public void askReplicas() {
+        connectedReplicas.askToAcknowledge();
     }
 
     /** Lets replies to writes wait until each of these processes has the write. */
@@ -395,22 +395,22 @@ public final class ClusterRole {
         if (action != null && isLinked() && onLinked.compareAndSet(action, null)) {
             action.run();
         }
-        Vouchers.Voucher voucher = voucher();
-        if (voucher != null && !voucher.equals(noticed) && reads.isClosed()) {
-            noticed = voucher;
-            onVoucher.run();
+        ReplicaWatermarks.Watermark watermark = watermark();
+        if (watermark != null && !watermark.equals(noticed) && reads.isClosed()) {
+            noticed = watermark;
+            onWatermark.run();
         }
     }
 
-    /** Returns the newest voucher of the primary that this server follows now, or null. */
-    public Vouchers.@Nullable Voucher voucher() {
+    /** Returns the newest watermark of the primary that this server follows now, or null. */
+    public ReplicaWatermarks.@Nullable Watermark watermark() {
         PrimaryLink current = isLinked() ? role.link() : null;
-        return current == null ? null : current.voucher();
+        return current == null ? null : current.watermark();
     }
 
-    /** Sets a short action for each voucher that comes while this replica answers no reads. */
-    public void onVoucher(Runnable action) {
-        onVoucher = action;
+    /** Sets a short action for each watermark that comes while this replica answers no reads. */
+    public void onWatermark(Runnable action) {
+        onWatermark = action;
     }
 
     /** Returns for how long nothing was heard of the primary, or 0 without a primary. */
@@ -432,7 +432,7 @@ public final class ClusterRole {
     }
 
     /** Returns the replicas that follow now. */
-    public List<Follower> followers() {
-        return followers.all();
+    public List<ConnectedReplica> connectedReplicas() {
+        return connectedReplicas.all();
     }
 }

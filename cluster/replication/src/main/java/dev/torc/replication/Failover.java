@@ -7,8 +7,8 @@ import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;
-import dev.torc.replication.primary.Follower;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplica;
+import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.server.session.HeldReplies;
 import dev.torc.store.Keyspace;
 import java.util.Comparator;
@@ -46,7 +46,7 @@ final class Failover {
 
     private final ServerState server;
     private final ReplicationJournal log;
-    private final Followers followers;
+    private final ConnectedReplicas connectedReplicas;
     private final Connector connector;
     private final Runnable awaitLoops;
     private volatile State state = State.NONE;
@@ -68,12 +68,16 @@ final class Failover {
 
     /** @param awaitLoops returns when all commands have ended that began before it was called */
     Failover(
-            ServerState server, ReplicationJournal log, Followers followers, Connector connector, Runnable awaitLoops) {
+            ServerState server,
+            ReplicationJournal log,
+            ConnectedReplicas connectedReplicas,
+            Connector connector,
+            Runnable awaitLoops) {
         this.connector = connector;
         this.awaitLoops = awaitLoops;
         this.server = server;
         this.log = log;
-        this.followers = followers;
+        this.connectedReplicas = connectedReplicas;
     }
 
     State state() {
@@ -103,10 +107,11 @@ final class Failover {
         force = forced;
         timeoutMs = afterMs;
         Maintenance.of(server).note(Maintenance.Cause.FAILOVER, true);
-        move = followers.all().stream()
+        move = connectedReplicas.all().stream()
                 .filter(this::isCandidate)
-                .min(Comparator.comparingInt(Follower::priority).thenComparingLong(follower -> -follower.applied()))
-                .map(follower -> ClientMove.begin(server, connector, follower))
+                .min(Comparator.comparingInt(ConnectedReplica::priority)
+                        .thenComparingLong(replica -> -replica.applied()))
+                .map(replica -> ClientMove.begin(server, connector, replica))
                 .orElse(null);
         if (move == null) {
             pauseWrites();
@@ -114,10 +119,10 @@ final class Failover {
     }
 
     /** A replica of priority 0 takes over only if it is named, or if all replicas have that priority. */
-    private boolean isCandidate(Follower follower) {
+    private boolean isCandidate(ConnectedReplica replica) {
         boolean isEligible =
-                follower.priority() > 0 || followers.all().stream().allMatch(other -> other.priority() == 0);
-        return !follower.isCopying() && (host.isEmpty() ? isEligible : isAt(follower, host, port));
+                replica.priority() > 0 || connectedReplicas.all().stream().allMatch(other -> other.priority() == 0);
+        return !replica.isCopying() && (host.isEmpty() ? isEligible : isAt(replica, host, port));
     }
 
     private void pauseWrites() {
@@ -128,12 +133,12 @@ final class Failover {
         awaitLoops.run();
         Journal journal = log.journal();
         end = journal == null ? 0 : journal.endPosition();
-        followers.askToAcknowledge();
+        connectedReplicas.askToAcknowledge();
         begun = true;
     }
 
     /** Returns the replica that must be promoted now, or null. */
-    @Nullable Follower look() {
+    @Nullable ConnectedReplica look() {
         if (move != null && !begun && move.isOver()) {
             Destination ofClients = move.destination();
             if (ofClients != null) {
@@ -147,11 +152,11 @@ final class Failover {
         }
         boolean late = deadlineNs != Long.MAX_VALUE && server.nanoTime() - deadlineNs >= 0;
         boolean owesReplies = HeldReplies.areAny(server); // a replica could not send them any more
-        Follower best = null;
-        for (Follower follower : followers.all()) {
-            boolean ready = follower.applied() >= end && !owesReplies || late && force;
-            if (isCandidate(follower) && ready && (best == null || follower.priority() < best.priority())) {
-                best = follower;
+        ConnectedReplica best = null;
+        for (ConnectedReplica replica : connectedReplicas.all()) {
+            boolean ready = replica.applied() >= end && !owesReplies || late && force;
+            if (isCandidate(replica) && ready && (best == null || replica.priority() < best.priority())) {
+                best = replica;
             }
         }
         if (best != null) {
@@ -165,10 +170,10 @@ final class Failover {
         return null;
     }
 
-    static boolean isAt(Follower follower, String host, int port) {
-        return follower.port() == port
-                && (follower.host().equals(host)
-                        || host.equals("localhost") && follower.host().startsWith("127."));
+    static boolean isAt(ConnectedReplica replica, String host, int port) {
+        return replica.port() == port
+                && (replica.host().equals(host)
+                        || host.equals("localhost") && replica.host().startsWith("127."));
     }
 
     /** Ends the failover with this server as the primary. */

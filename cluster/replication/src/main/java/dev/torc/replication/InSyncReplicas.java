@@ -4,8 +4,8 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.Successors;
-import dev.torc.replication.primary.Follower;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplica;
+import dev.torc.replication.primary.ConnectedReplicas;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,7 +22,7 @@ final class InSyncReplicas implements Successors {
     private static final long WARNING_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final ServerState server;
-    private final Followers followers;
+    private final ConnectedReplicas connectedReplicas;
     private final AtomicLong unreplicated = new AtomicLong();
     private final AtomicLong nextWarningNs;
 
@@ -43,9 +43,9 @@ final class InSyncReplicas implements Successors {
 
     private long dueSinceNs;
 
-    InSyncReplicas(ServerState server, Followers followers) {
+    InSyncReplicas(ServerState server, ConnectedReplicas connectedReplicas) {
         this.server = server;
-        this.followers = followers;
+        this.connectedReplicas = connectedReplicas;
         this.dueSinceNs = server.nanoTime();
         this.nextWarningNs = new AtomicLong(dueSinceNs);
     }
@@ -57,7 +57,7 @@ final class InSyncReplicas implements Successors {
     @Override
     public void ask(long position) {
         asked.accumulateAndGet(position, Math::max);
-        followers.askToAcknowledge();
+        connectedReplicas.askToAcknowledge();
     }
 
     /** Returns whether a reply may be waiting, so that replicas should acknowledge each message. */
@@ -96,14 +96,14 @@ final class InSyncReplicas implements Successors {
         List<String> processes = listed;
         if (processes != null) {
             for (int i = 0; i < processes.size(); i++) {
-                if (followers.reachedBy(processes.get(i), false) < position) {
+                if (connectedReplicas.reachedBy(processes.get(i), false) < position) {
                     return false;
                 }
             }
             return true;
         }
-        for (Follower follower : followers.all()) {
-            long applied = follower.applied();
+        for (ConnectedReplica replica : connectedReplicas.all()) {
+            long applied = replica.applied();
             if (applied < position && applied >= overdue) {
                 return false;
             }
@@ -113,7 +113,7 @@ final class InSyncReplicas implements Successors {
 
     @Override
     public void replied(long position) {
-        if (!shouldHaveReplicas() || followers.countAt(position, false) > 0) {
+        if (!shouldHaveReplicas() || connectedReplicas.countAt(position, false) > 0) {
             return;
         }
         unreplicated.incrementAndGet();
@@ -129,7 +129,7 @@ final class InSyncReplicas implements Successors {
     private boolean shouldHaveReplicas() {
         Cluster cluster = server.cluster();
         if (cluster == null) {
-            return followers.copies() + followers.continued() > 0;
+            return connectedReplicas.copies() + connectedReplicas.continued() > 0;
         }
         ClusterView.Shard shard = cluster.view().myShard();
         return shard != null && !shard.replicas().isEmpty();

@@ -4,20 +4,20 @@ import dev.torc.commands.call.environment.WriteCopies;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.persistence.ReplicationJournal;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplicas;
 import org.jspecify.annotations.Nullable;
 
 /** The copies of all changes before a position of this server's journal. Thread-safe. */
 final class JournalCopies implements WriteCopies {
     private final ReplicationJournal log;
-    private final Followers followers;
+    private final ConnectedReplicas connectedReplicas;
     private @Nullable Journal journal;
     private long position;
 
     /** Takes the position at which the journal ends now. */
-    JournalCopies(ReplicationJournal log, Followers followers) {
+    JournalCopies(ReplicationJournal log, ConnectedReplicas connectedReplicas) {
         this.log = log;
-        this.followers = followers;
+        this.connectedReplicas = connectedReplicas;
         position();
     }
 
@@ -40,12 +40,12 @@ final class JournalCopies implements WriteCopies {
 
     @Override
     public int replicas() {
-        return followers.countAt(position(), false);
+        return connectedReplicas.countAt(position(), false);
     }
 
     @Override
     public int replicaDisks() {
-        return followers.countAt(position(), true);
+        return connectedReplicas.countAt(position(), true);
     }
 
     @Override
@@ -59,9 +59,9 @@ final class JournalCopies implements WriteCopies {
             log.syncEarly(position());
         }
         if (replicaDisks) {
-            followers.askForDisks(position());
+            connectedReplicas.askForDisks(position());
         } else {
-            followers.askToAcknowledge();
+            connectedReplicas.askToAcknowledge();
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.torc.replication;
 
 import dev.torc.journal.Epoch;
-import dev.torc.replication.primary.Follower;
+import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.storage.FileNames;
 import dev.torc.storage.WholeFile;
 import java.io.IOException;
@@ -78,15 +78,15 @@ final class KnownReplicas {
      * Stores the replicas that follow in this epoch. Replicas that have left since the epoch began stay in the list.
      * The file is written only after a change, or after a write has failed.
      */
-    void update(Epoch now, List<Follower> followers) throws IOException {
+    void update(Epoch now, List<ConnectedReplica> connectedReplicas) throws IOException {
         boolean changed = !now.equals(epoch);
         List<Address> before = addresses();
         if (changed) {
             addresses.clear();
         }
-        for (Follower follower : followers) {
-            if (!follower.isCopying() && addresses.size() < MAX) {
-                addresses.add(new Address(follower.host(), follower.port()));
+        for (ConnectedReplica replica : connectedReplicas) {
+            if (!replica.isCopying() && addresses.size() < MAX) {
+                addresses.add(new Address(replica.host(), replica.port()));
             }
         }
         if (addresses.isEmpty()) {

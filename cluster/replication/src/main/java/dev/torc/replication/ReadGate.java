@@ -5,7 +5,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.links.Heartbeat;
-import dev.torc.links.Knowledge;
+import dev.torc.links.MetadataVersion;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.replication.replica.Target;
 import dev.torc.settings.BooleanSetting;
@@ -34,7 +34,7 @@ final class ReadGate {
 
     private volatile boolean isOver = true;
     private volatile boolean asksForPromises;
-    private volatile SlotSet vouchedSlots = SlotSet.NONE;
+    private volatile SlotSet watermarkSlots = SlotSet.NONE;
 
     /** Whether reads have stopped for another reason than a change of primaries, or for longer. */
     private volatile boolean isOutdated;
@@ -57,9 +57,9 @@ final class ReadGate {
         look();
     }
 
-    /** Sets the slots for which this replica's primary has vouched. */
-    void vouchedSlots(SlotSet slots) {
-        vouchedSlots = slots;
+    /** Sets the slots that this replica's watermark covers. */
+    void watermarkSlots(SlotSet slots) {
+        watermarkSlots = slots;
     }
 
     /** Notes that a change of primaries may stop reads from now on. Near caches outlive it if it is quick. */
@@ -126,7 +126,7 @@ final class ReadGate {
 
     /** Returns whether this replica must not answer a READONLY client about a slot. */
     boolean isTooOld(int slot, long nowMs) {
-        return !(isCurrent(nowMs) && vouchedSlots.contains(slot)) && !allowsOldValues.isOn();
+        return !(isCurrent(nowMs) && watermarkSlots.contains(slot)) && !allowsOldValues.isOn();
     }
 
     /** Returns whether this server is a primary, and no other one can have acknowledged a write. */
@@ -162,15 +162,15 @@ final class ReadGate {
     }
 
     /**
-     * Returns the part of a heartbeat that vouches for a time which a replica has told. Another shard may already write
-     * to frozen slots, so a primary that has some does not vouch.
+     * Returns the part of a heartbeat that makes a time which a replica has sent its watermark. Another shard may
+     * already write to frozen slots, so a primary that has some gives no watermark.
      */
-    Heartbeat.Reads vouchFor(long replicasNs) {
+    Heartbeat.Reads watermarkFor(long replicasNs) {
         Cluster cluster = server.cluster();
-        boolean vouches =
+        boolean givesWatermark =
                 leads(server.wallMs()) && (cluster == null || !cluster.view().hasFrozen());
-        Knowledge known = Knowledge.of(server);
-        long vouchedNs = vouches ? replicasNs : Heartbeat.Reads.NO_TIME;
-        return new Heartbeat.Reads(vouchedNs, known.topologyEpoch(), known.definitions(), asksForPromises);
+        MetadataVersion known = MetadataVersion.of(server);
+        long watermarkNs = givesWatermark ? replicasNs : Heartbeat.Reads.NO_TIME;
+        return new Heartbeat.Reads(watermarkNs, known.topologyEpoch(), known.definitions(), asksForPromises);
     }
 }

@@ -5,7 +5,7 @@ import dev.torc.links.Connector;
 import dev.torc.links.FollowRequest;
 import dev.torc.protocol.client.FormatQuestion;
 import dev.torc.protocol.client.RespClient;
-import dev.torc.replication.primary.Follower;
+import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.net.Socket;
@@ -43,7 +43,7 @@ final class ReplicaLevels {
             return Math.min(request.formats(), FormatLevel.CURRENT);
         }
         CompletableFuture<Integer> level = asked.computeIfAbsent(client, key -> {
-            String host = Follower.hostOf(client, request);
+            String host = ConnectedReplica.hostOf(client, request);
             return CompletableFuture.supplyAsync(() -> ask(host, request.port()), Thread::startVirtualThread);
         });
         return postponed.isOver(client, level::isDone, 0) ? level.join() : POSTPONED;

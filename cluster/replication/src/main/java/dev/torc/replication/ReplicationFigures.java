@@ -10,8 +10,8 @@ import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.persistence.ReplicationJournal;
-import dev.torc.replication.primary.Follower;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplica;
+import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
 import java.util.ArrayList;
@@ -20,7 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The figures about replication in INFO, ROLE and the metrics. Thread-safe. */
-record ReplicationFigures(ServerState server, ReplicationJournal log, ServerRole role, Followers followers) {
+record ReplicationFigures(
+        ServerState server, ReplicationJournal log, ServerRole role, ConnectedReplicas connectedReplicas) {
     private static final String NO_ID = "0".repeat(40);
 
     @Nullable Primary primary() {
@@ -40,18 +41,18 @@ record ReplicationFigures(ServerState server, ReplicationJournal log, ServerRole
         long end = journal == null ? 0 : journal.endPosition();
         long nowNs = server.nanoTime();
         List<Replica> shown = new ArrayList<>();
-        for (Follower follower : followers.all()) {
-            long applied = follower.applied();
+        for (ConnectedReplica replica : connectedReplicas.all()) {
+            long applied = replica.applied();
             long lagBytes = journal == null || applied < 0 ? 0 : journal.bytesAt(end) - journal.bytesAt(applied);
             shown.add(new Replica(
-                    follower.host(),
-                    follower.port(),
-                    follower.isCopying() ? "wait_bgsave" : "online",
+                    replica.host(),
+                    replica.port(),
+                    replica.isCopying() ? "wait_bgsave" : "online",
                     shown(Math.max(-1, applied)),
-                    TimeUnit.NANOSECONDS.toSeconds(Math.max(0, nowNs - follower.heardNs())),
+                    TimeUnit.NANOSECONDS.toSeconds(Math.max(0, nowNs - replica.heardNs())),
                     lagBytes,
-                    applied < end ? TimeUnit.NANOSECONDS.toMillis(nowNs - follower.caughtUpNs()) : 0,
-                    follower.priority()));
+                    applied < end ? TimeUnit.NANOSECONDS.toMillis(nowNs - replica.caughtUpNs()) : 0,
+                    replica.priority()));
         }
         return shown;
     }
@@ -86,12 +87,12 @@ record ReplicationFigures(ServerState server, ReplicationJournal log, ServerRole
 
     Counts counts(long unreplicatedReplies) {
         return new Counts(
-                followers.copies(),
-                followers.continued(),
-                followers.refused(),
+                connectedReplicas.copies(),
+                connectedReplicas.continued(),
+                connectedReplicas.refused(),
                 role.divergedWrites(),
                 unreplicatedReplies,
                 role.receivedBytes(),
-                followers.sentBytes());
+                connectedReplicas.sentBytes());
     }
 }

@@ -19,8 +19,8 @@ import dev.torc.messaging.channels.MessageLinks;
 import dev.torc.messaging.shards.ShardCommands;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.replication.primary.Follower;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplica;
+import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
 import dev.torc.server.ServerReplication;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link ToolFeeds}: backups and sync read the data and its changes
  *   <li>{@link ShardCommands}: what concerns all shards of a cluster
  *   <li>{@link MessageLinks}: what is published elsewhere reaches this server's clients
- *   <li>{@link Followers}: the replicas' links; {@link Acknowledgements}: which writes they have
+ *   <li>{@link ConnectedReplicas}: the replicas' links; {@link Acknowledgements}: which writes they have
  *   <li>{@link InSyncReplicas}: the replicas that invalidations wait for
  * </ul>
  *
@@ -67,7 +67,7 @@ public final class ReplicationNode implements ServerReplication {
     private final ReplicationSettings settings;
     private final ReplicationJournal log;
     private final TaskThread thread;
-    private final Followers followers;
+    private final ConnectedReplicas connectedReplicas;
     private final Acknowledgements gate;
     private final InSyncReplicas inSync;
     private final PostponedClients postponed;
@@ -98,15 +98,15 @@ public final class ReplicationNode implements ServerReplication {
         this.postponed = new PostponedClients(server::nanoTime);
         this.levels = new ReplicaLevels(connector, postponed, server.log());
         long process = server.random().getAsLong() | 1;
-        this.followers =
-                new Followers(server, log, process, this::wantAcknowledgements, this::progress, this::rememberReplicas);
-        this.inSync = new InSyncReplicas(server, followers);
-        this.role =
-                new ServerRole(torc, connector, thread, gate, followers, Long.toHexString(process), this::roleProgress);
-        this.failover = new Failover(server, log, followers, connector, torc::awaitLoops);
+        this.connectedReplicas = new ConnectedReplicas(
+                server, log, process, this::wantAcknowledgements, this::progress, this::rememberReplicas);
+        this.inSync = new InSyncReplicas(server, connectedReplicas);
+        this.role = new ServerRole(
+                torc, connector, thread, gate, connectedReplicas, Long.toHexString(process), this::roleProgress);
+        this.failover = new Failover(server, log, connectedReplicas, connector, torc::awaitLoops);
         this.arrivals = new ExpectedClients(server, role);
-        this.restarted = new RestartedPrimary(server, log, connector, role, followers);
-        this.figures = new ReplicationFigures(server, log, role, followers);
+        this.restarted = new RestartedPrimary(server, log, connector, role, connectedReplicas);
+        this.figures = new ReplicationFigures(server, log, role, connectedReplicas);
         this.messages = new MessageLinks(server, connector);
         this.shards = new ShardCommands(server, connector);
         this.nearCaches = new NearCaches(server, log, thread, postponed, this::leads);
@@ -117,8 +117,8 @@ public final class ReplicationNode implements ServerReplication {
 
     /** Lets a cluster decide this server's role from its start on. Called before the server loads its data. */
     public ClusterRole joinCluster() {
-        ClusterRole inCluster =
-                new ClusterRole(torc, thread, role, followers, gate, inSync, this::lacksReplicasToAck, this::progress);
+        ClusterRole inCluster = new ClusterRole(
+                torc, thread, role, connectedReplicas, gate, inSync, this::lacksReplicasToAck, this::progress);
         clusterRole = inCluster;
         return inCluster;
     }
@@ -180,7 +180,7 @@ public final class ReplicationNode implements ServerReplication {
         shards.close();
         nearCaches.close();
         tools.close();
-        followers.close();
+        connectedReplicas.close();
     }
 
     private void tick() {
@@ -193,7 +193,7 @@ public final class ReplicationNode implements ServerReplication {
         }
         restarted.look();
         shards.look();
-        followers.sample();
+        connectedReplicas.sample();
         inSync.look(this::journalEnd);
         torc.persistence().replyGateMoved();
         postponed.look();
@@ -210,13 +210,13 @@ public final class ReplicationNode implements ServerReplication {
         if (current != null) {
             current.acknowledge();
         }
-        goodReplicas = followers.good();
+        goodReplicas = connectedReplicas.good();
         long ttl = settings.backlogTtl.longValue();
         long ttlNs = TimeUnit.SECONDS.toNanos(ttl);
         if (ttl > 0
                 && tools.forgetAfter(ttlNs)
                 && !gate.isOn()
-                && followers.aloneNs() > ttlNs
+                && connectedReplicas.aloneNs() > ttlNs
                 && nearCaches.silentNs() > ttlNs) {
             log.release();
         }
@@ -282,7 +282,8 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public @Nullable String failOver(String host, int port, long timeoutMs, boolean force) {
-        if (!host.isEmpty() && followers.all().stream().noneMatch(follower -> Failover.isAt(follower, host, port))) {
+        if (!host.isEmpty()
+                && connectedReplicas.all().stream().noneMatch(replica -> Failover.isAt(replica, host, port))) {
             return Errors.FAILOVER_NO_TARGET.text();
         }
         if (!failover.claim()) {
@@ -304,7 +305,7 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     private void advanceFailover() {
-        Follower next = failover.look();
+        ConnectedReplica next = failover.look();
         if (next != null) {
             server.log().info("Failover: replica {} takes over", next);
             long epoch = epochs().newest().number();
@@ -368,12 +369,12 @@ public final class ReplicationNode implements ServerReplication {
             if (!hasAllOf(request)) {
                 return "ERR this replica does not have everything";
             }
-            followers.expect(client, request, level);
+            connectedReplicas.expect(client, request, level);
             if (!lead(client)) {
                 return null; // the request will come again
             }
         }
-        return followers.serve(client, request, level);
+        return connectedReplicas.serve(client, request, level);
     }
 
     @Override
@@ -383,7 +384,7 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public void acknowledged(Client client, Acknowledgement positions) {
-        followers.acknowledged(client, positions);
+        connectedReplicas.acknowledged(client, positions);
     }
 
     private boolean wantAcknowledgements() {
@@ -402,7 +403,7 @@ public final class ReplicationNode implements ServerReplication {
                 && server.settings().persistence.appendFsync.choice().equals("always");
         boolean wereAsked = inSync.areAsked();
         inSync.progress();
-        if (gate.update(followers, onDisk) || wereAsked) {
+        if (gate.update(connectedReplicas, onDisk) || wereAsked) {
             torc.persistence().replyGateMoved();
         }
     }
@@ -457,7 +458,7 @@ public final class ReplicationNode implements ServerReplication {
     /** Returns whether no write could be acknowledged now because of {@code min-replicas-to-ack}. */
     private boolean lacksReplicasToAck() {
         int least = settings.minReplicasToAck.intValue();
-        return least > 0 && followers.linked() < least;
+        return least > 0 && connectedReplicas.linked() < least;
     }
 
     private @Nullable String refusalOfReplica(CommandSpec command) {
@@ -476,7 +477,7 @@ public final class ReplicationNode implements ServerReplication {
     @Override
     public WriteCopies copies(Client client) {
         // Earlier writes of other connections count, too. A proxy sends WAIT and writes on different connections.
-        return new JournalCopies(log, followers);
+        return new JournalCopies(log, connectedReplicas);
     }
 
     @Override
@@ -553,7 +554,7 @@ public final class ReplicationNode implements ServerReplication {
         postponed.forget(client);
         levels.forget(client);
         tools.forget(client);
-        followers.forget(client);
+        connectedReplicas.forget(client);
     }
 
     @Override
@@ -589,7 +590,7 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public int goodReplicas() {
-        return followers.good();
+        return connectedReplicas.good();
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class RestartedPrimary {
     private final ReplicationJournal log;
     private final Connector connector;
     private final ServerRole role;
-    private final Followers followers;
+    private final ConnectedReplicas connectedReplicas;
     private final KnownReplicas known;
 
     /** Whether a replica may have more data than this server. No client is served meanwhile. */
@@ -39,12 +39,16 @@ final class RestartedPrimary {
     private boolean rememberingFailed;
 
     RestartedPrimary(
-            ServerState server, ReplicationJournal log, Connector connector, ServerRole role, Followers followers) {
+            ServerState server,
+            ReplicationJournal log,
+            Connector connector,
+            ServerRole role,
+            ConnectedReplicas connectedReplicas) {
         this.server = server;
         this.log = log;
         this.connector = connector;
         this.role = role;
-        this.followers = followers;
+        this.connectedReplicas = connectedReplicas;
         this.known = new KnownReplicas(
                 server.settings().persistence.directory.value(),
                 server.settings().network.port.intValue());
@@ -112,7 +116,7 @@ final class RestartedPrimary {
             if (!role.isPrimary()) {
                 known.forget();
             } else if (journal != null) {
-                known.update(journal.epochs().newest(), followers.all());
+                known.update(journal.epochs().newest(), connectedReplicas.all());
             }
         } catch (IOException e) {
             if (!rememberingFailed) {

@@ -6,9 +6,9 @@ import dev.torc.commands.feature.interest.Leases;
 import dev.torc.journal.Epoch;
 import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;
-import dev.torc.replication.primary.Followers;
+import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.replication.replica.PrimaryLink;
-import dev.torc.replication.replica.Promises;
+import dev.torc.replication.replica.PromisesNotToLead;
 import dev.torc.replication.replica.Target;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
@@ -36,9 +36,9 @@ final class ServerRole {
     private final Connector connector;
     private final TaskThread thread;
     private final Acknowledgements gate;
-    private final Followers followers;
+    private final ConnectedReplicas connectedReplicas;
     private final Runnable progress;
-    private final Promises promises = new Promises();
+    private final PromisesNotToLead promises = new PromisesNotToLead();
     private volatile String processName;
 
     /** The primary to follow, or null if this server is a primary. */
@@ -64,7 +64,7 @@ final class ServerRole {
             Connector connector,
             TaskThread thread,
             Acknowledgements gate,
-            Followers followers,
+            ConnectedReplicas connectedReplicas,
             String processName,
             Runnable progress) {
         this.torc = torc;
@@ -73,7 +73,7 @@ final class ServerRole {
         this.connector = connector;
         this.thread = thread;
         this.gate = gate;
-        this.followers = followers;
+        this.connectedReplicas = connectedReplicas;
         this.processName = processName;
         this.progress = progress;
     }
@@ -100,7 +100,7 @@ final class ServerRole {
     }
 
     /** Returns what this server has promised its primaries, on any link. */
-    Promises promises() {
+    PromisesNotToLead promises() {
         return promises;
     }
 
@@ -219,7 +219,7 @@ final class ServerRole {
         server.settings().replication.replicaOf.now("", 0);
         Leases.of(server)
                 .forget(server.keyspace(), SlotSet.ALL); // since they were granted, another primary may have answered
-        followers.cutAll(); // replicas connect again and learn the epoch
+        connectedReplicas.cutAll(); // replicas connect again and learn the epoch
         target = null; // writes and replicas are accepted from now on
         server.log().info("This server is a primary now, in epoch {}", epoch);
         progress.run();

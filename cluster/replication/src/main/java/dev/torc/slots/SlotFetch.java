@@ -347,7 +347,7 @@ final class SlotFetch implements Runnable {
     private boolean isReplicated(long position) {
         boolean isReplicated = role.isReplicated(position);
         if (!isReplicated) {
-            role.askFollowers();
+            role.askReplicas();
         }
         return isReplicated;
     }

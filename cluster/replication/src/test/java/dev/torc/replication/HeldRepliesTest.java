@@ -386,7 +386,8 @@ class HeldRepliesTest {
         leader.acknowledgeUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE);
         leader.holdWrites(true);
         try (Node replica = new Node(directory, "replica", "replicaof 127.0.0.1 " + port)) {
-            FollowTest.awaitTrue(() -> replica.isLinked() && !leader.followers().isEmpty());
+            FollowTest.awaitTrue(
+                    () -> replica.isLinked() && !leader.connectedReplicas().isEmpty());
             pass(Duration.ofSeconds(3), torc);
 
             leader.readUntil(nowNs + HOUR.toNanos(), Long.MAX_VALUE / 2);

@@ -19,15 +19,15 @@ public interface ShardControl {
      *     certainly followed then; the time of the answer itself proves nothing, because the answer may have waited in
      *     a stopped process
      */
-    record Follower(String process, long acknowledgedOffset, long lastCaughtUpNanos, long lastHeardNanos) {}
+    record ReplicaProgress(String process, long acknowledgedOffset, long lastCaughtUpNanos, long lastHeardNanos) {}
 
     /**
      * A primary's word that this replica has every write that was acknowledged before a time.
      *
      * @param asOfNanos that time, on the replica's monotonic clock
-     * @param topologyEpoch the topology by which the primary served then; it says which slots the voucher is for
+     * @param topologyEpoch the topology by which the primary served then; it says which slots the watermark is for
      */
-    record Voucher(long asOfNanos, long topologyEpoch) {}
+    record Watermark(long asOfNanos, long topologyEpoch) {}
 
     /** How a replica sees its primary. */
     enum Upstream {
@@ -69,15 +69,15 @@ public interface ShardControl {
 
     /**
      * Lets reads be served until a deadline, which is checked on both clocks. Until then a primary also gives its
-     * replicas {@link Voucher}s, except while slots are frozen for a move.
+     * replicas {@link Watermark}s, except while slots are frozen for a move.
      */
     void serveReadsUntil(long deadlineNanos, long wallMillis);
 
     /** Limits a replica's reads to these slots. Its data of slots that have just come to the shard may be older. */
     void serveReadsOf(List<SlotRange> slots);
 
-    /** Returns the newest voucher of the primary that this node follows now, or null if it has none. */
-    @Nullable Voucher voucher();
+    /** Returns the newest watermark of the primary that this node follows now, or null if it has none. */
+    @Nullable Watermark watermark();
 
     /** Lets this primary ask its replicas, with each heartbeat, for the promise not to lead for a while. */
     void askForPromises(boolean ask);
@@ -115,10 +115,10 @@ public interface ShardControl {
      */
     long offset();
 
-    List<Follower> followers();
+    List<ReplicaProgress> connectedReplicas();
 
     /** Asks the replicas to report their offsets at once. Without this they do so about ten times a second. */
-    void askFollowers();
+    void askReplicas();
 
     /**
      * Returns whether this node has had everything of the primary's journal up to some position since it follows that

@@ -5,7 +5,7 @@
  *
  * <p><b>Who decides.</b> A {@link dev.torc.topology.Coordination} service holds a few small values, changed by
  * compare-and-set. One of the managers is active and writes the {@link dev.torc.topology.Topology}. Each shard's
- * primary keeps a {@link dev.torc.topology.Lease}. Nodes never talk to managers: these ask them
+ * primary keeps a {@link dev.torc.topology.Lease}, the primary lease. Nodes never talk to managers: these ask them
  * ({@link dev.torc.topology.Peers}), and everything else goes through the coordination tree
  * ({@link dev.torc.topology.Paths}).
  *
@@ -25,8 +25,8 @@
  *   <li>Whether a write may be acknowledged is decided when its reply leaves, by a deadline. Whatever stood still
  *       meanwhile finds it passed.
  *   <li>A node answers a read only while it can show how old its data may be. A primary does so while it has the lease,
- *       or while no other node can lead ({@code node.Rivals}). A replica does so while its primary has vouched for its
- *       data within the node timeout ({@code node.ReplicaReads}).
+ *       or while no other node can lead ({@code node.FailoverCandidates}). A replica does so while its watermark is
+ *       younger than the node timeout ({@code node.ReplicaReads}).
  * </ol>
  *
  * <p><b>Where to read on.</b> {@code node.LocalNode} is the node's side, {@code manager.Manager} the managers',

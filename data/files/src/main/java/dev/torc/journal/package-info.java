@@ -1,7 +1,7 @@
 /**
- * The journal: one ordered log of all changes to the data. Event loops append while they hold the locks of the changed
- * keys. One thread writes to disk and syncs, if the log has files. Any number of readers follow by position. The
- * package creates no thread and reads no clock.
+ * The journal: one write-ahead log of all changes, in place of Redis's append-only file (AOF) and backlog. Event loops
+ * append while they hold the locks of the changed keys. One thread writes to disk and syncs, if the log has files. Any
+ * number of readers follow by position. The package creates no thread and reads no clock.
  *
  * <p>Reading order: {@link dev.torc.journal.Journal} (overview and use), {@link dev.torc.journal.Frame} (format),
  * {@link dev.torc.journal.Ring} (how threads append), {@link dev.torc.journal.DiskWriter} (when data is safe),

@@ -60,7 +60,7 @@ public final class HeldValue implements AutoCloseable {
     }
 
     /** The words for an {@link Extension} that is left out. */
-    public static final String EXTENSION = "tags, soft expiry or memcached's flags";
+    public static final String EXTENSION = "tags, FRESH time or memcached's flags";
 
     private final PageHeap pages = new PageHeap(PageHeap.RANGE);
     private final Keyspace keyspace;

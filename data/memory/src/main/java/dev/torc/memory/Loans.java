@@ -1,7 +1,8 @@
 package dev.torc.memory;
 
 /**
- * Lets others read a large chunk of a {@link Heap} without the heap's lock, so that nobody has to copy it.
+ * Zero-copy reads: lets others read a large chunk of a {@link Heap} without the heap's lock, so that nobody has to copy
+ * it.
  *
  * <p>A loan begins under the heap's lock, and any thread may end it. The owner must not change bytes that are lent. It
  * may free the chunk: the heap forgets it at once, and its pages go back when the last loan ends.

@@ -73,7 +73,7 @@ final class FollowProcess implements AutoCloseable {
     static FollowProcess start(String database, String server) throws IOException, InterruptedException {
         FollowProcess follower = new FollowProcess(database, server);
         try {
-            follower.awaitFigure();
+            follower.awaitWatermark();
             return follower;
         } catch (InterruptedException | RuntimeException e) {
             follower.close();
@@ -82,11 +82,11 @@ final class FollowProcess implements AutoCloseable {
     }
 
     /** Waits until the server has the invalidations of all commits before this moment. */
-    void awaitFigure() throws InterruptedException {
+    void awaitWatermark() throws InterruptedException {
         long nowMs = System.currentTimeMillis();
         long endNs = System.nanoTime() + PATIENCE.toNanos();
         try (var connection = client.connect()) {
-            while (figureMs(connection.sync()) <= nowMs) {
+            while (watermarkMs(connection.sync()) <= nowMs) {
                 if (process.waitFor(LOOK)) {
                     throw new IllegalStateException("torc follow has ended with code " + process.exitValue());
                 }
@@ -97,7 +97,7 @@ final class FollowProcess implements AutoCloseable {
         }
     }
 
-    private static long figureMs(RedisCommands<String, String> server) {
+    private static long watermarkMs(RedisCommands<String, String> server) {
         List<Object> reply = server.dispatch(
                 new Word("REGION"),
                 new ArrayOutput<>(StringCodec.UTF8),

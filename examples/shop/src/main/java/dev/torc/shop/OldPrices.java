@@ -30,7 +30,7 @@ final class OldPrices implements Products {
     /**
      * @param old pages with an old price
      * @param late those whose price had been replaced for longer than {@link #LATE}
-     * @param left products whose price is still old after the job. With a follower, its figure has passed the job
+     * @param left products whose price is still old after the job. With a follower, its watermark has passed the job
      */
     record Result(int changes, long pages, long old, long late, long oldestMs, int left) {}
 
@@ -81,9 +81,11 @@ final class OldPrices implements Products {
         return product;
     }
 
-    /** Counts the old prices that are left when the figure has passed the job, and the near cache has had its time. */
+    /**
+     * Counts the old prices that are left when the watermark has passed the job, and the near cache has had its time.
+     */
     private int leftBehind(FollowProcess follower, ExecutorService threads) throws Exception {
-        follower.awaitFigure();
+        follower.awaitWatermark();
         long dueNs = System.nanoTime() + NEAR_STALENESS.toNanos();
         while (System.nanoTime() < dueNs) {
             if (left(threads) == 0) {

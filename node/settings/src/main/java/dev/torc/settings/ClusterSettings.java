@@ -76,7 +76,7 @@ public final class ClusterSettings extends SettingGroup {
         wholeDatabases = number(
                 own(
                                 "cluster-whole-databases",
-                                "Databases from number 16 on whose keys all stay on one shard, the same on all nodes")
+                                "Pinned databases, from number 16 on: each stays on one shard. The same on all nodes")
                         .asImmutable(),
                 0,
                 0,

@@ -32,7 +32,7 @@ public final class PersistenceSettings extends SettingGroup {
                 new SaveSetting(used("save", "When to take a snapshot: after so many seconds with so many changes")));
         snapshotFile = text(
                 used("dbfilename", "Name of the snapshot's file").asSecured(), "dump.rdb", TextSetting.Rule.FILE_NAME);
-        rdbCompression = flag(used("rdbcompression", "Compress snapshots, the journal's base and DUMP"), true);
+        rdbCompression = flag(used("rdbcompression", "Compress snapshots, the journal's base snapshot and DUMP"), true);
         rdbChecksum =
                 flag(used("rdbchecksum", "Checksum at the end of snapshots").asImmutable(), true);
         stopWritesOnSaveError =
@@ -46,9 +46,9 @@ public final class PersistenceSettings extends SettingGroup {
                 "no",
                 "yes",
                 "clients");
-        appendOnly = flag(used("appendonly", "Keep a log of all changes"), false);
+        appendOnly = flag(used("appendonly", "Keep a journal of all changes: the append-only file (AOF)"), false);
         text(
-                notNeeded("appendfilename", "Name of that log's files; they are called after their positions")
+                notNeeded("appendfilename", "Name of the journal's files; they are called after their positions")
                         .asImmutable(),
                 "appendonly.aof",
                 TextSetting.Rule.SOME_FILE_NAME);
@@ -56,16 +56,16 @@ public final class PersistenceSettings extends SettingGroup {
                 used("appenddirname", "Their folder, below dir").asImmutable(),
                 "appendonlydir",
                 TextSetting.Rule.SOME_DIRECTORY_NAME);
-        appendFsync = choice(used("appendfsync", "When that log is synced"), "everysec", "everysec", "always", "no");
+        appendFsync = choice(used("appendfsync", "When the journal is synced"), "everysec", "everysec", "always", "no");
         flag(notNeeded("no-appendfsync-on-rewrite", "Leave that out while another process writes"), false);
         rewritePercentage =
-                count(used("auto-aof-rewrite-percentage", "Growth at which the log is rewritten; 0: never"), 100);
+                count(used("auto-aof-rewrite-percentage", "Growth at which the journal is rewritten; 0: never"), 100);
         rewriteMinSize = memory(used("auto-aof-rewrite-min-size", "Size below which it is not"), 64 * MB);
-        loadTruncated = flag(used("aof-load-truncated", "Start also when the log's end is cut"), true);
+        loadTruncated = flag(used("aof-load-truncated", "Start also when the journal's end is cut"), true);
         loadDamaged = flag(
                 own(
                         "journal-load-damaged",
-                        "Start also when the log is damaged: with what stands before the damage, the rest is set aside"),
+                        "Start also when the journal is damaged: with what stands before the damage, the rest is set aside"),
                 false);
         loadPartly = flag(
                 own(
@@ -77,10 +77,12 @@ public final class PersistenceSettings extends SettingGroup {
                         "snapshot-max-rate",
                         "Bytes a second that a snapshot in the background writes at most; 0: no limit"),
                 0);
-        flag(notNeeded("aof-use-rdb-preamble", "Begin a rewritten log with a snapshot, as it always does here"), true);
-        flag(notYet("aof-timestamp-enabled", "Write times into the log"), false);
-        flag(notNeeded("aof-rewrite-incremental-fsync", "Sync a rewritten log bit by bit"), true);
-        flag(notNeeded("aof-disable-auto-gc", "Keep the log's old files"), false);
+        flag(
+                notNeeded("aof-use-rdb-preamble", "Begin a rewritten journal with a snapshot, as it always does here"),
+                true);
+        flag(notYet("aof-timestamp-enabled", "Write times into the journal"), false);
+        flag(notNeeded("aof-rewrite-incremental-fsync", "Sync a rewritten journal bit by bit"), true);
+        flag(notNeeded("aof-disable-auto-gc", "Keep the journal's old files"), false);
         saveKeyDelay = number(
                 used(
                                 "rdb-key-save-delay",

@@ -20,7 +20,7 @@ public final class ServerSettings extends SettingGroup {
     public final BooleanSetting rehearsal = flag(
             own(
                             "rehearsal",
-                            "Whether a new process gets its code compiled on data of its own while it is idle, so that"
+                            "JIT warm-up: an idle new process runs made-up requests, so that"
                                     + " its first clients are served fast")
                     .asImmutable(),
             true);

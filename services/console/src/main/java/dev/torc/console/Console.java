@@ -24,8 +24,8 @@ import dev.torc.console.shell.ShellApi;
 import dev.torc.console.sql.SqlApi;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.Logins;
-import dev.torc.console.users.Rehearsal;
 import dev.torc.console.users.Right;
+import dev.torc.console.users.RightsProbe;
 import dev.torc.console.users.Trusted;
 import dev.torc.console.users.User;
 import dev.torc.nodes.Cluster;
@@ -212,7 +212,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         data.put("operate", !user.isReadOnly() && user.may(Right.OPERATE));
         byte[] key = exchange.bytesOf("commands");
         if (key != null) {
-            data.put("commands", Rehearsal.allowed(user, key.length == 0 ? null : key));
+            data.put("commands", RightsProbe.allowed(user, key.length == 0 ? null : key));
         }
         if (key != null && key.length == 0) {
             data.put("sql", user.commands().findsNodesAlone());

@@ -33,8 +33,9 @@ final class DatabaseOptions {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "of the follower. Its figure is database:NAME, and its slot torc_NAME (default: the name of"
-                    + " the database)")
+            description =
+                    "of the follower. Its watermark is database:NAME, and its slot torc_NAME (default: the name of"
+                            + " the database)")
     private @Nullable String name;
 
     boolean isGiven() {

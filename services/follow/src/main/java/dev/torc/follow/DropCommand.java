@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
 /** {@code torc follow drop}: removes what a follower has left in the database and in the cache. */
 @Command(
         name = "drop",
-        description = "Remove a stopped follower's slot from PostgreSQL, and its figure from the cache.",
-        footer = {"", "With --name and without --database, it removes only the figure."})
+        description = "Remove a stopped follower's slot from PostgreSQL, and its watermark from the cache.",
+        footer = {"", "With --name and without --database, it removes only the watermark."})
 final class DropCommand extends TerminalCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -38,7 +38,7 @@ final class DropCommand extends TerminalCommand {
             }
             String source = new FollowStatus(name).source();
             client.atAll(node -> node.ask("REGION", "MARKS", source, "DROP"));
-            terminal.println("The cache has no figure for " + source + " any more.");
+            terminal.println("The cache has no watermark for " + source + " any more.");
             return ExitCode.OK;
         }
     }

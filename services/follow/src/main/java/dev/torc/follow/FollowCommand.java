@@ -1,8 +1,8 @@
 package dev.torc.follow;
 
 import dev.torc.follow.apply.ChangeSource;
+import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
-import dev.torc.follow.apply.Follower;
 import dev.torc.follow.debezium.DebeziumSource;
 import dev.torc.follow.postgres.Database;
 import dev.torc.follow.postgres.PostgresSource;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
 /** {@code torc follow}: invalidates the keys and tags of the rows that change in a database. */
 @Command(
         name = "follow",
-        description = "Invalidate the keys and tags of the rows that change in a database, whoever changes them.",
+        description = "Invalidate the keys and tags of the rows that change in a database (change data capture).",
         subcommands = {InitCommand.class, InspectCommand.class, DropCommand.class},
         footer = {
             "",
@@ -140,7 +140,7 @@ public final class FollowCommand extends TerminalCommand {
         CountDownLatch end = new CountDownLatch(1);
         ProgressLine line = terminal.progress();
         try (AdminServer _ = metrics == null ? null : serve(metrics, status);
-                Follower follower = Follower.start(source, rules, cluster, status);
+                DatabaseFollower follower = DatabaseFollower.start(source, rules, cluster, status);
                 Interruption _ = new Interruption(end::countDown)) {
             terminal.println("Following " + status.source() + " into " + cluster + ".");
             rules.stream()

@@ -57,7 +57,8 @@ final class InspectCommand extends TerminalCommand {
             names = "--grace",
             paramLabel = "TIME",
             converter = Age.class,
-            description = "how long an invalidation may take, if there is no figure or it stands still (default: 1s)")
+            description =
+                    "how long an invalidation may take, if there is no watermark or it stands still (default: 1s)")
     private Duration grace = Duration.ofSeconds(1);
 
     @Option(names = "--values", description = "show the values that differ, which may be personal data")

@@ -1,4 +1,7 @@
-/** The command {@code torc follow}: a database's changes invalidate the cache. docs/database.md is its manual. */
+/**
+ * The command {@code torc follow}: change data capture, by which a database's changes invalidate the cache.
+ * docs/database.md is its manual.
+ */
 @NullMarked
 package dev.torc.follow;
 

@@ -2,8 +2,8 @@ package dev.torc.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
-import dev.torc.follow.apply.Follower;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.follow.postgres.PostgresSource;
 import dev.torc.follow.rules.Rule;
@@ -144,14 +144,15 @@ class InitCommandTest {
         }
     }
 
-    /** The figure moves only if the follower has found all tables and columns. */
+    /** The watermark moves only if the follower has found all tables and columns. */
     private void awaitFollower(List<Rule> rules, TestCache cache) throws IOException {
         FollowStatus status = new FollowStatus("init");
         String slot = PostgresSource.slotOf("init-" + cache.address().replaceAll(".*:", ""));
         PostgresSource.Options options =
                 new PostgresSource.Options(postgres.database(), List.of(), slot, "cached", Duration.ZERO);
-        try (Follower _ = Follower.start(new PostgresSource(options, rules, status), rules, cache.cluster(), status)) {
-            cache.awaitFigure(status.source());
+        try (DatabaseFollower _ =
+                DatabaseFollower.start(new PostgresSource(options, rules, status), rules, cache.cluster(), status)) {
+            cache.awaitWatermark(status.source());
         }
     }
 }

@@ -68,7 +68,7 @@ class InspectCommandTest {
         assertThat(text.exitCode()).isEqualTo(1);
         assertThat(text.out()).isEqualTo("""
                 products: 3 sampled, 1 right, 1 too old, 0 changed meanwhile, 1 not comparable
-                  Differences had a grace of 1000 ms, since the cache shows no figure database:postgres.
+                  Differences had a grace of 1000 ms, since the cache shows no watermark database:postgres.
                   too old: product:\\x1b[2J: price differs
                   1 not comparable: the value is a list
                 others: not inspected, since it lacks keys or a query

@@ -61,8 +61,8 @@ public final class TestCache implements AutoCloseable {
         return Marks.parse(call("REGION", "MARKS", source).items().get(2).text());
     }
 
-    /** Waits until the figure of a source has passed this moment. */
-    public void awaitFigure(String source) {
+    /** Waits until the watermark of a source has passed this moment. */
+    public void awaitWatermark(String source) {
         long nowMs = System.currentTimeMillis();
         await().atMost(PATIENCE)
                 .pollInSameThread()

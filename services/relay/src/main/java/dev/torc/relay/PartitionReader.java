@@ -26,9 +26,9 @@ final class PartitionReader {
 
     private final EventLog.Partition partition;
     private final EventLog.Extent extent;
-    private final List<HearingShard> shards;
+    private final List<ReceivingShard> shards;
     private final PartitionClock clock = new PartitionClock();
-    private final Map<HearingShard, EventLog.Entry> refused = new LinkedHashMap<>();
+    private final Map<ReceivingShard, EventLog.Entry> refused = new LinkedHashMap<>();
 
     private final Answers answers = new Answers();
 
@@ -39,7 +39,7 @@ final class PartitionReader {
     PartitionReader(
             EventLog.Partition partition,
             EventLog.Extent extent,
-            List<HearingShard> shards,
+            List<ReceivingShard> shards,
             @Nullable PartitionReader before) {
         this.partition = partition;
         this.extent = extent;
@@ -53,7 +53,7 @@ final class PartitionReader {
         return shards.stream().mapToLong(shard -> mark(shard).offset()).min().orElseThrow();
     }
 
-    private Marks.Mark mark(HearingShard shard) {
+    private Marks.Mark mark(ReceivingShard shard) {
         return shard.mark(partition.number());
     }
 
@@ -62,8 +62,8 @@ final class PartitionReader {
      * marks stay, and say later what it lacks.
      */
     @Nullable Event needed(EventLog.Entry entry) {
-        List<HearingShard> lacking = new ArrayList<>();
-        for (HearingShard shard : shards) {
+        List<ReceivingShard> lacking = new ArrayList<>();
+        for (ReceivingShard shard : shards) {
             if (needs(shard, entry)) {
                 lacking.add(shard);
             }
@@ -83,7 +83,7 @@ final class PartitionReader {
     }
 
     /** What is told again concerns a shard only if it is later than what the shard has heard. */
-    private boolean needs(HearingShard shard, EventLog.Entry entry) {
+    private boolean needs(ReceivingShard shard, EventLog.Entry entry) {
         return mark(shard).offset() <= entry.offset()
                 && switch (entry.event()) {
                     case Event.Key key -> shard.slots().contains(Slots.of(key.key()));
@@ -96,23 +96,23 @@ final class PartitionReader {
                 };
     }
 
-    private static boolean mayLack(HearingShard shard, Event.Tag tag) {
+    private static boolean mayLack(ReceivingShard shard, Event.Tag tag) {
         return tag.number() == 0 || TagHistory.timeMs(tag.number()) >= shard.heardMs();
     }
 
-    private static SlotSet slotsOf(List<HearingShard> some) {
-        return some.stream().map(HearingShard::slots).reduce(SlotSet.NONE, SlotSet::with);
+    private static SlotSet slotsOf(List<ReceivingShard> some) {
+        return some.stream().map(ReceivingShard::slots).reduce(SlotSet.NONE, SlotSet::with);
     }
 
     /**
      * Returns what is wrong with a clock, or null. The marks would keep its numbers for good.
      *
-     * @throws HearingShard.ChangedException if the log may have grown since its extent was read
+     * @throws ReceivingShard.ChangedException if the log may have grown since its extent was read
      */
-    @Nullable String fault(Event.Clock told, long offset, long wallMs) throws HearingShard.ChangedException {
+    @Nullable String fault(Event.Clock told, long offset, long wallMs) throws ReceivingShard.ChangedException {
         if (told.partitions() > extent.partitions()) {
             if (offset >= extent.end()) {
-                throw new HearingShard.ChangedException(partition.source() + " has more partitions now");
+                throw new ReceivingShard.ChangedException(partition.source() + " has more partitions now");
             }
             return "clock of " + partition.source() + " with " + told.partitions() + " partitions (expected: at most "
                     + extent.partitions() + ")";
@@ -141,7 +141,7 @@ final class PartitionReader {
         } else if (entry.offset() >= extent.end()) {
             answers.hear(entry.event());
         }
-        for (HearingShard shard : shards) {
+        for (ReceivingShard shard : shards) {
             if (refused.containsKey(shard) || mark(shard).offset() > entry.offset()) {
                 continue;
             }
@@ -161,7 +161,7 @@ final class PartitionReader {
         }
     }
 
-    private void advance(HearingShard shard, EventLog.Entry entry) {
+    private void advance(ReceivingShard shard, EventLog.Entry entry) {
         boolean isMending = mark(shard).isMending();
         long timeMs = mark(shard).timeMs();
         if (entry.event() instanceof Event.Clock) {
@@ -172,7 +172,7 @@ final class PartitionReader {
         shard.mark(partition.number(), new Marks.Mark(entry.offset() + 1, timeMs, isMending));
     }
 
-    private SlotSet unmended(HearingShard shard) {
+    private SlotSet unmended(ReceivingShard shard) {
         if (partition.number() >= clock.partitions()) {
             return SlotSet.NONE;
         }

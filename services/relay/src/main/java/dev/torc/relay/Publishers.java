@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The publishers of the shards that this relay tells, and where their progress goes. */
-final class Publishers implements ShardShares.Work, ShardChanges.Listener {
+final class Publishers implements ShardAssignment.Work, ShardChanges.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Publishers.class);
     private static final long PATIENCE_MS = 10_000;
 
@@ -20,10 +20,16 @@ final class Publishers implements ShardShares.Work, ShardChanges.Listener {
     private final OwnTopic topic;
     private final Traffic traffic;
     private final ClockSender clock;
-    private final Repair repair;
+    private final AntiEntropyRepair repair;
     private final SavedProgress saved;
 
-    Publishers(Home home, OwnTopic topic, Traffic traffic, ClockSender clock, Repair repair, SavedProgress saved) {
+    Publishers(
+            Home home,
+            OwnTopic topic,
+            Traffic traffic,
+            ClockSender clock,
+            AntiEntropyRepair repair,
+            SavedProgress saved) {
         this.home = home;
         this.topic = topic;
         this.traffic = traffic;

@@ -101,7 +101,7 @@ final class Receiver {
             if (clockMs.getAsLong() >= beginAtMs) {
                 begin();
             }
-        } catch (HearingShard.ChangedException e) {
+        } catch (ReceivingShard.ChangedException e) {
             LOG.debug("Events are read again from the marks on: {}", e.getMessage());
             log.pause();
         } catch (IOException e) {

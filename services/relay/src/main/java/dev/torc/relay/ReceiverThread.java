@@ -15,7 +15,7 @@ final class ReceiverThread extends Worker {
     private final ConnectedNodes nodes;
     private final Receiver receiver;
 
-    ReceiverThread(KafkaLog log, String region, Home home, Repair repair, Traffic traffic) {
+    ReceiverThread(KafkaLog log, String region, Home home, AntiEntropyRepair repair, Traffic traffic) {
         super(Thread.ofPlatform().name("receiver").daemon());
         this.log = log;
         this.nodes = new ConnectedNodes(home, PATIENCE_MS);

@@ -19,9 +19,9 @@ public final class Relay implements AutoCloseable {
 
     private final Traffic traffic = new Traffic();
     private final Producer<byte[], byte[]> producer;
-    private final ShardShares shares;
+    private final ShardAssignment assignment;
     private final ClockSender clock;
-    private final Repair repair;
+    private final AntiEntropyRepair repair;
     private final ReceiverThread receiver;
     private final Publishers publishers;
 
@@ -37,16 +37,17 @@ public final class Relay implements AutoCloseable {
         producer = kafka.producer();
         EventSender sender = new EventSender(producer, topics.events());
         SavedProgress saved = new SavedProgress(producer, topics.positions());
-        repair = new Repair(home, sender, mendRate, traffic);
+        repair = new AntiEntropyRepair(home, sender, mendRate, traffic);
         KafkaLog others = new KafkaLog(kafka.consumer(topics.receivers(), "none"), kafka.admin(), topics);
         receiver = new ReceiverThread(others, topics.region(), home, repair, traffic);
         clock = new ClockSender(sender, this::allShards, receiver::heard);
         publishers = new Publishers(home, sender, traffic, clock, repair, saved);
         SavedShards ofAllRelays = new SavedShards(kafka.consumer(topics.publishers(), "earliest"));
-        shares = new ShardShares(kafka.consumer(topics.publishers(), "earliest"), saved, ofAllRelays, home, publishers);
+        assignment = new ShardAssignment(
+                kafka.consumer(topics.publishers(), "earliest"), saved, ofAllRelays, home, publishers);
         repair.start();
         receiver.start();
-        shares.start();
+        assignment.start();
         clock.start();
     }
 
@@ -86,14 +87,14 @@ public final class Relay implements AutoCloseable {
 
     /** @throws IOException if a part has ended by an error, so that this relay does not do its work any more */
     void checkWorking() throws IOException {
-        for (Worker part : List.of(shares, receiver, clock, repair)) {
+        for (Worker part : List.of(assignment, receiver, clock, repair)) {
             part.checkWorking();
         }
         publishers.checkWorking();
     }
 
     private Set<String> allShards() {
-        return shares.shards();
+        return assignment.shards();
     }
 
     Traffic traffic() {
@@ -107,7 +108,7 @@ public final class Relay implements AutoCloseable {
 
     @Override
     public void close() {
-        shares.close();
+        assignment.close();
         receiver.close();
         clock.close();
         repair.close();

@@ -68,7 +68,7 @@ public final class RelayCommand extends TerminalCommand {
     @Option(
             names = "--mend-rate",
             paramLabel = "BYTES",
-            description = "to send in a second after a gap, to mend what was missed (default: ${DEFAULT-VALUE})")
+            description = "to send in a second after a gap, for the anti-entropy repair (default: ${DEFAULT-VALUE})")
     private String mendRate = "20mb";
 
     @Mixin

@@ -306,7 +306,7 @@ final class ShardChanges {
         SlotSet left = progress.slots();
         for (Node primary : map.primaries()) {
             if (!left.without(SlotSet.of(map.slotsOf(primary))).equals(left)) {
-                HearingShard owner = HearingShard.ask(nodes, primary, region);
+                ReceivingShard owner = ReceivingShard.ask(nodes, primary, region);
                 owner.awaitKeys();
                 left = left.without(owner.slots());
             }

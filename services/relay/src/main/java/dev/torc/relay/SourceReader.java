@@ -42,7 +42,7 @@ final class SourceReader {
     private final String source;
     private final Nodes nodes;
     private final Delivery delivery;
-    private final Map<Node, HearingShard> shards = new LinkedHashMap<>();
+    private final Map<Node, ReceivingShard> shards = new LinkedHashMap<>();
     private final SortedMap<EventLog.Partition, PartitionReader> readers = new TreeMap<>();
 
     /** The shards whose last trouble was logged. */
@@ -73,7 +73,7 @@ final class SourceReader {
         IOException problem = null;
         for (Node primary : nodes.slots().primaries()) {
             try {
-                shards.put(primary, begin(HearingShard.ask(nodes, primary, source), extents));
+                shards.put(primary, begin(ReceivingShard.ask(nodes, primary, source), extents));
             } catch (IOException e) {
                 problem = e;
             }
@@ -84,14 +84,14 @@ final class SourceReader {
             }
             LOG.warn("A shard gets the events of {} later: {}", source, problem.getMessage());
         }
-        List<HearingShard> present = List.copyOf(shards.values());
+        List<ReceivingShard> present = List.copyOf(shards.values());
         extents.forEach((partition, extent) -> readers.put(
                 partition,
                 new PartitionReader(
                         partition, extent, present, before == null ? null : before.readers.get(partition))));
     }
 
-    private HearingShard begin(HearingShard shard, SortedMap<EventLog.Partition, EventLog.Extent> extents)
+    private ReceivingShard begin(ReceivingShard shard, SortedMap<EventLog.Partition, EventLog.Extent> extents)
             throws IOException {
         int count = 0;
         for (Map.Entry<EventLog.Partition, EventLog.Extent> each : extents.entrySet()) {
@@ -143,7 +143,7 @@ final class SourceReader {
      */
     void store() throws IOException {
         IOException problem = null;
-        for (Map.Entry<Node, HearingShard> shard : shards.entrySet()) {
+        for (Map.Entry<Node, ReceivingShard> shard : shards.entrySet()) {
             try {
                 shard.getValue().store();
                 troubled.remove(shard.getKey());
@@ -169,14 +169,14 @@ final class SourceReader {
         if (hasAllShards()) {
             SortedMap<EventLog.Partition, Long> offsets = new TreeMap<>();
             readers.forEach((partition, reader) -> offsets.put(partition, reader.offset()));
-            log.commit(offsets, shards.values().stream().allMatch(HearingShard::keepsMarks));
+            log.commit(offsets, shards.values().stream().allMatch(ReceivingShard::keepsMarks));
         }
     }
 
     /** Tells the shards what the source has confirmed. Returns up to when they all have everything from it, or 0. */
     long confirm() throws IOException {
         long heardMs = hasAllShards() ? Long.MAX_VALUE : 0;
-        for (HearingShard shard : shards.values()) {
+        for (ReceivingShard shard : shards.values()) {
             heardMs = Math.min(heardMs, shard.confirm(confirmedMs));
         }
         return heardMs;
@@ -232,7 +232,7 @@ final class SourceReader {
 
     private boolean answers(Node primary) {
         try {
-            HearingShard.ask(nodes, primary, source);
+            ReceivingShard.ask(nodes, primary, source);
             return true;
         } catch (IOException e) {
             return false;

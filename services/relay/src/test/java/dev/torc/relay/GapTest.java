@@ -158,7 +158,7 @@ class GapTest {
 
     @Test
     void aLongListOfLivingValuesComesInPieces() throws IOException {
-        int count = Resending.LISTED_MAX + 500;
+        int count = KeyResender.LISTED_MAX + 500;
         regions.call(
                 "us",
                 "{a}",

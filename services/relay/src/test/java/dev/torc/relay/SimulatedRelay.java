@@ -19,8 +19,8 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     private final SimulatedCluster cluster;
     private final SimulatedTopic topic;
     private final SimulatedTopic.Reader reader;
-    private final Retelling retelling;
-    private final Resending resending;
+    private final InvalidationResender invalidationResender;
+    private final KeyResender keyResender;
     private final LongSupplier clockMs;
     private final Traffic traffic = new Traffic();
 
@@ -48,8 +48,8 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
         this.cluster = cluster;
         this.topic = topic;
         this.reader = reader;
-        this.retelling = new Retelling(cluster, topic, new RateLimit(0), traffic);
-        this.resending = new Resending(cluster, topic, new RateLimit(0), traffic);
+        this.invalidationResender = new InvalidationResender(cluster, topic, new RateLimit(0), traffic);
+        this.keyResender = new KeyResender(cluster, topic, new RateLimit(0), traffic);
         this.clockMs = clockMs;
         restart(false);
     }
@@ -104,16 +104,16 @@ final class SimulatedRelay implements ShardChanges.Listener, Receiver.Mending {
     }
 
     private void sendOwed() throws IOException {
-        long[] floors = retelling.send(owedHistory, SlotSet.NONE);
-        resending.send(owed, slot -> floors[slot]);
+        long[] floors = invalidationResender.send(owedHistory, SlotSet.NONE);
+        keyResender.send(owed, slot -> floors[slot]);
         owed = SlotSet.NONE;
         owedHistory = SlotSet.NONE;
     }
 
     /** Sends what was asked for, and digests behind it. Nobody compares these. */
     private void answer() throws IOException {
-        long[] floors = retelling.send(askedHistory, askedHistory);
-        resending.send(asked, slot -> floors[slot]);
+        long[] floors = invalidationResender.send(askedHistory, askedHistory);
+        keyResender.send(asked, slot -> floors[slot]);
         ask(ends(askedHistory, Scope.HISTORY));
         ask(ends(asked.without(askedHistory), Scope.KEYS));
         asked = SlotSet.NONE;

@@ -121,7 +121,7 @@ public final class Backup {
         if (told.count() > 0) {
             whole = told;
         } else if (reply.isError() && reply.text().startsWith("NOPERM")) {
-            omissions.add("Not known: whether the cluster has whole databases. If so, a restore loses their keys"
+            omissions.add("Not known: whether the cluster has pinned databases. If so, a restore loses their keys"
                     + " (expected: a user who may run CLUSTER SLOTS)");
         }
     }

@@ -1,6 +1,6 @@
 /**
- * Backs up servers and whole clusters: a file of entries for each shard, from its feed, and a manifest. Restores them
- * through the copier, also into clusters of another size. docs/format/backup.md has the format.
+ * Backs up servers and whole clusters: a file of entries for each shard, from its replication stream, and a manifest.
+ * Restores them through the copier, also into clusters of another size. docs/format/backup.md has the format.
  */
 @NullMarked
 package dev.torc.backup;

@@ -8,7 +8,7 @@ public enum Loss {
     REFUSED("keys that the target has refused"),
     EVICTED("keys that the target has evicted"),
     FIELD_TTLS("hashes whose fields do not expire at the target"),
-    ATTRIBUTES("keys without their tags, soft expiry or memcached's flags"),
+    ATTRIBUTES("keys without their tags, FRESH time or memcached's flags"),
     IDEMPOTENT_IDS("streams without their idempotent ids"),
     FUNCTIONS("libraries of functions"),
     USERS("users"),

@@ -69,11 +69,11 @@ final class ReplicaSource {
                 unsureUntil = server.primaryOffset();
             }
             copy.position(start);
-            Follower follower = new Follower(client, fetch, copy, unsureUntil);
+            CommandReplayer replayer = new CommandReplayer(client, fetch, copy, unsureUntil);
             try {
-                follow(server, link, follower, client);
+                follow(server, link, replayer, client);
             } finally {
-                follower.end();
+                replayer.end();
             }
             copy.confirm(copy.position().offset() >= unsureUntil);
         }
@@ -124,19 +124,19 @@ final class ReplicaSource {
         }
     }
 
-    private void follow(SourceServer server, ReplicaLink link, Follower follower, NodeClient client)
+    private void follow(SourceServer server, ReplicaLink link, CommandReplayer replayer, NodeClient client)
             throws IOException {
         RespClient commands = new RespClient(link.commands(), OutputStream.nullOutputStream(), link.commands());
         int sinceLook = 0;
         long end = Long.MAX_VALUE;
         while (!progress.isStopped()) {
-            if (follower.read() >= link.received()) {
-                settle(follower);
-                report(link, follower);
+            if (replayer.read() >= link.received()) {
+                settle(replayer);
+                report(link, replayer);
                 if (progress.isEnding() && end == Long.MAX_VALUE) {
                     end = server.primaryOffset();
                 }
-                if (follower.read() >= end && copy.stale().isEmpty()) {
+                if (replayer.read() >= end && copy.stale().isEmpty()) {
                     return;
                 }
                 if (!link.commands().awaitBytes(LOOK_MS)) {
@@ -155,37 +155,37 @@ final class ReplicaSource {
                 words.add(bytes);
                 length += header(bytes.length) + bytes.length + 2;
             }
-            follower.next(words, follower.read() + length);
+            replayer.next(words, replayer.read() + length);
             progress.followed(length);
             if (++sinceLook >= COMMANDS_BETWEEN_LOOKS) {
                 sinceLook = 0;
-                if (link.received() - follower.read() > BEHIND_BYTES) {
-                    follower.catchUp();
+                if (link.received() - replayer.read() > BEHIND_BYTES) {
+                    replayer.catchUp();
                 }
                 boolean isDue = System.nanoTime() - settledNanos > SETTLE_NANOS;
-                if (isDue || !follower.catchesUp() && !copy.stale().isEmpty()) {
-                    settle(follower);
+                if (isDue || !replayer.catchesUp() && !copy.stale().isEmpty()) {
+                    settle(replayer);
                 }
-                report(link, follower);
+                report(link, replayer);
             }
         }
-        follower.settle();
-        follower.settle(); // for the keys that became stale in the first round
+        replayer.settle();
+        replayer.settle(); // for the keys that became stale in the first round
     }
 
-    private void settle(Follower follower) throws IOException {
-        follower.settle();
+    private void settle(CommandReplayer replayer) throws IOException {
+        replayer.settle();
         settledNanos = System.nanoTime();
         copy.confirm(false);
     }
 
-    private void report(ReplicaLink link, Follower follower) {
+    private void report(ReplicaLink link, CommandReplayer replayer) {
         if (copy.stale().isEmpty()) {
-            link.applied(follower.applied());
+            link.applied(replayer.applied());
         }
         copy.report(
-                follower.catchesUp() ? Phase.CATCHES_UP : Phase.FOLLOWS,
-                Math.max(0, link.received() - follower.read()));
+                replayer.catchesUp() ? Phase.CATCHES_UP : Phase.FOLLOWS,
+                Math.max(0, link.received() - replayer.read()));
     }
 
     /** Returns the number of bytes in a line like {@code $12}. */

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  *
  * @param type result of TYPE, which is {@code none} for a missing key
  * @param expireAtMs Unix milliseconds, or 0 for never
- * @param attributes tags, soft expiry, and memcached's flags and cas, as text
+ * @param attributes tags, FRESH time, and memcached's flags and cas, as text
  */
 record Value(String type, long expireAtMs, HeldValue.Digest digest, String attributes) {
     private static final String NONE = "none";
@@ -83,7 +83,7 @@ record Value(String type, long expireAtMs, HeldValue.Digest digest, String attri
             return "its fields expire at other times";
         }
         if (!attributes.equals(other.attributes) && !isExcused.test(Loss.ATTRIBUTES)) {
-            return "other tags, soft expiry or memcached's flags";
+            return "other tags, FRESH time or memcached's flags";
         }
         boolean bothEnd = expireAtMs > 0 && other.expireAtMs > 0;
         long apart = Math.abs(expireAtMs - other.expireAtMs);

@@ -140,7 +140,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         Thread.ofVirtual().name("torc-definition").start(() -> {
             String reply = "-ERR internal error";
             try {
-                reply = make(edit, (followers, made) -> awaitNodes(followers, made, patience.nodesMs()));
+                reply = make(edit, (appliedVersions, made) -> awaitNodes(appliedVersions, made, patience.nodesMs()));
             } catch (RuntimeException e) {
                 server.log().error("A change of users or functions failed", e);
             } finally {
@@ -151,12 +151,12 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
 
     @Override
     public String changeAtOnce(Edit edit) {
-        return make(edit, (followers, made) -> {
+        return make(edit, (appliedVersions, made) -> {
             Unconfirmed last = unconfirmed;
             if (last != null && !last.valid.isOver()) {
                 return last.error;
             }
-            String reply = awaitNodes(followers, made, patience.nodesAtOnceMs());
+            String reply = awaitNodes(appliedVersions, made, patience.nodesAtOnceMs());
             if (reply.startsWith("-")) {
                 unconfirmed = new Unconfirmed(reply, new Deadline(patience.nodesAtOnceMs()));
             }
@@ -171,7 +171,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     }
 
     /** @param confirm returns the reply to a change that the managers have */
-    private String make(Edit edit, BiFunction<Followers, Following.Made, String> confirm) {
+    private String make(Edit edit, BiFunction<AppliedVersions, Following.Made, String> confirm) {
         Deadline deadline = new Deadline(patience.managersMs());
         String refusal = "-CLUSTERDOWN nothing was changed: this node has not joined its cluster";
         do {
@@ -183,7 +183,9 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
             try {
                 Following.Made made = managers == null ? null : attempt(managers, edit, deadline);
                 if (managers != null && made != null) {
-                    return made.reply().startsWith("-") ? made.reply() : confirm.apply(managers.followers(), made);
+                    return made.reply().startsWith("-")
+                            ? made.reply()
+                            : confirm.apply(managers.appliedVersions(), made);
                 }
                 refusal = managers == null ? refusal : "-TRYAGAIN nothing was changed: other changes came first";
             } catch (DefinitionTree.UncertainException e) {
@@ -205,13 +207,13 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         }
     }
 
-    private String awaitNodes(Followers followers, Following.Made made, long ms) {
+    private String awaitNodes(AppliedVersions appliedVersions, Following.Made made, long ms) {
         Deadline deadline = new Deadline(ms);
         List<String> nodes =
                 membership.topology().nodes().stream().map(Node::id).toList();
         while (deadline.pause()) {
             try {
-                nodes = followers.lacking(nodes, progress -> progress.has(made.edition()));
+                nodes = appliedVersions.lacking(nodes, progress -> progress.has(made.edition()));
             } catch (IOException e) {
                 continue; // the managers may be back before the deadline
             }

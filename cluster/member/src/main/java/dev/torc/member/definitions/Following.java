@@ -34,7 +34,7 @@ final class Following {
     private final LocalEdition local;
     private final WaitingCoordination waiting;
     private final DefinitionTree tree;
-    private final Followers followers;
+    private final AppliedVersions appliedVersions;
     private final Takeover takeover;
 
     /** The users of this node's files that the cluster has been told of. */
@@ -47,12 +47,12 @@ final class Following {
         this.membership = membership;
         this.local = local;
         this.tree = new DefinitionTree(waiting, server.random());
-        this.followers = new Followers(waiting, node);
-        this.takeover = new Takeover(tree, followers, server.log());
+        this.appliedVersions = new AppliedVersions(waiting, node);
+        this.takeover = new Takeover(tree, appliedVersions, server.log());
     }
 
-    Followers followers() {
-        return followers;
+    AppliedVersions appliedVersions() {
+        return appliedVersions;
     }
 
     /** Reads the managers' definitions, and shows them to clients if they are complete. */
@@ -106,7 +106,7 @@ final class Following {
         }
         if (membership.topology().node(node) != null) {
             Edition now = tree.known();
-            followers.tell(new Followers.Progress(now.head().origin(), now.version(), takeover.handedIn()));
+            appliedVersions.tell(new AppliedVersions.Progress(now.head().origin(), now.version(), takeover.handedIn()));
         }
     }
 

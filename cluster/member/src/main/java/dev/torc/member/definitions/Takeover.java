@@ -22,14 +22,14 @@ final class Takeover {
     private static final long COMMIT_MS = 5_000;
 
     private final DefinitionTree tree;
-    private final Followers followers;
+    private final AppliedVersions appliedVersions;
     private final Logger log;
     private String origin = "";
     private String handedIn = "-";
 
-    Takeover(DefinitionTree tree, Followers followers, Logger log) {
+    Takeover(DefinitionTree tree, AppliedVersions appliedVersions, Logger log) {
         this.tree = tree;
-        this.followers = followers;
+        this.appliedVersions = appliedVersions;
         this.log = log;
     }
 
@@ -68,7 +68,7 @@ final class Takeover {
     /** Marks the definitions as complete if the primaries of all these shards have handed in theirs. */
     void complete(List<Shard> shards) throws IOException {
         for (Shard shard : shards) {
-            List<String> lacking = followers.lacking(
+            List<String> lacking = appliedVersions.lacking(
                     List.of(shard.primary()),
                     progress -> progress.origin().equals(origin)
                             && progress.handedIn().equals(shard.id()));

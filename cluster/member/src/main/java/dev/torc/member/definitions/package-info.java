@@ -4,11 +4,11 @@
  * <p>One value of the coordination tree, the {@code Head}, decides what they are. Any node changes it by
  * compare-and-set ({@code DefinitionTree}), so a change does not depend on any primary, and no failover takes it back.
  * Each node watches the head, keeps a copy on its disk ({@code StoredEdition}), and tells which version it has
- * ({@code Followers}). A client gets its reply when each node has its change or is known to have ended.
+ * ({@code AppliedVersions}). A client gets its reply when each node has its change or is known to have ended.
  *
- * <p>Older versions kept users and functions as notes in each shard. The notes count until all nodes are upgraded and
- * each primary has handed its notes to the managers ({@code Takeover}). {@code ClusterDefinitions} connects the parts.
- * docs/format/topology.md has the formats.
+ * <p>Older versions kept users and functions as metadata records ({@code Notes}) in each shard. These count until all
+ * nodes are upgraded and each primary has handed its own to the managers ({@code Takeover}). {@code ClusterDefinitions}
+ * connects the parts. docs/format/topology.md has the formats.
  */
 @NullMarked
 package dev.torc.member.definitions;

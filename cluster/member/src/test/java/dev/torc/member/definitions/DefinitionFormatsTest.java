@@ -55,8 +55,8 @@ class DefinitionFormatsTest {
     @Test
     void progressOfVersion1IsReadAndWritten() {
         byte[] text = bytes("torc-follower 1 a1 42 shard-1");
-        Followers.Progress progress = new Followers.Progress("a1", 42, "shard-1");
-        assertThat(Followers.Progress.decode(new Versioned(text, 0))).contains(progress);
+        AppliedVersions.Progress progress = new AppliedVersions.Progress("a1", 42, "shard-1");
+        assertThat(AppliedVersions.Progress.decode(new Versioned(text, 0))).contains(progress);
         assertThat(progress.encode()).isEqualTo(text);
     }
 }

@@ -47,15 +47,15 @@ final class OlderReplicas {
     }
 
     /** Forgets the replicas that have been away for too long. */
-    synchronized void look(List<Follower> linked) {
+    synchronized void look(List<ConnectedReplica> linked) {
         if (seen.isEmpty()) {
             return;
         }
         long nowNs = server.nanoTime();
-        for (Follower follower : linked) {
-            Seen last = seen.get(follower.toString());
+        for (ConnectedReplica replica : linked) {
+            Seen last = seen.get(replica.toString());
             if (last != null) {
-                seen.putLast(follower.toString(), new Seen(last.level, nowNs));
+                seen.putLast(replica.toString(), new Seen(last.level, nowNs));
             }
         }
         long keptNs =

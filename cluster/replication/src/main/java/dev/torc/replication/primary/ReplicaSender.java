@@ -27,10 +27,10 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Sends a {@link Feed} to one replica, as whole frames, because the replica keeps them in its own journal.
  *
- * <p>While the replica keeps up, the event loop of its connection sends the changes ({@link LoopShift}), so a write
- * wakes no thread of this class. All that may take long is left to the sender's own thread: a full copy, large frames,
- * a replica that reads slowly. When the ring in memory has gone on without it, it reads the files. When they have gone
- * too, the link ends and the replica copies anew.
+ * <p>While the replica keeps up, the event loop of its connection sends the changes ({@link LoopDelegation}), so a
+ * write wakes no thread of this class. All that may take long is left to the sender's own thread: a full copy, large
+ * frames, a replica that reads slowly. When the ring in memory has gone on without it, it reads the files. When they
+ * have gone too, the link ends and the replica copies anew.
  */
 final class ReplicaSender implements AutoCloseable {
     /** Time between two heartbeats while there are changes. */
@@ -41,15 +41,15 @@ final class ReplicaSender implements AutoCloseable {
 
     private static final long NOT_WANTED = -1;
 
-    private final Follower follower;
-    private final Followers followers;
+    private final ConnectedReplica replica;
+    private final ConnectedReplicas connectedReplicas;
     private final ServerState server;
     private final Keyspace keyspace;
     private final Outbox out;
     private final Buffer frames;
     private final Buffer body;
     private final Downgrade downgrade;
-    private final LoopShift shift;
+    private final LoopDelegation delegation;
     private final MessagePace pace = new MessagePace(System.nanoTime());
     private volatile boolean askToAcknowledge;
 
@@ -73,19 +73,19 @@ final class ReplicaSender implements AutoCloseable {
     private long copiedKeys;
 
     /** Creates a sender that must be run by the calling thread. */
-    ReplicaSender(Follower follower, Followers followers, Journal journal, ServerState server) {
-        this.follower = follower;
-        this.followers = followers;
+    ReplicaSender(ConnectedReplica replica, ConnectedReplicas connectedReplicas, Journal journal, ServerState server) {
+        this.replica = replica;
+        this.connectedReplicas = connectedReplicas;
         this.server = server;
         this.keyspace = server.keyspace();
         this.journal = journal;
-        this.downgrade = new Downgrade(follower.formatLevel());
+        this.downgrade = new Downgrade(replica.formatLevel());
         this.epochs = journal.epochs();
         this.epoch = epochs.newest().number();
-        this.copyOf = followers.process() ^ epochs.newest().id();
-        this.out = follower.out;
-        this.shift = new LoopShift(follower.client().connection());
-        this.wakeLoop = shift::wake;
+        this.copyOf = connectedReplicas.process() ^ epochs.newest().id();
+        this.out = replica.out;
+        this.delegation = new LoopDelegation(replica.client().connection());
+        this.wakeLoop = delegation::wake;
         this.frames = new Buffer(keyspace.pages());
         this.body = new Buffer(keyspace.pages());
     }
@@ -93,22 +93,22 @@ final class ReplicaSender implements AutoCloseable {
     /** Asks the replica to report its position at once. Any thread may call this. */
     void askToAcknowledge() {
         askToAcknowledge = true;
-        shift.wake();
+        delegation.wake();
     }
 
     /** Asks the replica to report when its disk has everything before a position. Any thread may call this. */
     void askForDisk(long position) {
         diskWantedAt.accumulateAndGet(position, Math::max);
-        shift.wake();
+        delegation.wake();
     }
 
     /** Serves the replica until the link breaks. */
     void run() throws IOException, PositionGoneException {
         Start start = choose();
-        followers.admit(follower);
+        connectedReplicas.admit(replica);
         try (Feed feed = new Feed(journal, start.position())) {
             if (start.mode() == Mode.CONTINUE) {
-                followers.hasAll(follower);
+                connectedReplicas.hasAll(replica);
             }
             start.write(body);
             send(MessageType.START, body);
@@ -127,39 +127,39 @@ final class ReplicaSender implements AutoCloseable {
     }
 
     private void send(MessageType type, Buffer what) throws IOException {
-        out.send(type, followers.wantAcknowledgements(), false, epoch, what.address(), what.length());
+        out.send(type, connectedReplicas.wantAcknowledgements(), false, epoch, what.address(), what.length());
         what.clear();
     }
 
     // ---- how to begin
 
     private Start choose() throws IOException, PositionGoneException {
-        FollowRequest request = follower.request();
+        FollowRequest request = replica.request();
         long keys = keyspace.size();
         long end = journal.endIfOpen();
         if (request.copy().process() == copyOf && canSendFrom(request.position())) {
-            followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + follower);
-            server.log().info("Replica {} goes on with its copy", follower);
+            connectedReplicas.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + replica);
+            server.log().info("Replica {} goes on with its copy", replica);
             return start(Mode.RESUME, request.position(), keys);
         }
         long common = EpochTable.commonPosition(epochs, end, request.epochs(), request.position());
         if (common != EpochTable.GONE && canSendFrom(common)) {
-            followers.countContinued();
-            server.log().info("Replica {} goes on from position {}", follower, common);
+            connectedReplicas.countContinued();
+            server.log().info("Replica {} goes on from position {}", replica, common);
             return start(Mode.CONTINUE, common, keys);
         }
-        followers.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + follower);
-        followers.countCopy(!request.epochs().entries().isEmpty());
-        long delayNs = followers.copyDelayNs(follower);
+        connectedReplicas.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + replica);
+        connectedReplicas.countCopy(!request.epochs().entries().isEmpty());
+        long delayNs = connectedReplicas.copyDelayNs(replica);
         if (delayNs > 0) {
             server.log()
                     .warn(
                             "Replica {} wants one full copy after the other: it waits {} ms",
-                            follower,
+                            replica,
                             delayNs / 1_000_000);
             out.pause(delayNs);
         }
-        server.log().info("Replica {} copies everything, {} keys", follower, keys);
+        server.log().info("Replica {} copies everything, {} keys", replica, keys);
         return start(Mode.COPY, journal.endIfOpen(), keys);
     }
 
@@ -177,7 +177,7 @@ final class ReplicaSender implements AutoCloseable {
 
     private void copy(Feed feed, Mode mode) throws IOException, PositionGoneException {
         List<HashRange> ranges = mode == Mode.RESUME
-                ? HashRange.after(follower.request().copy().lastHash(), SlotSet.ALL)
+                ? HashRange.after(replica.request().copy().lastHash(), SlotSet.ALL)
                 : HashRange.of(SlotSet.ALL);
         long startNs = System.nanoTime();
         nextProgressNs = startNs + PROGRESS_NS;
@@ -188,14 +188,14 @@ final class ReplicaSender implements AutoCloseable {
             copiedKeys = keys;
             if (System.nanoTime() - nextProgressNs >= 0) {
                 nextProgressNs = System.nanoTime() + PROGRESS_NS;
-                server.log().info("Replica {} copies: {} keys so far", follower, keys);
+                server.log().info("Replica {} copies: {} keys so far", replica, keys);
             }
         });
-        followers.hasAll(follower);
+        connectedReplicas.hasAll(replica);
         send(MessageType.COPIED, body);
         out.flush();
         long tookMs = (System.nanoTime() - startNs) / 1_000_000;
-        server.log().info("Replica {} has everything: {} keys in {} ms", follower, copiedKeys, tookMs);
+        server.log().info("Replica {} has everything: {} keys in {} ms", replica, copiedKeys, tookMs);
     }
 
     // ---- frames
@@ -223,7 +223,7 @@ final class ReplicaSender implements AutoCloseable {
 
     private void sendFrames(long address, long length) throws IOException {
         Feed.requireEpoch(journal, epochs);
-        out.send(MessageType.FRAMES, followers.wantAcknowledgements(), false, epoch, address, length);
+        out.send(MessageType.FRAMES, connectedReplicas.wantAcknowledgements(), false, epoch, address, length);
     }
 
     private void follow(Feed feed) throws IOException, PositionGoneException {
@@ -242,32 +242,32 @@ final class ReplicaSender implements AutoCloseable {
     /** Lets the event loop send for as long as it can. This thread only reminds it of heartbeats. */
     private void leaveToLoop(Feed feed) throws IOException, PositionGoneException {
         out.drain();
-        shift.begin(() -> stepOnLoop(feed));
+        delegation.begin(() -> stepOnLoop(feed));
         try {
-            while (shift.isOn() && !out.isCut()) {
-                shift.wake();
+            while (delegation.isOn() && !out.isCut()) {
+                delegation.wake();
                 long leftNs = nextHeartbeatNs - System.nanoTime();
                 LockSupport.parkNanos(this, leftNs > 0 ? Math.min(leftNs, BUSY_HEARTBEAT_NS) : BUSY_HEARTBEAT_NS);
             }
         } finally {
-            shift.end();
+            delegation.end();
         }
     }
 
     private long stepOnLoop(Feed feed) throws IOException, PositionGoneException {
         int read = out.isCut() || out.isFull() ? Feed.NOT_AT_HAND : feed.readAtHand(onFrame);
         if (read == Feed.NOT_AT_HAND) {
-            return LoopShift.HAND_BACK;
+            return LoopDelegation.HAND_BACK;
         }
         long nowNs = System.nanoTime();
         sendWhatIsDue(feed, read > 0, nowNs);
         if (read == 0) {
-            return feed.wakeWhenMore(wakeLoop) ? LoopShift.UNTIL_WOKEN : Feed.COMMIT_WAIT_NS;
+            return feed.wakeWhenMore(wakeLoop) ? LoopDelegation.UNTIL_WOKEN : Feed.COMMIT_WAIT_NS;
         }
         if (journal.endPosition() - feed.position() >= Feed.MESSAGE) {
-            return LoopShift.HAND_BACK;
+            return LoopDelegation.HAND_BACK;
         }
-        return followers.wantAcknowledgements() ? 0 : pace.pauseAfterMessageNs(nowNs);
+        return connectedReplicas.wantAcknowledgements() ? 0 : pace.pauseAfterMessageNs(nowNs);
     }
 
     /** Sends the frames that were read, and a heartbeat if it is time for one. */
@@ -285,7 +285,7 @@ final class ReplicaSender implements AutoCloseable {
     /** Whether to ask for the replica's disk now. Replicas of the first two levels would refuse the question. */
     private boolean takeDiskWish(long sent) {
         long wanted = diskWantedAt.get();
-        if (wanted == NOT_WANTED || wanted > sent || follower.formatLevel() < FormatLevel.ANNOUNCED) {
+        if (wanted == NOT_WANTED || wanted > sent || replica.formatLevel() < FormatLevel.ANNOUNCED) {
             return false;
         }
         diskWantedAt.compareAndSet(wanted, NOT_WANTED);
@@ -293,10 +293,11 @@ final class ReplicaSender implements AutoCloseable {
     }
 
     private void heartbeat(long position, boolean asked, boolean forDisk, long nowNs, boolean busy) throws IOException {
-        Heartbeat.Reads reads = followers.readsFor(follower); // first: the journal's end must be newer than its time
+        Heartbeat.Reads reads =
+                connectedReplicas.readsFor(replica); // first: the journal's end must be newer than its time
         long end = journal.endPosition();
         new Heartbeat(end, journal.bytesAt(end) - journal.bytesAt(position), server.wallMs(), nowNs, reads).write(body);
-        boolean acknowledge = asked || followers.wantAcknowledgements();
+        boolean acknowledge = asked || connectedReplicas.wantAcknowledgements();
         out.send(MessageType.HEARTBEAT, acknowledge, forDisk, epoch, body.address(), body.length());
         body.clear();
         long pingSeconds = server.settings().replication.pingPeriod.longValue();

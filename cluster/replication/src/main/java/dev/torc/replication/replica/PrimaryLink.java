@@ -9,10 +9,10 @@ import dev.torc.links.Connector;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.Heartbeat;
 import dev.torc.links.Inbox;
-import dev.torc.links.Knowledge;
 import dev.torc.links.LinkException;
 import dev.torc.links.Login;
 import dev.torc.links.MessageType;
+import dev.torc.links.MetadataVersion;
 import dev.torc.links.Start;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.settings.ReplicationSettings;
@@ -83,8 +83,8 @@ public final class PrimaryLink {
 
     private final PrimaryProcess primarysProcess = new PrimaryProcess();
     private final ReplicationLag lag = new ReplicationLag();
-    private final Vouchers vouchers = new Vouchers();
-    private final Promises promises;
+    private final ReplicaWatermarks watermarks = new ReplicaWatermarks();
+    private final PromisesNotToLead promises;
     private volatile String problem = "";
 
     /**
@@ -107,7 +107,7 @@ public final class PrimaryLink {
     /** Whether the primary of this connection has asked for the disk. Older ones do not know its word. */
     private volatile boolean reportsDisk;
 
-    /** Whether the primary of this connection vouches for times of this server. Older ones do not know the word. */
+    /** Whether the primary of this connection sends watermarks. Older ones do not know {@code CLOCK}. */
     private volatile boolean reportsClock;
 
     /** The primary's time in the last heartbeat upon which this server has promised not to lead. */
@@ -142,7 +142,7 @@ public final class PrimaryLink {
             ServerState server,
             ReplicationJournal log,
             Connector connector,
-            Promises promises,
+            PromisesNotToLead promises,
             Runnable onApplied) {
         this.primary = primary;
         this.process = process;
@@ -254,9 +254,9 @@ public final class PrimaryLink {
         return heardNs;
     }
 
-    /** Returns the newest voucher whose position this server has reached, or null. */
-    public Vouchers.@Nullable Voucher voucher() {
-        return vouchers.newest();
+    /** Returns the newest watermark whose position this server has reached, or null. */
+    public ReplicaWatermarks.@Nullable Watermark watermark() {
+        return watermarks.newest();
     }
 
     /** Returns whether the primary's process has ended. */
@@ -404,7 +404,7 @@ public final class PrimaryLink {
         }
         heardNs = server.nanoTime();
         if (!data.isPartial()) {
-            vouchers.applied(applied());
+            watermarks.applied(applied());
         }
         onApplied.run();
         if (messages.asksForDisk()) {
@@ -420,7 +420,7 @@ public final class PrimaryLink {
     private void heartbeat(Heartbeat beat) {
         long nowNs = server.nanoTime();
         lag.heartbeat(beat, applied(), !data.isPartial());
-        vouchers.heartbeat(beat, Knowledge.of(server), nowNs);
+        watermarks.heartbeat(beat, MetadataVersion.of(server), nowNs);
         Heartbeat.Reads reads = beat.reads();
         reportsClock = reads != null;
         if (reads != null && reads.asksForPromise() && promises.give(nowNs)) {
@@ -429,7 +429,7 @@ public final class PrimaryLink {
     }
 
     private void begin(Start start) throws IOException, PositionGoneException {
-        vouchers.linkBegins();
+        watermarks.linkBegins();
         epoch = Math.max(primary.leastEpoch(), start.epochs().newest().number());
         asksToLead = false;
         data.begin(start, primary.toString());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * whatever managers decide is committed by compare-and-set.
  *
  * <p>The active one renews a value each second. Who has seen the same version for the time of a lease takes its place.
- * So does a manager that reaches the nodes better ({@link Lookout}).
+ * So does a manager that reaches the nodes better ({@link ReachabilityCheck}).
  */
 final class Election {
     private final Coordination coordination;

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One of a cluster's managers. The {@link Election} keeps one active; that one watches all shards and nodes, and
- * commits what it decides. Each of the others keeps a {@link Lookout}, and takes over if it reaches the nodes better.
+ * commits what it decides. Each of the others runs a {@link ReachabilityCheck}, and takes over if it reaches the nodes
+ * better.
  *
  * <p>Each turn collects its decisions in a {@link Draft}. Leases and topology change in one commit, each with the
  * version that the decision was made on, so a decision on old knowledge changes nothing. After a conflict the next
@@ -51,7 +52,7 @@ public final class Manager {
     private @Nullable View view;
 
     /** Null while there is a view. */
-    private @Nullable Lookout lookout;
+    private @Nullable ReachabilityCheck reachability;
 
     private boolean reachesMore;
     private long activeNanos;
@@ -97,7 +98,7 @@ public final class Manager {
             view.close();
             view = null;
         }
-        closeLookout();
+        closeReachabilityCheck();
         guards.clear();
         timing = next;
         election = new Election(coordination, clocks, timing, id);
@@ -124,7 +125,7 @@ public final class Manager {
         activeNanos = now;
         if (view == null) {
             log.accept("this manager is active" + (reachesMore ? ": it reaches nodes that the last one does not" : ""));
-            closeLookout();
+            closeReachabilityCheck();
             census = new FormatCensus(peers);
             repair = new MachineRepair(timing);
             view = new View(coordination, clocks, timing, log);
@@ -151,17 +152,17 @@ public final class Manager {
             guards.clear();
         }
         if (view == null) {
-            if (lookout == null) {
-                lookout = new Lookout(coordination, peers, clocks, timing, log);
+            if (reachability == null) {
+                reachability = new ReachabilityCheck(coordination, peers, clocks, timing, log);
             }
-            reachesMore = lookout.tick(now);
+            reachesMore = reachability.tick(now);
         }
     }
 
-    private void closeLookout() {
-        if (lookout != null) {
-            lookout.close();
-            lookout = null;
+    private void closeReachabilityCheck() {
+        if (reachability != null) {
+            reachability.close();
+            reachability = null;
         }
         reachesMore = false;
     }

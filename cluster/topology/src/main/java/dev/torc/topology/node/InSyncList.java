@@ -2,7 +2,7 @@ package dev.torc.topology.node;
 
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
-import dev.torc.topology.ShardControl.Follower;
+import dev.torc.topology.ShardControl.ReplicaProgress;
 import dev.torc.topology.Topology;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ final class InSyncList {
 
     private final long maxLagNanos;
     private final long beganNanos;
-    private final Map<String, Follower> followers = new HashMap<>();
+    private final Map<String, ReplicaProgress> connectedReplicas = new HashMap<>();
     private final Map<String, Long> caughtUp = new HashMap<>();
     private final Set<String> asked = new LinkedHashSet<>();
     private long awakeSinceNanos;
@@ -84,15 +84,15 @@ final class InSyncList {
      *
      * @param floor the offset that a replica must have to be listed now, however recent it is
      */
-    void observe(List<Follower> connected, Predicate<String> isMember, long floor, long now) {
-        followers.clear();
-        for (Follower follower : connected) {
-            followers.put(follower.process(), follower);
-            caughtUp.put(follower.process(), follower.lastCaughtUpNanos());
+    void observe(List<ReplicaProgress> connected, Predicate<String> isMember, long floor, long now) {
+        connectedReplicas.clear();
+        for (ReplicaProgress replica : connected) {
+            connectedReplicas.put(replica.process(), replica);
+            caughtUp.put(replica.process(), replica.lastCaughtUpNanos());
         }
         caughtUp.keySet()
-                .removeIf(
-                        process -> !followers.containsKey(process) && !counted().contains(process));
+                .removeIf(process ->
+                        !connectedReplicas.containsKey(process) && !counted().contains(process));
 
         List<String> next = new ArrayList<>();
         List<String> dropped = new ArrayList<>();
@@ -101,10 +101,10 @@ final class InSyncList {
             boolean keepsUp = now - caughtUp.getOrDefault(process, beganNanos) <= maxLagNanos * 3 / 4;
             (keepsUp && isMember.test(process) ? next : dropped).add(process);
         }
-        for (Follower follower : connected) {
-            String process = follower.process();
-            boolean caughtUpNow = now - follower.lastCaughtUpNanos() <= maxLagNanos / 4
-                    && (listed.contains(process) || follower.acknowledgedOffset() >= floor);
+        for (ReplicaProgress replica : connected) {
+            String process = replica.process();
+            boolean caughtUpNow = now - replica.lastCaughtUpNanos() <= maxLagNanos / 4
+                    && (listed.contains(process) || replica.acknowledgedOffset() >= floor);
             if (caughtUpNow && !next.contains(process) && next.size() < MAX && isMember.test(process)) {
                 dropped.removeIf(old -> Node.idOf(old).equals(Node.idOf(process)));
                 next.add(process);
@@ -173,21 +173,21 @@ final class InSyncList {
 
     /** Whether a replica has answered a message that was sent at this time or later. */
     boolean hasAnswered(String process, long sinceNanos) {
-        Follower follower = followers.get(process);
-        return follower != null && follower.lastHeardNanos() >= sinceNanos;
+        ReplicaProgress replica = connectedReplicas.get(process);
+        return replica != null && replica.lastHeardNanos() >= sinceNanos;
     }
 
     /** Whether writes wait for a replica that counts, because it is not connected or has not caught up yet. */
     boolean awaitsReplica(long now) {
-        return !followers.keySet().containsAll(counted()) || acks == 0 && deadlineNanos() <= now;
+        return !connectedReplicas.keySet().containsAll(counted()) || acks == 0 && deadlineNanos() <= now;
     }
 
     /** Whether the successor and all others that count have the journal up to an offset. */
     boolean allHave(long offset, String successor) {
         return isListed(successor)
                 && counted().stream().allMatch(process -> {
-                    Follower follower = followers.get(process);
-                    return follower != null && follower.acknowledgedOffset() >= offset;
+                    ReplicaProgress replica = connectedReplicas.get(process);
+                    return replica != null && replica.acknowledgedOffset() >= offset;
                 });
     }
 }

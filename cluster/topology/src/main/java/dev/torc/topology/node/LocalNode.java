@@ -46,7 +46,7 @@ public final class LocalNode {
     private final ShardControl control;
     private final SlotTransfers transfers;
     private final Clocks clocks;
-    private final Hurry hurry;
+    private final ExtraTicks extraTicks;
     private final Consumer<Topology> onTopology;
     private final Consumer<String> log;
     private final Registration registration;
@@ -97,7 +97,7 @@ public final class LocalNode {
         this.control = control;
         this.transfers = transfers;
         this.clocks = clocks;
-        this.hurry = new Hurry(timer, () -> role.tick(clocks.nanos()));
+        this.extraTicks = new ExtraTicks(timer, () -> role.tick(clocks.nanos()));
         this.timing = timing;
         this.acks = acks;
         this.onTopology = onTopology;
@@ -187,8 +187,8 @@ public final class LocalNode {
         }
     }
 
-    /** Must be called when a replica that answers no reads has got a voucher. Reads then need not wait for a tick. */
-    public void voucherCame() {
+    /** Must be called when a replica that answers no reads has got a watermark. Reads then need not wait for a tick. */
+    public void watermarkCame() {
         role.tick(clocks.nanos());
     }
 
@@ -426,8 +426,8 @@ public final class LocalNode {
         return known;
     }
 
-    Hurry hurry() {
-        return hurry;
+    ExtraTicks extraTicks() {
+        return extraTicks;
     }
 
     Clocks clocks() {

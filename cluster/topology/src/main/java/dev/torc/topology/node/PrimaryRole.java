@@ -8,7 +8,7 @@ import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;
 import dev.torc.topology.ShardControl;
-import dev.torc.topology.ShardControl.Follower;
+import dev.torc.topology.ShardControl.ReplicaProgress;
 import dev.torc.topology.SlotTransfers.Progress;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The deadline for replies is the earliest of the lease's end and the moment at which a listed replica has lagged
  * for too long. It is checked when a reply leaves: a thread, a process or a machine that stood still finds it passed.
  *
- * <p>Reads go on without a lease while no {@linkplain Rivals other node} can lead. So a primary whose lease is about to
- * end asks its replicas for that promise, and a successor keeps its own promise before it leads.
+ * <p>Reads go on without a lease while no {@linkplain FailoverCandidates other node} can lead. So a primary whose lease
+ * is about to end asks its replicas for that promise, and a successor keeps its own promise before it leads.
  */
 final class PrimaryRole implements Role {
     private final LocalNode node;
@@ -41,8 +41,8 @@ final class PrimaryRole implements Role {
     private final InSyncList inSync;
     private final SlotMoves moves;
     private final boolean beginsEmpty;
-    private final SleepNotice sleep;
-    private final Rivals rivals = new Rivals();
+    private final SuspendDetector sleep;
+    private final FailoverCandidates candidates = new FailoverCandidates();
 
     /** The time before which this process has promised its last primary not to lead. */
     private final long promisedUntilNanos;
@@ -80,7 +80,7 @@ final class PrimaryRole implements Role {
         this.epoch = granted.epoch();
         this.beginsEmpty = granted.state() == State.HELD_EMPTY;
         this.version = version;
-        this.sleep = new SleepNotice(node.clocks());
+        this.sleep = new SuspendDetector(node.clocks());
         this.promisedUntilNanos = endPromises(node, shard, granted);
         this.inSync = new InSyncList(
                 timing.maxLagNanos(),
@@ -124,12 +124,12 @@ final class PrimaryRole implements Role {
     public void tick(long nowNanos) {
         noticeSleep(nowNanos);
         leadIfAllowed(nowNanos);
-        List<Follower> followers = leads ? control.followers() : List.of();
-        rivals.observe(node.replicasOf(shard), leads ? control.promises() : Map.of(), nowNanos);
+        List<ReplicaProgress> connectedReplicas = leads ? control.connectedReplicas() : List.of();
+        candidates.observe(node.replicasOf(shard), leads ? control.promises() : Map.of(), nowNanos);
         confirmedOffset = node.transfers().confirmedOffset();
         inSync.want(node.acks());
         inSync.observe(
-                followers,
+                connectedReplicas,
                 process -> InSyncList.isEligible(process, shard, inSync.listed(), node.topology()),
                 confirmedOffset,
                 nowNanos);
@@ -140,18 +140,18 @@ final class PrimaryRole implements Role {
         if (leads) {
             moves.tick(handover == null && nowNanos < leaseUntilNanos, nowNanos);
         }
-        hurry(nowNanos);
+        tickSoonIfClientsWait(nowNanos);
     }
 
     /** Asks the replicas, and looks again soon, if writes wait for them at the end or the beginning of this role. */
-    private void hurry(long now) {
+    private void tickSoonIfClientsWait(long now) {
         if (!leads || busy || over) {
             return;
         }
         long waited = handover != null ? handover.waitedNanos(now) : now - leadsSinceNanos;
         if (waited < timing.maxLagNanos() && (handover != null || inSync.awaitsReplica(now))) {
-            control.askFollowers();
-            node.hurry().tickSoon(waited);
+            control.askReplicas();
+            node.extraTicks().tickSoon(waited);
         }
     }
 
@@ -213,14 +213,14 @@ final class PrimaryRole implements Role {
     private void renewed(long sentNanos, long sentWallMillis) {
         long now = node.clocks().nanos();
         noticeSleep(now);
-        long ageMillis = node.clocks().wallMillis() - sentWallMillis - SleepNotice.TOLERANCE_MILLIS;
+        long ageMillis = node.clocks().wallMillis() - sentWallMillis - SuspendDetector.TOLERANCE_MILLIS;
         lastLeaseNanos = Math.min(sentNanos, now - ageMillis * 1_000_000);
         leaseUntilNanos = lastLeaseNanos + timing.leaseNanos();
-        leaseUntilWallMillis = sentWallMillis + timing.leaseNanos() / 1_000_000 + SleepNotice.TOLERANCE_MILLIS;
+        leaseUntilWallMillis = sentWallMillis + timing.leaseNanos() / 1_000_000 + SuspendDetector.TOLERANCE_MILLIS;
         renewNanos = lastLeaseNanos + timing.renewalNanos();
         reached = offsetAtRenewal;
         offsetAtRenewal = control.offset();
-        rivals.forgetUnseenSince(now - timing.recoveryNanos());
+        candidates.forgetUnseenSince(now - timing.recoveryNanos());
         leadIfAllowed(now);
     }
 
@@ -279,7 +279,7 @@ final class PrimaryRole implements Role {
             done.run();
             long now = node.clocks().nanos();
             openGates(now);
-            hurry(now);
+            tickSoonIfClientsWait(now);
         } else if (outcome != Outcome.UNAVAILABLE) {
             look();
         }
@@ -333,14 +333,14 @@ final class PrimaryRole implements Role {
 
     private long noRivalLeadsUntilNanos(long now) {
         long unlistedWaitUntil = lastLeaseNanos == 0 ? 0 : lastLeaseNanos + timing.recoveryNanos();
-        return rivals.noneLeadsUntilNanos(inSync.counted(), unlistedWaitUntil, now);
+        return candidates.noneLeadsUntilNanos(inSync.counted(), unlistedWaitUntil, now);
     }
 
     /** Forgets what was heard before the machine slept. */
     private void noticeSleep(long now) {
         if (sleep.hasSlept()) {
             inSync.awake(now);
-            rivals.awake(now);
+            candidates.awake(now);
             renewNanos = 0;
             lastLeaseNanos = 0;
             leaseUntilNanos = 0;

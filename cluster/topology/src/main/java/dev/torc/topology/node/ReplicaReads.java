@@ -2,7 +2,7 @@ package dev.torc.topology.node;
 
 import dev.torc.topology.Clocks;
 import dev.torc.topology.ShardControl;
-import dev.torc.topology.ShardControl.Voucher;
+import dev.torc.topology.ShardControl.Watermark;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import java.util.List;
@@ -17,19 +17,19 @@ import java.util.List;
 final class ReplicaReads {
     private final ShardControl control;
     private final Clocks clocks;
-    private final SleepNotice sleep;
+    private final SuspendDetector sleep;
     private long awakeSinceNanos;
 
     /** The replica has every write that was acknowledged before this time; 0 if that is not known. */
     private long asOfNanos;
 
-    /** The last topology for whose slots the primary has vouched, or 0. */
+    /** The last topology whose slots the primary's watermark covers, or 0. */
     private long slotsEpoch;
 
     ReplicaReads(ShardControl control, Clocks clocks) {
         this.control = control;
         this.clocks = clocks;
-        this.sleep = new SleepNotice(clocks);
+        this.sleep = new SuspendDetector(clocks);
     }
 
     /**
@@ -53,12 +53,12 @@ final class ReplicaReads {
             awakeSinceNanos = clocks.nanos();
             asOfNanos = 0;
         }
-        Voucher voucher = control.voucher();
-        if (voucher != null && voucher.topologyEpoch() > topology.epoch()) {
+        Watermark watermark = control.watermark();
+        if (watermark != null && watermark.topologyEpoch() > topology.epoch()) {
             forgetSlots(); // some may have left the shard
-        } else if (voucher != null && voucher.asOfNanos() > awakeSinceNanos) {
-            asOfNanos = Math.max(asOfNanos, voucher.asOfNanos());
-            if (voucher.topologyEpoch() == topology.epoch() && slotsEpoch != topology.epoch()) {
+        } else if (watermark != null && watermark.asOfNanos() > awakeSinceNanos) {
+            asOfNanos = Math.max(asOfNanos, watermark.asOfNanos());
+            if (watermark.topologyEpoch() == topology.epoch() && slotsEpoch != topology.epoch()) {
                 slotsEpoch = topology.epoch();
                 control.serveReadsOf(topology.slots(shard));
             }

@@ -31,12 +31,12 @@ final class Replication implements ShardControl {
     private record Times(long echoNanos, long promisedNanos, long clockNanos) {}
 
     /** What a primary's answer says beside the entries. */
-    private record Beat(long sentNanos, @Nullable Voucher voucher, boolean asksForPromise) {}
+    private record Beat(long sentNanos, @Nullable Watermark watermark, boolean asksForPromise) {}
 
     private final SimulatedNode node;
     private final World world;
     private final Journal journal;
-    private final Map<String, Follower> followers = new TreeMap<>();
+    private final Map<String, ReplicaProgress> connectedReplicas = new TreeMap<>();
     private final Map<String, Long> promises = new TreeMap<>();
     private final Map<String, Runnable> parked = new TreeMap<>();
 
@@ -57,8 +57,8 @@ final class Replication implements ShardControl {
     private long lastPromiseNanos;
     private boolean givesPromises;
     private boolean asksForPromises;
-    private @Nullable Voucher voucher;
-    private List<SlotRange> vouchedSlots = List.of();
+    private @Nullable Watermark watermark;
+    private List<SlotRange> watermarkSlots = List.of();
     private long heardNanos;
     private boolean gone;
     private boolean hasFollowed;
@@ -106,7 +106,7 @@ final class Replication implements ShardControl {
 
     /** Returns whether the node answers a READONLY client about a key, as a replica. */
     boolean servesAsReplica(int key) {
-        return follows != 0 && mayRead() && Transfers.has(vouchedSlots, key);
+        return follows != 0 && mayRead() && Transfers.has(watermarkSlots, key);
     }
 
     private boolean mayRead() {
@@ -159,7 +159,7 @@ final class Replication implements ShardControl {
     }
 
     @Override
-    public void askFollowers() {
+    public void askReplicas() {
         node.service.execute(this::answerParked);
     }
 
@@ -178,8 +178,8 @@ final class Replication implements ShardControl {
 
     private boolean requiredHave(int offset) {
         for (String process : required) {
-            Follower follower = followers.get(process);
-            if (follower == null || follower.acknowledgedOffset() < offset) {
+            ReplicaProgress connected = connectedReplicas.get(process);
+            if (connected == null || connected.acknowledgedOffset() < offset) {
                 return false;
             }
         }
@@ -230,13 +230,13 @@ final class Replication implements ShardControl {
         deadlineNanos = 0;
         required = List.of();
         replies.clear();
-        followers.clear();
+        connectedReplicas.clear();
         parked.clear();
         heardNanos = node.nanos();
         echoNanos = 0;
         promisedNanos = 0;
         promises.clear();
-        voucher = null;
+        watermark = null;
         gone = false;
         hasFollowed = false;
     }
@@ -279,7 +279,7 @@ final class Replication implements ShardControl {
         int has = common < replica.replication.journal.length() ? common : replica.replication.journal.length();
         String process = replica.local.process();
         long caughtUp = has == journal.length() ? Long.MAX_VALUE : journal.arrivedNanos(has) - 1;
-        followers.put(process, new Follower(process, has, caughtUp, times.echoNanos));
+        connectedReplicas.put(process, new ReplicaProgress(process, has, caughtUp, times.echoNanos));
         promises.merge(process, times.promisedNanos, Math::max);
         acknowledge();
         boolean isComplete = has == journal.length() && has == replica.replication.journal.length();
@@ -303,9 +303,10 @@ final class Replication implements ShardControl {
             return;
         }
         List<Entry> entries = journal.from(from);
-        boolean vouches = servesReads() && !node.transfers.holdsAny();
-        Voucher vouched = vouches ? new Voucher(times.clockNanos, node.view().epoch()) : null;
-        Beat beat = new Beat(node.nanos(), vouched, asksForPromises);
+        boolean givesWatermark = servesReads() && !node.transfers.holdsAny();
+        Watermark given =
+                givesWatermark ? new Watermark(times.clockNanos, node.view().epoch()) : null;
+        Beat beat = new Beat(node.nanos(), given, asksForPromises);
         world.network.send(
                 node.id,
                 replica.id,
@@ -319,7 +320,7 @@ final class Replication implements ShardControl {
         heardNanos = node.nanos();
         gone = false;
         echoNanos = beat.sentNanos;
-        voucher = beat.voucher == null ? voucher : beat.voucher;
+        watermark = beat.watermark == null ? watermark : beat.watermark;
         if (beat.asksForPromise && givesPromises) {
             promisedNanos = beat.sentNanos;
             lastPromiseNanos = node.nanos();
@@ -357,12 +358,12 @@ final class Replication implements ShardControl {
 
     @Override
     public void serveReadsOf(List<SlotRange> slots) {
-        vouchedSlots = slots;
+        watermarkSlots = slots;
     }
 
     @Override
-    public @Nullable Voucher voucher() {
-        return voucher;
+    public @Nullable Watermark watermark() {
+        return watermark;
     }
 
     @Override
@@ -384,11 +385,11 @@ final class Replication implements ShardControl {
     @Override
     public void holdWrites(boolean hold) {
         held = hold;
-        if (hold && leads != 0 && !followers.isEmpty()) {
+        if (hold && leads != 0 && !connectedReplicas.isEmpty()) {
             world.reached(
                     CrashPoint.FAILOVER_HELD,
                     node.id,
-                    Node.idOf(followers.keySet().iterator().next()));
+                    Node.idOf(connectedReplicas.keySet().iterator().next()));
         }
     }
 
@@ -407,15 +408,15 @@ final class Replication implements ShardControl {
     }
 
     @Override
-    public List<Follower> followers() {
+    public List<ReplicaProgress> connectedReplicas() {
         long now = node.nanos();
-        return followers.values().stream()
-                .filter(follower -> now - follower.lastHeardNanos() < 4 * HEARTBEAT_NANOS)
-                .map(follower -> new Follower(
-                        follower.process(),
-                        follower.acknowledgedOffset(),
-                        caughtUp(follower, now),
-                        follower.lastHeardNanos()))
+        return connectedReplicas.values().stream()
+                .filter(connected -> now - connected.lastHeardNanos() < 4 * HEARTBEAT_NANOS)
+                .map(connected -> new ReplicaProgress(
+                        connected.process(),
+                        connected.acknowledgedOffset(),
+                        caughtUp(connected, now),
+                        connected.lastHeardNanos()))
                 .toList();
     }
 
@@ -424,8 +425,8 @@ final class Replication implements ShardControl {
         return hasFollowed;
     }
 
-    private long caughtUp(Follower follower, long now) {
-        int has = (int) follower.acknowledgedOffset();
+    private long caughtUp(ReplicaProgress connected, long now) {
+        int has = (int) connected.acknowledgedOffset();
         return has == journal.length() ? now : journal.arrivedNanos(has) - 1;
     }
 

@@ -201,9 +201,9 @@ final class Transfers implements SlotTransfers {
         for (String process : required) {
             everywhere = Math.min(
                     everywhere,
-                    node.replication.followers().stream()
-                            .filter(follower -> follower.process().equals(process))
-                            .mapToLong(follower -> follower.acknowledgedOffset())
+                    node.replication.connectedReplicas().stream()
+                            .filter(connected -> connected.process().equals(process))
+                            .mapToLong(connected -> connected.acknowledgedOffset())
                             .findFirst()
                             .orElse(0));
         }

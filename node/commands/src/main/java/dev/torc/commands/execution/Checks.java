@@ -41,7 +41,7 @@ final class Checks {
     @Nullable String refusal(Client client, CommandSpec spec, AdmissionCheck.Context context) {
         boolean noted = CheckedMode.ON && context != AdmissionCheck.Context.QUESTION;
         if (noted) {
-            Clearances.of(call).clearRights();
+            CheckedKeys.of(call).clearRights();
         }
         String refusal = first.refusal(client, spec, call, context);
         refusal = refusal != null ? refusal : second.refusal(client, spec, call, context);
@@ -51,7 +51,7 @@ final class Checks {
             refusal = others[i].refusal(client, spec, call, context);
         }
         if (noted && refusal == null) {
-            Clearances.of(call).hasRights(spec);
+            CheckedKeys.of(call).hasRights(spec);
         }
         return refusal;
     }

@@ -132,7 +132,7 @@ final class Execution {
     void begin() {
         timedAlone = true;
         if (CheckedMode.ON) {
-            Clearances.of(call).clear();
+            CheckedKeys.of(call).clear();
         }
     }
 
@@ -437,7 +437,7 @@ final class Execution {
     /** Runs a handler under its locks, and announces its changes if somebody observes keys. */
     private void invoke(CommandHandler handler) {
         if (CheckedMode.ON) {
-            KeyGuard outer = KeyGuard.replace(Clearances.of(call));
+            KeyGuard outer = KeyGuard.replace(CheckedKeys.of(call));
             try {
                 invokeObserved(handler);
             } finally {

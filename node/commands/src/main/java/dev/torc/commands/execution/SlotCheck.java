@@ -48,7 +48,7 @@ final class SlotCheck {
     @Nullable String refusal(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
         String refusal = findRefusal(view, client, spec, call, hash);
         if (CheckedMode.ON && refusal == null) {
-            Clearances.of(call).hasSlots(spec);
+            CheckedKeys.of(call).hasSlots(spec);
         }
         return refusal;
     }
@@ -102,7 +102,7 @@ final class SlotCheck {
             }
         }
         if (CheckedMode.ON) {
-            Clearances.of(call).hasSlots(spec);
+            CheckedKeys.of(call).hasSlots(spec);
         }
         return null;
     }

@@ -3,7 +3,7 @@
  * {@link dev.torc.commands.call.state.StateKey}, so a new one changes no other.
  *
  * <p>The packages {@code server}, {@code connection}, {@code cluster} and {@code memcached} show and steer the other
- * features. No other feature and no family of data uses them.
+ * features. No other feature and no command group in {@code data} uses them.
  */
 @NullMarked
 package dev.torc.commands.feature;

@@ -58,7 +58,7 @@ final class LoopContext {
     final Set<Session> sessions = new LinkedHashSet<>();
 
     final Mailbox mailbox;
-    final Attendance attendance;
+    final BusyLoops busyLoops;
 
     private final LoopClock clock;
     final LoopLog log;
@@ -75,8 +75,8 @@ final class LoopContext {
             ClientEviction eviction,
             PageHeap pages,
             DiskPersistence persistence,
-            Attendance attendance) {
-        this.attendance = attendance;
+            BusyLoops busyLoops) {
+        this.busyLoops = busyLoops;
         this.loop = loop;
         this.server = server;
         this.clock = new LoopClock(server::wallMs, System::nanoTime);

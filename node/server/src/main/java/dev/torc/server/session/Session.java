@@ -208,7 +208,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public void turnTakesLong() {
-        context.attendance.handOver(connection.loop());
+        context.busyLoops.handOver(connection.loop());
     }
 
     @Override

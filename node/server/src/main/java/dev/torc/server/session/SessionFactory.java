@@ -25,7 +25,7 @@ public final class SessionFactory implements HandlerFactory {
     private final ClientEviction eviction;
     private final PageHeap pages;
     private final DiskPersistence persistence;
-    private final Attendance attendance;
+    private final BusyLoops busyLoops;
     private final ConcurrentHashMap<EventLoop, LoopContext> contexts = new ConcurrentHashMap<>();
 
     public SessionFactory(
@@ -39,7 +39,7 @@ public final class SessionFactory implements HandlerFactory {
         this.eviction = eviction;
         this.pages = pages;
         this.persistence = persistence;
-        this.attendance = new Attendance(server, contexts.keySet());
+        this.busyLoops = new BusyLoops(server, contexts.keySet());
     }
 
     /** Whether only clients of this machine are let in. */
@@ -49,12 +49,12 @@ public final class SessionFactory implements HandlerFactory {
 
     /** Adds a transport whose clients get an answer while a script holds up their event loops. */
     public void attend(Transport transport) {
-        attendance.transport(transport);
+        busyLoops.transport(transport);
     }
 
     private LoopContext context(EventLoop loop) {
         return contexts.computeIfAbsent(
-                loop, l -> new LoopContext(l, server, budget, eviction, pages, persistence, attendance));
+                loop, l -> new LoopContext(l, server, budget, eviction, pages, persistence, busyLoops));
     }
 
     @Override

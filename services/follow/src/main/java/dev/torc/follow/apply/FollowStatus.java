@@ -38,10 +38,10 @@ public final class FollowStatus {
         return source;
     }
 
-    /** Notes what keeps the figure from rising. The log gets it once a minute. */
+    /** Notes what keeps the watermark from rising. The log gets it once a minute. */
     public synchronized void stoppedBy(String what) {
         if (!what.equals(problem) || System.nanoTime() - toldNs > REMINDER_NS) {
-            LOG.warn("The figure of {} stands still: {}", source, VisibleText.ofLines(what));
+            LOG.warn("The watermark of {} stands still: {}", source, VisibleText.ofLines(what));
             toldNs = System.nanoTime();
         }
         problem = what;
@@ -51,7 +51,7 @@ public final class FollowStatus {
     synchronized void heard(long timeMs) {
         heardMs = timeMs;
         if (problem != null) {
-            LOG.info("The figure of {} rises again", source);
+            LOG.info("The watermark of {} rises again", source);
             problem = null;
         }
     }
@@ -104,7 +104,11 @@ public final class FollowStatus {
         String[] label = {"source", source};
         Exposition page = new Exposition()
                 .gauge("torc_follow_active", "1 while this follower reads the changes.", isActive ? 1 : 0, label)
-                .gauge("torc_follow_problem", "1 while something stops the figure.", problem() == null ? 0 : 1, label)
+                .gauge(
+                        "torc_follow_problem",
+                        "1 while something stops the watermark.",
+                        problem() == null ? 0 : 1,
+                        label)
                 .counter("torc_follow_rows_total", "Changed rows that were read.", rows.get(), label)
                 .counter("torc_follow_keys_total", "Keys that were invalidated.", keys.get(), label)
                 .counter("torc_follow_tags_total", "Tags that were invalidated.", tags.get(), label)

@@ -40,11 +40,11 @@ final class DebeziumReading implements ChangeSource.Reading {
     private final DebeziumSource source;
     private final Brokers brokers;
     private final Routes routes;
-    private final Beginning beginning;
+    private final StartOffsets startOffsets;
     private final SettlingRecords settling;
     private final FollowStatus status;
     private final Consumer<byte[], byte[]> consumer;
-    private final Figure figure = new Figure(System.currentTimeMillis());
+    private final CommitWatermark watermark = new CommitWatermark(System.currentTimeMillis());
 
     /** The offsets behind the records that were handed over, in the order of the marks. */
     private final Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
@@ -55,30 +55,31 @@ final class DebeziumReading implements ChangeSource.Reading {
             DebeziumSource source,
             Brokers brokers,
             Routes routes,
-            Beginning beginning,
+            StartOffsets startOffsets,
             Duration settle,
             FollowStatus status) {
         this.source = source;
         this.brokers = brokers;
         this.routes = routes;
-        this.beginning = beginning;
+        this.startOffsets = startOffsets;
         this.settling = new SettlingRecords(settle);
         this.status = status;
         this.consumer = brokers.consumer(DEFAULTS, MUSTS);
-        consumer.assign(beginning.offsets().keySet());
-        beginning.offsets().forEach(consumer::seek);
+        consumer.assign(startOffsets.offsets().keySet());
+        startOffsets.offsets().forEach(consumer::seek);
         routes.marked()
-                .forEach(partition -> offsets.put(partition, beginning.offsets().get(partition)));
+                .forEach(partition ->
+                        offsets.put(partition, startOffsets.offsets().get(partition)));
     }
 
     @Override
     public LogName log() {
-        return beginning.log();
+        return startOffsets.log();
     }
 
     @Override
     public boolean hasGap() {
-        return beginning.hasGap();
+        return startOffsets.hasGap();
     }
 
     @Override
@@ -102,15 +103,17 @@ final class DebeziumReading implements ChangeSource.Reading {
         }
         String problem = routes.problem();
         if (problem == null) {
-            figure.reach(offsets);
-            problem = figure.problem(System.currentTimeMillis());
+            watermark.reach(offsets);
+            problem = watermark.problem(System.currentTimeMillis());
         }
         if (problem != null) {
             status.stoppedBy(problem);
         }
     }
 
-    /** The figure waits for open transactions too. One may be committed, and not yet be marked so in each partition. */
+    /**
+     * The watermark waits for open transactions too. One may be committed, and not yet be marked so in each partition.
+     */
     private void look() throws IOException {
         if (!source.isStillChosen()) {
             throw new ChangedException("another follower takes over");
@@ -118,10 +121,10 @@ final class DebeziumReading implements ChangeSource.Reading {
         if (!brokers.layout().equals(routes.layout())) {
             throw new ChangedException("topics or partitions have come or gone");
         }
-        Map<TopicPartition, Long> ends = brokers.ends(beginning.offsets().keySet(), IsolationLevel.READ_UNCOMMITTED);
-        figure.aimAt(ends);
+        Map<TopicPartition, Long> ends = brokers.ends(startOffsets.offsets().keySet(), IsolationLevel.READ_UNCOMMITTED);
+        watermark.aimAt(ends);
         for (TopicPartition partition : consumer.paused()) {
-            long nearEnd = ends.getOrDefault(partition, 0L) - Beginning.LAST_RECORDS;
+            long nearEnd = ends.getOrDefault(partition, 0L) - StartOffsets.LAST_RECORDS;
             if (nearEnd > consumer.position(partition)) {
                 consumer.seek(partition, nearEnd);
             }
@@ -149,11 +152,11 @@ final class DebeziumReading implements ChangeSource.Reading {
         long nowMs = System.currentTimeMillis();
         for (TopicPartition partition : records.partitions()) {
             List<ConsumerRecord<byte[], byte[]>> all = records.records(partition);
-            int from = routes.hasRule(partition) ? 0 : Math.max(0, all.size() - Beginning.LAST_RECORDS);
+            int from = routes.hasRule(partition) ? 0 : Math.max(0, all.size() - StartOffsets.LAST_RECORDS);
             for (ConsumerRecord<byte[], byte[]> record : all.subList(from, all.size())) {
                 long timeMs = routes.add(record, batch);
                 if (timeMs != 0) {
-                    figure.saw(timeMs, record.timestamp(), nowMs);
+                    watermark.saw(timeMs, record.timestamp(), nowMs);
                 }
             }
         }
@@ -164,8 +167,9 @@ final class DebeziumReading implements ChangeSource.Reading {
     @Override
     public Marks position() {
         SortedMap<Integer, Marks.Mark> marks = new TreeMap<>();
-        offsets.values().forEach(offset -> marks.put(marks.size(), new Marks.Mark(offset + 1, figure.timeMs(), false)));
-        marks.putIfAbsent(0, new Marks.Mark(1, figure.timeMs(), false));
+        offsets.values()
+                .forEach(offset -> marks.put(marks.size(), new Marks.Mark(offset + 1, watermark.timeMs(), false)));
+        marks.putIfAbsent(0, new Marks.Mark(1, watermark.timeMs(), false));
         return new Marks(log().text(), marks.size(), marks);
     }
 

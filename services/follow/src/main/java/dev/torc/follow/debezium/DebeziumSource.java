@@ -77,9 +77,9 @@ public final class DebeziumSource implements ChangeSource {
     public Reading open(Marks heard) throws IOException {
         tables.forEach(TableEvents::beginAgain);
         Routes routes = new Routes(brokers.layout(), tables);
-        Beginning beginning = Beginning.find(brokers, routes, heard, hasLostRecords, options.settle);
+        StartOffsets startOffsets = StartOffsets.find(brokers, routes, heard, hasLostRecords, options.settle);
         try {
-            return new DebeziumReading(this, brokers, routes, beginning, options.settle, status);
+            return new DebeziumReading(this, brokers, routes, startOffsets, options.settle, status);
         } catch (KafkaException e) {
             throw brokers.failure(e);
         }

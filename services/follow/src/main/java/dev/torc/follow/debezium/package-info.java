@@ -1,6 +1,6 @@
 /**
- * Debezium's events in Kafka as a source of changes. {@link dev.torc.follow.debezium.Figure} says what its time
- * assumes.
+ * Debezium's events in Kafka as a source of changes. {@link dev.torc.follow.debezium.CommitWatermark} says what the
+ * watermark assumes.
  */
 @NullMarked
 package dev.torc.follow.debezium;

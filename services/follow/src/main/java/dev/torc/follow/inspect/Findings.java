@@ -24,7 +24,7 @@ public final class Findings {
     private int right;
     private int tooOld;
     private int changed;
-    private Settling.@Nullable End waited;
+    private InvalidationWait.@Nullable End waited;
     private boolean sawWrites = true;
 
     Findings(String table, boolean isOfAll, Inspector.Options options) {
@@ -47,7 +47,7 @@ public final class Findings {
         }
     }
 
-    void waited(Settling.End end, boolean seesWrites) {
+    void waited(InvalidationWait.End end, boolean seesWrites) {
         waited = end;
         sawWrites = seesWrites;
     }
@@ -95,13 +95,13 @@ public final class Findings {
         return lines.stream().map(VisibleText::of).toList();
     }
 
-    private String sentence(Settling.End end) {
-        String figure = options.source() == null ? "figure" : "figure " + options.source();
+    private String sentence(InvalidationWait.End end) {
+        String watermark = options.source() == null ? "watermark" : "watermark " + options.source();
         String grace = "Differences had a grace of " + options.grace().toMillis() + " ms, since ";
         return switch (end) {
-            case FIGURE -> "Differences were read again after the " + figure + " had passed them.";
-            case NO_FIGURE -> grace + "the cache shows no " + figure + ".";
-            case STALLED_FIGURE -> grace + "the " + figure + " stands still or lags.";
+            case FIGURE -> "Differences were read again after the " + watermark + " had passed them.";
+            case NO_FIGURE -> grace + "the cache shows no " + watermark + ".";
+            case STALLED_FIGURE -> grace + "the " + watermark + " stands still or lags.";
         };
     }
 

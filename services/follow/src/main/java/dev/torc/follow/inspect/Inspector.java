@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  * Compares samples of the cache with the database.
  *
  * <p>It reads a value first, and then its row. A difference is only a suspect, since the invalidation may be on its
- * way. So it waits until the figure has passed the read of the row, and reads both again. The value is too old if
+ * way. So it waits until the watermark has passed the read of the row, and reads both again. The value is too old if
  * nobody has written it meanwhile and the row is still the same.
  */
 public final class Inspector implements AutoCloseable {
     /**
      * @param samples keys of each rule
      * @param queriesASecond 0 for no limit
-     * @param source the name of the figure, if there can be one
-     * @param grace how long an invalidation may take if no figure tells it
+     * @param source the name of the watermark, if there can be one
+     * @param grace how long an invalidation may take if no watermark tells it
      */
     public record Options(
             int samples, double queriesASecond, @Nullable String source, Duration grace) {}
@@ -134,8 +134,8 @@ public final class Inspector implements AutoCloseable {
 
     private void confirm(Rule rule, List<Suspect> suspects, RowQuery query, Findings findings)
             throws IOException, SQLException {
-        Settling settling = new Settling(cache.client(), options.source, options.grace);
-        findings.waited(settling.await(() -> tell(rule, Step.WAITING, suspects.size())), cache.seesWrites());
+        InvalidationWait invalidations = new InvalidationWait(cache.client(), options.source, options.grace);
+        findings.waited(invalidations.await(() -> tell(rule, Step.WAITING, suspects.size())), cache.seesWrites());
         long done = 0;
         for (Suspect suspect : suspects) {
             tell(rule, Step.CONFIRMING, done++);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.follow.TestCache;
+import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
-import dev.torc.follow.apply.Follower;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
 import dev.torc.peers.FreePort;
@@ -46,7 +46,7 @@ class DebeziumSourceTest {
     private static LocalBroker broker;
     private static Admin admin;
 
-    private final List<Follower> followers = new ArrayList<>();
+    private final List<DatabaseFollower> followers = new ArrayList<>();
     private final Properties given = new Properties();
     private Connector connector;
     private Producer<byte[], byte[]> producer;
@@ -84,8 +84,8 @@ class DebeziumSourceTest {
     }
 
     private void stopFollowers() {
-        followers.forEach(Follower::close);
-        until(() -> followers.stream().noneMatch(Follower::isAlive));
+        followers.forEach(DatabaseFollower::close);
+        until(() -> followers.stream().noneMatch(DatabaseFollower::isAlive));
         followers.clear();
     }
 
@@ -99,7 +99,7 @@ class DebeziumSourceTest {
     private void follow() throws Exception {
         List<Rule> rules = RulesFile.parse("rules.yml", RULES);
         DebeziumSource source = source(broker.address(), connector.prefix, rules);
-        followers.add(Follower.start(source, rules, cache.cluster(), status));
+        followers.add(DatabaseFollower.start(source, rules, cache.cluster(), status));
         catchUp();
     }
 
@@ -112,7 +112,7 @@ class DebeziumSourceTest {
                 "products", "{'id':" + id + ",'category':" + id + "0}", "{'id':" + id + ",'category':0}");
     }
 
-    /** Sends a heartbeat, and returns a time that the figure reaches only through it or later events. */
+    /** Sends a heartbeat, and returns a time that the watermark reaches only through it or later events. */
     private long beat() throws Exception {
         long beforeMs = System.currentTimeMillis();
         until(() -> System.currentTimeMillis() > beforeMs);
@@ -130,7 +130,7 @@ class DebeziumSourceTest {
     }
 
     @Test
-    void whenTheFigureHasPassedEventsTheirValuesAreGone() throws Exception {
+    void whenTheWatermarkHasPassedEventsTheirValuesAreGone() throws Exception {
         connector.create("products", 2);
         cache.set("product:1", "user:1", "other");
         follow();
@@ -183,7 +183,7 @@ class DebeziumSourceTest {
     }
 
     @Test
-    void newTopicsAndPartitionsAreFoundBeforeTheFigurePassesThem() throws Exception {
+    void newTopicsAndPartitionsAreFoundBeforeTheWatermarkPassesThem() throws Exception {
         follow();
         cache.set("product:1");
         connector.create("products", 1);
@@ -202,7 +202,7 @@ class DebeziumSourceTest {
     }
 
     @Test
-    void theFigureWaitsForAnOpenTransactionAndAbortedEventsDoNothing() throws Exception {
+    void theWatermarkWaitsForAnOpenTransactionAndAbortedEventsDoNothing() throws Exception {
         connector.create("products", 1);
         connector.create("users", 1);
         follow();
@@ -215,7 +215,7 @@ class DebeziumSourceTest {
             once.abortTransaction();
             once.beginTransaction();
             once.send(connector.record("products", 0, productChange(2))).get();
-            assertFigureStandsWhileUsersChange();
+            assertWatermarkStandsWhileUsersChange();
             once.commitTransaction();
         }
         catchUp();
@@ -223,7 +223,7 @@ class DebeziumSourceTest {
     }
 
     /** Marks are stored twice behind a heartbeat, each time with the offset of a later event. */
-    private void assertFigureStandsWhileUsersChange() throws Exception {
+    private void assertWatermarkStandsWhileUsersChange() throws Exception {
         long beatMs = beat();
         for (int i = 0; i < 2; i++) {
             send("users", 0, connector.update("users", "{'id':1}", "{'id':1}"));
@@ -234,13 +234,13 @@ class DebeziumSourceTest {
     }
 
     @Test
-    void anUnusableEventStopsTheFigureUntilAUsableOneComes() throws Exception {
+    void anUnusableEventStopsTheWatermarkUntilAUsableOneComes() throws Exception {
         connector.create("products", 1);
         connector.create("users", 1);
         follow();
         cache.set("product:2");
         send("products", 0, connector.update("products", "null", "{'id':1,'category':1}"));
-        assertFigureStandsWhileUsersChange();
+        assertWatermarkStandsWhileUsersChange();
         until(() -> String.valueOf(status.problem()).contains("REPLICA IDENTITY FULL"));
         until(() -> cache.existing("product:2").isEmpty());
         send("products", 0, productChange(1));

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
+import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
-import dev.torc.follow.apply.Follower;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.follow.postgres.PostgresSource;
 import dev.torc.follow.rules.Rule;
@@ -146,19 +146,19 @@ class InspectorTest {
     }
 
     @Test
-    void waitsForTheFigureAndSaysIfItStandsStill() throws Exception {
+    void waitsForTheWatermarkAndSaysIfItStandsStill() throws Exception {
         postgres.run("CREATE PUBLICATION cached FOR TABLE prices");
-        Follower first = follow();
+        DatabaseFollower first = follow();
         first.close();
         await().atMost(TestCache.PATIENCE).until(() -> !first.isAlive());
         cache.call("SET", "price:1", "10");
         postgres.run("UPDATE prices SET price = 11 WHERE id = 1");
         assertThat(report(RULES))
                 .contains(
-                        "  Differences had a grace of 150 ms, since the figure database:shop stands still or lags.",
+                        "  Differences had a grace of 150 ms, since the watermark database:shop stands still or lags.",
                         "  too old: price:1: price differs");
 
-        List<Follower> started = new ArrayList<>();
+        List<DatabaseFollower> started = new ArrayList<>();
         Inspector.Options patient = new Inspector.Options(100, 0, SOURCE, TestCache.PATIENCE);
         try {
             Findings caughtUp = inspect(RULES, patient, meanwhile(() -> started.add(startFollower())));
@@ -167,25 +167,25 @@ class InspectorTest {
             cache.call("SET", "price:2", "9");
             assertThat(inspect(RULES, patient, _ -> {}).lines(false))
                     .contains(
-                            "  Differences were read again after the figure database:shop had passed them.",
+                            "  Differences were read again after the watermark database:shop had passed them.",
                             "  too old: price:2: price differs");
         } finally {
-            started.forEach(Follower::close);
+            started.forEach(DatabaseFollower::close);
         }
     }
 
-    private Follower follow() throws IOException {
-        Follower follower = startFollower();
-        cache.awaitFigure(SOURCE);
+    private DatabaseFollower follow() throws IOException {
+        DatabaseFollower follower = startFollower();
+        cache.awaitWatermark(SOURCE);
         return follower;
     }
 
-    private Follower startFollower() throws IOException {
+    private DatabaseFollower startFollower() throws IOException {
         List<Rule> rules = RulesFile.parse("rules.yml", RULES);
         FollowStatus status = new FollowStatus("shop");
         PostgresSource.Options options =
                 new PostgresSource.Options(postgres.database(), List.of(), "torc_inspected", "cached", Duration.ZERO);
-        return Follower.start(new PostgresSource(options, rules, status), rules, cache.cluster(), status);
+        return DatabaseFollower.start(new PostgresSource(options, rules, status), rules, cache.cluster(), status);
     }
 
     @Test

@@ -181,7 +181,7 @@ class ChangedRowsTest {
     }
 
     @Test
-    void aMissingColumnStopsTheFigureUntilItIsBack() throws IOException {
+    void aMissingColumnStopsTheWatermarkUntilItIsBack() throws IOException {
         long beforeMs =
                 stop("ALTER TABLE products RENAME category TO kind", "column category of products does not exist");
         awaitOtherTablesWork();
@@ -193,7 +193,7 @@ class ChangedRowsTest {
     }
 
     @Test
-    void anotherTypeStopsTheFigureUntilTheFollowerStartsAgain() throws IOException {
+    void anotherTypeStopsTheWatermarkUntilTheFollowerStartsAgain() throws IOException {
         long beforeMs =
                 stop("ALTER TABLE products ALTER id TYPE text", "id of products has changed from integer to text");
         awaitOtherTablesWork();

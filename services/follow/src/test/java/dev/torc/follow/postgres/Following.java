@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
+import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
-import dev.torc.follow.apply.Follower;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
 import dev.torc.nodes.Cluster;
@@ -32,7 +32,7 @@ final class Following implements AutoCloseable {
     String rules;
 
     private final LocalPostgres postgres;
-    private @Nullable Follower follower;
+    private @Nullable DatabaseFollower follower;
 
     Following(LocalPostgres postgres, String rules) throws IOException {
         this.postgres = postgres;
@@ -48,17 +48,17 @@ final class Following implements AutoCloseable {
         return this;
     }
 
-    Follower another(FollowStatus itsStatus) throws IOException {
+    DatabaseFollower another(FollowStatus itsStatus) throws IOException {
         List<Rule> parsed = RulesFile.parse("rules.yml", rules);
         PostgresSource.Options options = new PostgresSource.Options(database, standbys, slot, "cached", replay);
-        return Follower.start(new PostgresSource(options, parsed, itsStatus), parsed, cluster, itsStatus);
+        return DatabaseFollower.start(new PostgresSource(options, parsed, itsStatus), parsed, cluster, itsStatus);
     }
 
     void catchUp() {
-        cache.awaitFigure(source);
+        cache.awaitWatermark(source);
     }
 
-    /** Runs statements, and waits until the figure has passed them. */
+    /** Runs statements, and waits until the watermark has passed them. */
     void commit(String... statements) throws IOException {
         postgres.run(statements);
         catchUp();
@@ -81,7 +81,7 @@ final class Following implements AutoCloseable {
 
     /** Stops the follower. Another one may take its slot. */
     void leave() {
-        Follower stopped = follower;
+        DatabaseFollower stopped = follower;
         if (stopped != null) {
             stopped.close();
             follower = null;

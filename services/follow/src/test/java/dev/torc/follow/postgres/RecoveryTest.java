@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
+import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
-import dev.torc.follow.apply.Follower;
 import dev.torc.nodes.Cluster;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
@@ -114,7 +114,7 @@ class RecoveryTest {
     }
 
     @Test
-    void theFigureComesBackAfterFlushall() throws IOException {
+    void theWatermarkComesBackAfterFlushall() throws IOException {
         following.start();
         cache.call("FLUSHALL");
         following.catchUp();
@@ -124,7 +124,7 @@ class RecoveryTest {
     }
 
     @Test
-    void aRefusedInvalidationStopsTheFigureAndIsMadeUpFor() throws IOException {
+    void aRefusedInvalidationStopsTheWatermarkAndIsMadeUpFor() throws IOException {
         following.start();
         cache.set(KEYS);
         cache.call("ACL", "SETUSER", "default", "-del");
@@ -249,7 +249,7 @@ class RecoveryTest {
     void aSecondFollowerStandsByAndTakesOver() throws IOException {
         following.start();
         FollowStatus second = new FollowStatus(following.name);
-        try (Follower _ = following.another(second)) {
+        try (DatabaseFollower _ = following.another(second)) {
             following.catchUp();
             assertThat(second.isActive()).isFalse();
             cache.set(KEYS);

@@ -209,7 +209,7 @@ class SetupTest {
     }
 
     @Test
-    void dropRemovesSlotAndFigureOfAStoppedFollower() throws Exception {
+    void dropRemovesSlotAndWatermarkOfAStoppedFollower() throws Exception {
         LocalPostgres postgres = TestPostgres.empty();
         postgres.run("CREATE TABLE products (id int PRIMARY KEY)", "CREATE PUBLICATION cached FOR TABLE products");
         try (Following following = new Following(postgres, "products: {keys: 'product:{id}'}").start()) {

@@ -68,7 +68,7 @@ class FollowerMissingShardTest {
 
                 fill(both);
                 weak.call("REGION", "MARKS", SOURCE, "LOWER", weak.marks().log() + " 1 0:1:1");
-                weak.awaitFigure();
+                weak.awaitWatermark();
                 assertThat(weak.existing()).as("far behind").isEmpty();
                 assertThat(healthy.existing()).hasSize(3);
             }
@@ -79,7 +79,7 @@ class FollowerMissingShardTest {
 
     private static void fill(List<Shard> shards) throws IOException {
         for (Shard shard : shards) {
-            shard.awaitFigure();
+            shard.awaitWatermark();
             shard.call("SET", shard.item(), "old");
             shard.call("SET", shard.page(), "old", "TAGS", "1", "shows:" + shard.id);
             shard.call("SET", shard.unchangedPage(), "right", "TAGS", "1", "shows:-1");
@@ -140,9 +140,9 @@ class FollowerMissingShardTest {
             }
         }
 
-        void awaitFigure() {
+        void awaitWatermark() {
             long nowMs = System.currentTimeMillis();
-            TestCluster.await("the figure rises").ignoreExceptions().until(() -> marks().heardMs() > nowMs);
+            TestCluster.await("the watermark rises").ignoreExceptions().until(() -> marks().heardMs() > nowMs);
         }
 
         List<String> existing() throws IOException {
@@ -154,7 +154,7 @@ class FollowerMissingShardTest {
         }
 
         void assertRowEnded() throws IOException {
-            awaitFigure();
+            awaitWatermark();
             assertThat(existing()).containsExactly(unchangedPage());
         }
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A table whose rows count their versions, with a writer at the database and readers at the cache. Each row has a key,
- * and a page that only its tag invalidates. A reader notes each value that is older than its node's figure allows.
+ * and a page that only its tag invalidates. A reader notes each value that is older than its node's watermark allows.
  */
 final class VersionedRows implements AutoCloseable {
     private static final int ROWS = 300;
@@ -54,7 +54,7 @@ final class VersionedRows implements AutoCloseable {
     private final Queue<String> oldReads = new ConcurrentLinkedQueue<>();
     private final AtomicLong writes = new AtomicLong();
 
-    /** Hits on a row of which the figure had passed a commit. Only these can show a fault. */
+    /** Hits on a row of which the watermark had passed a commit. Only these can show a fault. */
     private final AtomicLong tellingHits = new AtomicLong();
 
     private final List<Thread> threads = new ArrayList<>();
@@ -92,12 +92,12 @@ final class VersionedRows implements AutoCloseable {
                 .until(() -> writes.get() > writesWanted && tellingHits.get() > hitsWanted);
     }
 
-    /** Reads each key and each page once, at a node whose figure has passed this moment. */
+    /** Reads each key and each page once, at a node whose watermark has passed this moment. */
     void checkAllOnceVouchedFor() {
         long nowMs = System.currentTimeMillis();
         try (Client client = new Client()) {
             int[] done = {0};
-            TestCluster.await("the figure rises").until(() -> {
+            TestCluster.await("the watermark rises").until(() -> {
                 while (done[0] < 2 * ROWS && client.read(done[0] / 2, done[0] % 2 == 0) > nowMs) {
                     done[0]++;
                 }
@@ -153,7 +153,7 @@ final class VersionedRows implements AutoCloseable {
             }
         }
 
-        /** Returns the figure of the node that has answered, or 0 if none has. */
+        /** Returns the watermark of the node that has answered, or 0 if none has. */
         long read(int id, boolean isPage) {
             for (int port : ports) {
                 try {
@@ -200,7 +200,8 @@ final class VersionedRows implements AutoCloseable {
         private void check(int id, String key, int version, long heardMs) {
             for (Commit commit : commits.getOrDefault(id, new ConcurrentLinkedQueue<>())) {
                 if (commit.endMs < heardMs && commit.version > version) {
-                    oldReads.add(key + " has version " + version + " at the figure " + heardMs + ", after " + commit);
+                    oldReads.add(
+                            key + " has version " + version + " at the watermark " + heardMs + ", after " + commit);
                     return;
                 } else if (commit.endMs < heardMs && commit.version == version) {
                     tellingHits.incrementAndGet();

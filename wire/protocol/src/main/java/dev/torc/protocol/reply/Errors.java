@@ -1,7 +1,7 @@
 package dev.torc.protocol.reply;
 
 /**
- * Texts of errors that several modules or several families of commands send. Each family has its own texts beside its
+ * Texts of errors that several modules or several command groups send. Each group has its own texts beside its
  * commands, as in {@code GeoErrors}. Short texts are Redis 8.8's, byte for byte, since clients compare them; a test
  * asks redis-server for them. Long ones only begin like Redis's.
  *

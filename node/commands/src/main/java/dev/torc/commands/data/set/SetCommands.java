@@ -29,13 +29,13 @@ public final class SetCommands {
                 .onCollections("spop", SetCommands::pop)
                 .onCollections("srandmember", call -> RandomElements.run(call, Record.SET))
                 .onCollections("sscan", call -> ElementScan.scan(call, Record.SET))
-                .onCollections("sinter", call -> Algebra.reply(call, Algebra.Operation.INTERSECTION))
-                .onCollections("sunion", call -> Algebra.reply(call, Algebra.Operation.UNION))
-                .onCollections("sdiff", call -> Algebra.reply(call, Algebra.Operation.DIFFERENCE))
-                .onCollections("sinterstore", call -> Algebra.store(call, Algebra.Operation.INTERSECTION))
-                .onCollections("sunionstore", call -> Algebra.store(call, Algebra.Operation.UNION))
-                .onCollections("sdiffstore", call -> Algebra.store(call, Algebra.Operation.DIFFERENCE))
-                .onCollections("sintercard", Algebra::count);
+                .onCollections("sinter", call -> SetOperations.reply(call, SetOperations.Operation.INTERSECTION))
+                .onCollections("sunion", call -> SetOperations.reply(call, SetOperations.Operation.UNION))
+                .onCollections("sdiff", call -> SetOperations.reply(call, SetOperations.Operation.DIFFERENCE))
+                .onCollections("sinterstore", call -> SetOperations.store(call, SetOperations.Operation.INTERSECTION))
+                .onCollections("sunionstore", call -> SetOperations.store(call, SetOperations.Operation.UNION))
+                .onCollections("sdiffstore", call -> SetOperations.store(call, SetOperations.Operation.DIFFERENCE))
+                .onCollections("sintercard", SetOperations::count);
     }
 
     private static Collection read(Call call) {

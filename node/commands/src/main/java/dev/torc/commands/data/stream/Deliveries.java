@@ -111,7 +111,7 @@ final class Deliveries {
         long read = group.entriesRead();
         for (int i = 0; i < count; i++) {
             StreamId next = stream.id(position);
-            read = Progress.withNext(stream, read, last, next, i == 0);
+            read = GroupLag.withNext(stream, read, last, next, i == 0);
             last = next;
             if (!options.noAck) {
                 int end = stream.end();

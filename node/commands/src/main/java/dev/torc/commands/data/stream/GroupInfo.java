@@ -25,7 +25,7 @@ final class GroupInfo {
             reply.integer(group.entriesRead());
         }
         reply.bulk("lag");
-        OptionalLong lag = Progress.lag(stream, group);
+        OptionalLong lag = GroupLag.lag(stream, group);
         if (lag.isPresent()) {
             reply.integer(lag.getAsLong());
         } else {

@@ -10,24 +10,24 @@ import dev.torc.store.Partition.Access;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 
-/** Attaches the handlers of the stream family, and contains the short ones. */
+/** Attaches the handlers of the commands on streams, and contains the short ones. */
 public final class StreamCommands {
     private StreamCommands() {}
 
     public static void register(CommandRegistry.Builder commands) {
-        commands.onCollections("xadd", Adding::add)
+        commands.onCollections("xadd", XaddCommand::add)
                 .onCollections("xtrim", StreamCommands::trim)
                 .onCollections("xdel", Deletions::delete)
                 .onCollections("xdelex", call -> Deletions.deleteEach(call, false))
                 .onCollections("xackdel", call -> Deletions.deleteEach(call, true))
-                .onCollections("xnack", Releases::release)
+                .onCollections("xnack", XnackCommand::release)
                 .onCollections("xcfgset", Idempotency::configure)
                 .onCollections("xidmprecord", Idempotency::record)
                 .onCollections("xlen", StreamCommands::length)
                 .onCollections("xrange", call -> Ranges.range(call, false))
                 .onCollections("xrevrange", call -> Ranges.range(call, true))
                 .onCollections("xsetid", StreamCommands::setId)
-                .onCollections("xread", Reading::read)
+                .onCollections("xread", XreadCommand::read)
                 .onCollections("xreadgroup", GroupReading::read)
                 .onCollections("xack", PendingEntries::acknowledge)
                 .onCollections("xpending", PendingEntries::show)

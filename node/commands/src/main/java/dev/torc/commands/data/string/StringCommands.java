@@ -12,10 +12,10 @@ public final class StringCommands {
     private StringCommands() {}
 
     public static void register(CommandRegistry.Builder commands) {
-        commands.on("get", Reading::get)
-                .on("getdel", Reading::getDel)
-                .on("getex", Reading::getEx)
-                .on("strlen", Reading::strlen)
+        commands.on("get", GetCommands::get)
+                .on("getdel", GetCommands::getDel)
+                .on("getex", GetCommands::getEx)
+                .on("strlen", GetCommands::strlen)
                 .on("set", SetCommand::set)
                 .on("setnx", SetCommand::setNx)
                 .on("setex", call -> SetCommand.setFor(call, ExpiryOption.EX))

@@ -1,4 +1,7 @@
-/** Commands for caches: tags, invalidation, and leases, so that one client loads a missing value instead of many. */
+/**
+ * Commands for caches: tags, invalidation, and load leases. A load lease prevents a cache stampede: one client loads a
+ * missing value instead of many.
+ */
 @NullMarked
 package dev.torc.commands.feature.caching;
 

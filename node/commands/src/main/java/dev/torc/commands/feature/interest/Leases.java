@@ -30,11 +30,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leases for loading the values of missing and ageing keys. Of many clients that want a value, one gets a lease with a
- * token, loads the value and stores it with the token. The token becomes invalid when another client or region changes
- * or deletes the key, when one of its tags is invalidated, and when its time is over. So the origin is asked once, and
- * a slow loader never replaces a new value by an old one. If the client disconnects, the next one that asks gets the
- * lease.
+ * Load leases on missing and ageing keys, against cache stampedes (single flight). Of many clients that want a value,
+ * one gets a lease with a token, loads the value and stores it with the token. The token becomes invalid when another
+ * client or region changes or deletes the key, when one of its tags is invalidated, and when its time is over. So the
+ * origin is asked once, and a slow loader never replaces a new value by an old one. If the client disconnects, the next
+ * one that asks gets the lease.
  *
  * <p>When all leases take too much memory, the oldest ones of the {@linkplain Holdings largest holder} end early. Their
  * values are refused, and the clients that wait for them may load.

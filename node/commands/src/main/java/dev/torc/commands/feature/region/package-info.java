@@ -9,7 +9,7 @@
  * REGION CHANGED key [key …]               for each key its event, or nil if this region has nothing to tell of it
  * REGION OUTDATED key [key …]              for each key a short event that makes others forget their older value
  * REGION STATE key                         its event, also if only other regions have written it
- * REGION PAST text number                  takes over a backup's note of earlier invalidations
+ * REGION PAST text number                  takes over a backup's record of earlier invalidations
  * REGION MERGE key event [key event …]     for each key 1 changed, 0 older or equal, or an error
  * REGION FORGET TAG hash [hash …]          another region invalidated these tags; on all shards; OK
  * REGION FORGET SLOTS first last           forgets all keys in invalidate mode; on all shards; OK
@@ -29,24 +29,24 @@
  * <p><b>Events</b> describe the key's present state, not a change. So a relay may drop all but the last event of a key,
  * send it twice, or late. It asks for events when it sends them.
  *
- * <p><b>What is told.</b> Relays find the keys in the journal. A write without an effect gets there by
+ * <p><b>What is sent.</b> Relays find the keys in the journal. A write without an effect gets there by
  * {@link dev.torc.commands.feature.region.DeclaredChanges}.
  *
  * <p><b>Invalidate mode</b> is the default. An event says that the key has a value with this digest, or none. Another
  * region forgets its own value unless that has the same digest. It does so like an eviction, and tells nobody.
  *
  * <p><b>Replicate mode</b> is for keys that match {@code region-replicate}. An event has the whole state, with the
- * {@code Stamp}s of its parts. The merge of two states is their least upper bound: in any order, and however often, all
- * regions come to the same state. Eviction and expiry stay local.
+ * {@code Stamp}s of its parts. The states are CRDTs. The merge of two is their least upper bound: in any order, and
+ * however often, all regions come to the same state. Eviction and expiry stay local.
  *
  * <p><b>How writes get stamps.</b> {@link dev.torc.commands.feature.region.WriteStamps} runs each command that writes.
  * Meanwhile {@code OwnWrites} notes which replicated keys change. Behind the command, under the same locks, their
  * stamps are written to the hidden database ({@code StampRecords}). {@code StampTidying} forgets them again.
  *
- * <p><b>Lost journal.</b> If a relay cannot know which keys have changed, it mends both ways: other regions forget the
- * slots (REGION FORGET SLOTS), and slots with another REGION DIGEST get all REGION EVENTS. A replicated value is not
- * forgotten for that, because it may be the last copy. Lost invalidations are told again (REGION HISTORY). Where these
- * are not known any more, the tagged values stay that have outlived them (REGION RETAIN).
+ * <p><b>Lost journal.</b> If a relay cannot know which keys have changed, anti-entropy repair runs both ways: other
+ * regions forget the slots (REGION FORGET SLOTS), and slots with another REGION DIGEST get all REGION EVENTS. A
+ * replicated value is not forgotten for that, because it may be the last copy. Lost invalidations are sent again
+ * (REGION HISTORY). Where these are not known any more, the tagged values stay that have outlived them (REGION RETAIN).
  */
 @NullMarked
 package dev.torc.commands.feature.region;

@@ -6,11 +6,11 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 
-/** The scripting family: where each command's handler is. */
+/** The scripting commands: where each command's handler is. */
 public final class ScriptingCommands {
     private ScriptingCommands() {}
 
-    /** Attaches the family's handlers. */
+    /** Attaches the group's handlers. */
     public static void register(CommandRegistry.Builder commands) {
         commands.check(server -> {
                     RunningScripts running = RunningScripts.of(server);

@@ -36,7 +36,7 @@ public final class UserCommands {
     private UserCommands() {}
 
     /**
-     * Attaches the family's handlers, and registers the check of each command.
+     * Attaches the group's handlers, and registers the check of each command.
      *
      * @param describe returns what ACL LOG says about a client at a time in Unix milliseconds
      */

@@ -1,4 +1,4 @@
-// The editor's changes of a key. Each leaves the rest alone: expiry, tags, soft expiry, flags, and what others have
+// The editor's changes of a key. Each leaves the rest alone: expiry, tags, FRESH time, flags, and what others have
 // written since the page was shown. None brings back a key that is gone, which would then live for ever.
 
 import {command} from './api.js';

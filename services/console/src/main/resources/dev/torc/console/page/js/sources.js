@@ -29,7 +29,7 @@ export function sourceNotices(state) {
   return state.sources.filter(source => !isWell(source)).map(source => notice(
       `${source.kind} ${source.name} ${source.behindMs < BEHIND_MS ? 'may be' : 'is'} behind. `,
       source.unknownAt.length
-          ? `There is no figure from ${source.unknownAt.join(', ')}, so values may be old. `
+          ? `There is no watermark from ${source.unknownAt.join(', ')}, so values may be old. `
           : `Its ${changes(source)} of the last ${duration(source.behindMs / 1000)} may be missing, so values may be old. `,
       REMEDIES[source.kind]));
 }

@@ -1,0 +1,60 @@
+package dev.torc.commands.data.string;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Declaration;
+import dev.torc.store.Key;
+import dev.torc.store.Partition;
+import dev.torc.store.Record;
+
+/** GET, GETDEL, GETEX and STRLEN. */
+final class GetCommands {
+    private GetCommands() {}
+
+    static void get(Call call) {
+        StringCommands.replyValue(call, call.find(call.key()));
+    }
+
+    static void getDel(Call call) {
+        Key key = call.key();
+        long record = call.find(key);
+        StringCommands.replyValue(call, record);
+        if (record != 0) {
+            call.partition(key).delete(call.db(), key);
+        } else {
+            call.partition(key).outdate(call.db(), key);
+        }
+    }
+
+    /** Runs GETEX. A wrong option is always an error, a wrong time only if the key exists. */
+    static void getEx(Call call) {
+        long options = Options.parse(call, 2, Options.OF_GETEX);
+        Key key = call.key();
+        long record = call.find(key);
+        if (record == 0) {
+            if (Options.isPast(call, options)) {
+                Declaration.of(call).keyChanged();
+                call.partition(key).outdate(call.db(), key);
+            }
+            call.reply().nullValue();
+            return;
+        }
+        StringCommands.requireString(record);
+        long expireAtMs = Options.expireAtMs(call, options);
+        StringCommands.replyValue(call, record);
+        if (Options.has(options, Options.EXAT | Options.PXAT) && expireAtMs <= call.nowMs()) {
+            call.partition(key).delete(call.db(), key);
+        } else if (expireAtMs != Record.NEVER || Options.has(options, Options.PERSIST) && Record.hasExpiry(record)) {
+            call.partition(key).setExpiry(call.db(), key, record, expireAtMs);
+        }
+    }
+
+    static void strlen(Call call) {
+        long record = call.findKey(call.key(), Partition.Access.READ);
+        if (record == 0) {
+            call.reply().integer(0);
+        } else {
+            StringCommands.requireString(record);
+            call.reply().integer(Record.stringLength(record));
+        }
+    }
+}

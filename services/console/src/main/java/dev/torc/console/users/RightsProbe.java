@@ -1,0 +1,98 @@
+package dev.torc.console.users;
+
+import static dev.torc.nodes.NodeClient.words;
+
+import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.reply.Errors;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out which of the page's commands a user may run, so that the page shows only buttons that work. It queues them
+ * after MULTI, where a server checks their rights, and never sends EXEC. ACL DRYRUN would need an admin's rights.
+ */
+public final class RightsProbe {
+    private static final byte[] ANY_KEY = "torc-console".getBytes(StandardCharsets.US_ASCII);
+    private static final String KEY = "key";
+    private static final String UNLINK = "UNLINK key";
+    private static final List<String> READS = List.of("TYPE key", "SCAN 0");
+    private static final List<String> CHANGES = List.of(
+            "SET key x",
+            "HSET key x x",
+            "RPUSH key x",
+            "SADD key x",
+            "ZADD key 0 x",
+            "XADD key * x x",
+            UNLINK,
+            "PEXPIRE key 1",
+            "TAG key x",
+            "INVALIDATE TAG x",
+            "TORC SPREAD key",
+            "CLIENT KILL ID 0");
+
+    private RightsProbe() {}
+
+    /**
+     * Returns the first words of the commands that the servers would run for a user, and MULTI if that is one.
+     *
+     * @param key the key that they are about; null for keys in general
+     */
+    public static List<String> allowed(User user, byte @Nullable [] key) throws IOException {
+        List<String> lines = new ArrayList<>(READS);
+        lines.addAll(user.isReadOnly() ? List.of() : CHANGES);
+        byte[] name = key == null ? ANY_KEY : key;
+        List<RespValue> queued = user.commands()
+                .queued(lines.stream().map(line -> command(line, name)).toList());
+        List<RespValue> replies =
+                queued.size() > 1 ? queued.subList(1, queued.size()) : withoutQueue(user, name, lines.size());
+        // A user who may not even read the made-up key has key patterns, and may well change the keys that match them.
+        boolean hasPatterns = key == null && isAboutKey(replies.getFirst());
+        List<String> allowed = new ArrayList<>(queued.getFirst().isError() ? List.of() : List.of("MULTI"));
+        for (int i = 0; i < lines.size(); i++) {
+            // A cluster queues no INVALIDATE, whatever the user's rights. UNLINK has the same categories, and stands
+            // in.
+            RespValue reply = replies.get(isNeverQueued(replies.get(i)) ? lines.indexOf(UNLINK) : i);
+            if (!isRefused(reply) || hasPatterns && isAboutKey(reply)) {
+                allowed.add(lines.get(i).split(" ", 2)[0]);
+            }
+        }
+        return allowed;
+    }
+
+    /** Lets a SET with a syntax error stand for all changes. Servers check rights before they look at its options. */
+    private static List<RespValue> withoutQueue(User user, byte[] key, int count) throws IOException {
+        List<byte[][]> probes = new ArrayList<>(List.of(words("TYPE", key), words("SCAN", "0", "COUNT", "1")));
+        if (!user.isReadOnly()) {
+            probes.add(words("SET", key, "", "no-such-option"));
+        }
+        List<RespValue> replies = new ArrayList<>(user.commands().anywhere(probes));
+        while (replies.size() < count) {
+            replies.add(replies.getLast());
+        }
+        return replies;
+    }
+
+    private static byte[][] command(String line, byte[] key) {
+        return words(Arrays.stream(line.split(" ", -1))
+                .map(word -> word.equals(KEY) ? (Object) key : word)
+                .toArray());
+    }
+
+    private static boolean isRefused(RespValue reply) throws IOException {
+        return reply.isError() && reply.text().matches("(?s)(NOPERM|READONLY|ERR unknown).*");
+    }
+
+    private static boolean isNeverQueued(RespValue reply) throws IOException {
+        return reply.isError() && reply.text().equals(Errors.NOT_INSIDE_MULTI.text());
+    }
+
+    private static boolean isAboutKey(RespValue reply) throws IOException {
+        return reply.isError()
+                && reply.text().startsWith("NOPERM")
+                && reply.text().contains("to access");
+    }
+}
