@@ -70,7 +70,7 @@ final class BulkReads<K, V> {
         List<Missing<K, V>> missing = new ArrayList<>();
         List<Missing<K, V>> coming = new ArrayList<>();
         Far<K, V> far = far(values);
-        List<RemoteStore.Outcome<V>> outcomes = store.fetchMany(far.texts);
+        List<ReadOutcome<V>> outcomes = store.fetchMany(far.texts);
         for (int i = 0; i < outcomes.size(); i++) {
             Map.Entry<K, @Nullable V> place = far.places.get(i);
             Fetched<V> found = outcomes.get(i).found();

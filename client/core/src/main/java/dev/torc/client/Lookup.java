@@ -1,6 +1,5 @@
 package dev.torc.client;
 
-import dev.torc.client.RemoteStore.Outcome;
 import dev.torc.client.near.NearCache.Read;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,7 @@ final class Lookup<V> {
     /** The read on the connection that reports changes, or null if the near cache will not keep the value. */
     final @Nullable Read near;
 
-    @Nullable Outcome<V> outcome;
+    @Nullable ReadOutcome<V> outcome;
 
     Lookup(String key, byte[] name, @Nullable Read near) {
         this.key = key;

@@ -1,7 +1,5 @@
 package dev.torc.client;
 
-import dev.torc.client.RemoteStore.Outcome;
-import dev.torc.client.error.ServerException;
 import dev.torc.client.error.TorcException;
 import dev.torc.client.near.NearCache.Read;
 import dev.torc.client.node.Node;
@@ -41,13 +39,13 @@ final class MultiFetch<V> {
 
     private final TorcClient torc;
     private final CacheBuilder<?, V> options;
-    private final RemoteStore<?, V> store;
+    private final ValueReader<V> reader;
     private volatile long pausedUntilNanos = System.nanoTime();
 
-    MultiFetch(TorcClient torc, CacheBuilder<?, V> options, RemoteStore<?, V> store) {
+    MultiFetch(TorcClient torc, CacheBuilder<?, V> options, ValueReader<V> reader) {
         this.torc = torc;
         this.options = options;
-        this.store = store;
+        this.reader = reader;
     }
 
     /** Gives an outcome to each lookup that MFETCH answers, or whose server does not answer at all. */
@@ -83,7 +81,7 @@ final class MultiFetch<V> {
         torc.servers.callOver(requests).forEach((route, results) -> {
             Result result = results.get(0);
             // If only this connection is broken, another one may reach the server.
-            boolean lost = RemoteStore.isUnanswered(result.failure());
+            boolean lost = Failures.isUnanswered(result.failure());
             take(groups.getOrDefault(route, List.of()), result, lost);
         });
     }
@@ -96,17 +94,13 @@ final class MultiFetch<V> {
                 .toList());
         for (int i = 0; i < groups.size(); i++) {
             TorcException failure = results.get(i).failure();
-            take(groups.get(i), results.get(i), failure != null && !isRefusal(failure));
+            take(groups.get(i), results.get(i), failure != null && !Failures.isRefusal(failure));
         }
     }
 
     private Request request(List<Lookup<V>> group, Mode mode) {
         return Request.of("MFETCH", mode)
                 .onKeys(group.stream().map(lookup -> lookup.name).toList());
-    }
-
-    private static boolean isRefusal(TorcException failure) {
-        return failure instanceof ServerException || failure.getCause() instanceof ServerException;
     }
 
     /** @param lost whether the server does not answer, so that single commands would wait in vain again */
@@ -119,19 +113,19 @@ final class MultiFetch<V> {
                 }
             }
         } else if (lost) {
-            group.forEach(lookup -> lookup.outcome = new Outcome<>(null, failure));
-        } else if (RemoteStore.isUnknownCommand(failure)
+            group.forEach(lookup -> lookup.outcome = new ReadOutcome<>(null, failure));
+        } else if (Failures.isUnknownCommand(failure)
                 || String.valueOf(failure.getMessage()).startsWith("NOPERM")) {
             pausedUntilNanos = System.nanoTime() + PAUSE_NANOS;
         }
     }
 
     private void take(Lookup<V> lookup, byte @Nullable [] bytes, long leftMs) {
-        Fetched<V> found = store.decode(bytes, leftMs);
+        Fetched<V> found = reader.decode(bytes, leftMs);
         Read near = lookup.near;
         if (near != null) {
-            store.keep(lookup.key, near, found, leftMs);
+            reader.keep(lookup.key, near, found, leftMs);
         }
-        lookup.outcome = new Outcome<>(found, null);
+        lookup.outcome = new ReadOutcome<>(found, null);
     }
 }

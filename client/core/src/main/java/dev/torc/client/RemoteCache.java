@@ -124,7 +124,7 @@ final class RemoteCache<K, V> implements Cache<K, V> {
                 store.call(Request.onKey("GET", store.name(keys.encode(key)))).get(0);
         return bytes == null
                 ? null
-                : new Stored<>(store.decode(bytes, false, null).value(), bytes);
+                : new Stored<>(store.reader.decode(bytes, false, null).value(), bytes);
     }
 
     @Override

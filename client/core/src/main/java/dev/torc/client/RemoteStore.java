@@ -14,8 +14,6 @@ import dev.torc.client.node.Request;
 import dev.torc.client.node.Result;
 import dev.torc.client.node.Servers.Route;
 import dev.torc.client.value.Envelope;
-import dev.torc.client.value.Envelope.OtherVersionException;
-import dev.torc.client.value.Envelope.UnreadableException;
 import dev.torc.client.value.ValueCodec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,6 +54,8 @@ final class RemoteStore<K, V> {
 
     private final MultiFetch<V> multiFetch;
 
+    final ValueReader<V> reader;
+
     final NearCache<V> near;
 
     final CodecFailures codecFailures;
@@ -70,7 +70,8 @@ final class RemoteStore<K, V> {
         prefix = options.name + ":";
         cacheTag = "cache:" + options.name;
         near = torc.nearCaches.add(prefix, options.nearCache, options.onlyHotKeys);
-        multiFetch = new MultiFetch<>(torc, options, this);
+        reader = new ValueReader<>(envelope, codec, codecFailures, times, near);
+        multiFetch = new MultiFetch<>(torc, options, reader);
     }
 
     byte[] name(String key) {
@@ -112,7 +113,7 @@ final class RemoteStore<K, V> {
         try {
             watched = watched(key, name, getRequests(name));
         } catch (UnknownOutcomeException e) {
-            return decode(null, false, null);
+            return reader.decode(null, false, null);
         }
         return watched != null ? watched : getAll(List.of(key)).get(0);
     }
@@ -125,7 +126,7 @@ final class RemoteStore<K, V> {
         Read read = near.read(key, name);
         if (read != null) {
             List<Result> results = observed(requests, 1, () -> torc.servers.callOver(read.route(), requests));
-            Outcome<V> outcome = keep(key, read, results, 0);
+            ReadOutcome<V> outcome = keep(key, read, results, 0);
             return outcome == null ? null : outcome.get();
         }
         return null;
@@ -163,36 +164,18 @@ final class RemoteStore<K, V> {
      * Puts a value that was read into the near cache. Returns null if the server has refused the read on this
      * connection.
      */
-    private @Nullable Outcome<V> keep(String key, Read read, List<Result> results, int from) {
+    private @Nullable ReadOutcome<V> keep(String key, Read read, List<Result> results, int from) {
         TorcException failure = results.get(from + 1).failure();
         if (failure != null || results.get(from).failure() != null) {
-            return isUnanswered(failure) ? new Outcome<>(null, failure) : null;
+            return Failures.isUnanswered(failure) ? new ReadOutcome<>(null, failure) : null;
         }
         Fetched<V> found = fetched(results, from);
-        keep(key, read, found, (Long) results.get(from).reply().get(0));
-        return new Outcome<>(found, null);
-    }
-
-    /** Puts a value into the near cache, unless it is time to load it again. {@code leftMs} is the result of PTTL. */
-    void keep(String key, Read read, Fetched<V> found, long leftMs) {
-        long lifeMs = times.nearLifeMs(leftMs);
-        if (found.readable() && found.token() == null && lifeMs > 0) {
-            near.keep(key, read, found.value(), lifeMs * 1_000_000);
-        }
-    }
-
-    /** The result of a FETCH, or the reason why there is none. */
-    record Outcome<V>(@Nullable Fetched<V> found, @Nullable TorcException failure) {
-        Fetched<V> get() {
-            if (found == null) {
-                throw failure == null ? new IllegalStateException() : failure;
-            }
-            return found;
-        }
+        reader.keep(key, read, found, (Long) results.get(from).reply().get(0));
+        return new ReadOutcome<>(found, null);
     }
 
     /** Reads many values like {@link #fetch}. */
-    List<Outcome<V>> fetchMany(List<String> keys) {
+    List<ReadOutcome<V>> fetchMany(List<String> keys) {
         return readMany(keys, Mode.FRESH, name -> fetchRequests(name, true), this::fetchAll);
     }
 
@@ -202,12 +185,12 @@ final class RemoteStore<K, V> {
      * @param watching makes the requests for one key whose value the near cache may keep
      * @param plain reads the other keys
      */
-    private List<Outcome<V>> readMany(
+    private List<ReadOutcome<V>> readMany(
             List<String> keys,
             Mode mode,
             Function<byte[], List<Request>> watching,
-            Function<List<String>, List<Outcome<V>>> plain) {
-        List<Outcome<V>> outcomes = new ArrayList<>(keys.size());
+            Function<List<String>, List<ReadOutcome<V>>> plain) {
+        List<ReadOutcome<V>> outcomes = new ArrayList<>(keys.size());
         for (int from = 0; from < keys.size(); from += PIECE) {
             List<Lookup<V>> lookups = new ArrayList<>();
             for (String key : keys.subList(from, Math.min(keys.size(), from + PIECE))) {
@@ -217,7 +200,7 @@ final class RemoteStore<K, V> {
             multiFetch.read(lookups, mode);
             List<Lookup<V>> open = Lookup.open(lookups);
             watchedAll(open, watching);
-            Iterator<Outcome<V>> rest = plain.apply(
+            Iterator<ReadOutcome<V>> rest = plain.apply(
                             Lookup.open(open).stream().map(lookup -> lookup.key).toList())
                     .iterator();
             lookups.forEach(lookup -> outcomes.add(lookup.outcome == null ? rest.next() : lookup.outcome));
@@ -225,26 +208,25 @@ final class RemoteStore<K, V> {
         return outcomes;
     }
 
-    private List<Outcome<V>> fetchAll(List<String> keys) {
+    private List<ReadOutcome<V>> fetchAll(List<String> keys) {
         List<Request> requests = new ArrayList<>();
         keys.forEach(key -> requests.addAll(fetchRequests(name(key), times.keepsStale())));
         List<Result> results = callAll(requests, keys.size());
         int each = requests.size() / Math.max(1, keys.size());
-        List<Outcome<V>> outcomes = new ArrayList<>(keys.size());
+        List<ReadOutcome<V>> outcomes = new ArrayList<>(keys.size());
         for (int i = 0; i < keys.size(); i++) {
             int from = i * each;
             TorcException failure = results.get(from + each - 1).failure();
-            if (failure instanceof ServerException && !torc.lacksFetch && isUnknownCommand(failure)) {
+            if (failure instanceof ServerException && !torc.lacksFetch && Failures.isUnknownCommand(failure)) {
                 torc.lacksFetch = true;
                 return fetchAll(keys);
             }
-            outcomes.add(failure == null ? new Outcome<>(fetched(results, from), null) : new Outcome<>(null, failure));
+            outcomes.add(
+                    failure == null
+                            ? new ReadOutcome<>(fetched(results, from), null)
+                            : new ReadOutcome<>(null, failure));
         }
         return outcomes;
-    }
-
-    static boolean isUnknownCommand(TorcException failure) {
-        return String.valueOf(failure.getMessage()).startsWith("ERR unknown command");
     }
 
     private List<Request> fetchRequests(byte[] name, boolean withTime) {
@@ -278,15 +260,16 @@ final class RemoteStore<K, V> {
         byte[] token = reply.size() > 1
                 ? (byte[]) reply.get(1)
                 : torc.hasLeases() ? null : bytes == null ? Fetched.FREE : null;
-        return decode(bytes, expired, token);
+        return reader.decode(bytes, expired, token);
     }
 
     /** Reads values without loading any. If there is no server, they count as missing. */
     List<Fetched<V>> getMany(List<String> keys) {
-        Function<List<String>, List<Outcome<V>>> plain = some ->
-                getAll(some).stream().map(found -> new Outcome<>(found, null)).toList();
+        Function<List<String>, List<ReadOutcome<V>>> plain = some -> getAll(some).stream()
+                .map(found -> new ReadOutcome<>(found, null))
+                .toList();
         return readMany(keys, Mode.ANY, RemoteStore::getRequests, plain).stream()
-                .map(outcome -> outcome.found() == null ? decode(null, false, null) : outcome.found())
+                .map(outcome -> outcome.found() == null ? reader.decode(null, false, null) : outcome.found())
                 .toList();
     }
 
@@ -313,7 +296,7 @@ final class RemoteStore<K, V> {
                     && time.failure() == null
                     && times.isExpired((Long) time.reply().get(0));
             byte[] bytes = get.failure() == null ? (byte[]) get.reply().get(0) : null;
-            found.add(decode(bytes, expired, null));
+            found.add(reader.decode(bytes, expired, null));
         }
         return found;
     }
@@ -321,26 +304,6 @@ final class RemoteStore<K, V> {
     private Request read(String command, byte[] name) {
         Request request = Request.onKey(command, name);
         return options.readFromReplicas ? request.fromReplica() : request;
-    }
-
-    /** Decodes a value that came without a token. {@code leftMs} is the result of PTTL. */
-    Fetched<V> decode(byte @Nullable [] bytes, long leftMs) {
-        return decode(bytes, times.isExpired(leftMs), null);
-    }
-
-    Fetched<V> decode(byte @Nullable [] bytes, boolean expired, byte @Nullable [] token) {
-        if (bytes == null) {
-            return new Fetched<>(null, false, null, false, token);
-        }
-        try {
-            byte[] value = envelope.unwrap(bytes);
-            return new Fetched<>(bytes, true, value == null ? null : codec.decode(value), expired, token);
-        } catch (UnreadableException | RuntimeException e) {
-            if (!(e instanceof OtherVersionException)) {
-                codecFailures.unreadable(e);
-            }
-            return new Fetched<>(bytes, false, null, false, token);
-        }
     }
 
     // ---- writes
@@ -420,7 +383,7 @@ final class RemoteStore<K, V> {
                 int to = Math.min(keys.size(), from + PIECE);
                 List<Result> some = callAll(requests.apply(from, to), to - from);
                 results.addAll(some);
-                if (some.stream().anyMatch(result -> isLost(result.failure()))) {
+                if (some.stream().anyMatch(result -> Failures.isLost(result.failure()))) {
                     Result last = new Result(List.of(), new UnavailableException("not sent, as others failed before"));
                     results.addAll(Collections.nCopies(keys.size() - to, last));
                     break;
@@ -430,16 +393,6 @@ final class RemoteStore<K, V> {
         } finally {
             keys.forEach(near::forget);
         }
-    }
-
-    /** Returns whether there is no server, so that more calls would wait in vain. */
-    private static boolean isLost(@Nullable TorcException failure) {
-        return failure instanceof UnavailableException || isUnanswered(failure);
-    }
-
-    /** Returns whether a request got no reply. UNCERTAIN and PARTIAL are replies, so the server takes more calls. */
-    static boolean isUnanswered(@Nullable TorcException failure) {
-        return failure instanceof UnknownOutcomeException && !(failure.getCause() instanceof ServerException);
     }
 
     void invalidateAll() {
