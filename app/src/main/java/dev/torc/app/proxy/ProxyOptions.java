@@ -6,9 +6,10 @@ import dev.torc.coordination.TlsFiles;
 import dev.torc.nodes.ServerAddress;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
-import dev.torc.proxy.client.Tenant;
-import dev.torc.proxy.client.Tenants;
+import dev.torc.proxy.hotkeys.HotKeys;
 import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.tenant.Tenant;
+import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.AskedNodes;
 import dev.torc.proxy.topology.KeyHash;
 import dev.torc.proxy.topology.NodeAddress;
@@ -342,7 +343,7 @@ final class ProxyOptions {
                     "--threads, --maxclients, --memory, --patience, --node-timeout or --client-requests is too small"
                             + " (expected: at least 1, 1, 16, 0, 1 and 0)");
         }
-        long hotKeysMax = Runtime.getRuntime().maxMemory() / 4 / threads / ClientSettings.HOT_VALUE_MAX;
+        long hotKeysMax = Runtime.getRuntime().maxMemory() / 4 / threads / HotKeys.VALUE_MAX;
         if (hotKeys < 0 || hotKeys > hotKeysMax) {
             throw new IllegalArgumentException("--hot-keys, " + hotKeys + " (expected: 0 to " + hotKeysMax
                     + ", so that all threads' values fit a quarter of the Java heap)");

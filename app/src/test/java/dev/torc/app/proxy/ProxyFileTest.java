@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.proxy.ProxySettings;
-import dev.torc.proxy.client.Tenant;
 import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.tenant.Tenant;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
 import java.io.IOException;

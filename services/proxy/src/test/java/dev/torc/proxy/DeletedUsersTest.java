@@ -3,8 +3,8 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FakeServer;
-import dev.torc.proxy.client.Tenant;
-import dev.torc.proxy.client.Tenants;
+import dev.torc.proxy.tenant.Tenant;
+import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.OneServer;
 import dev.torc.proxy.topology.Placement;

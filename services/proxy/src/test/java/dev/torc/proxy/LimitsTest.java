@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.RedisServer;
 import dev.torc.proxy.client.ClientSettings;
-import dev.torc.proxy.client.Tenant;
-import dev.torc.proxy.client.Tenants;
 import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.tenant.Tenant;
+import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.AskedNodes;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;

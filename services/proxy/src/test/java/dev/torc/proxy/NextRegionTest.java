@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
-import dev.torc.proxy.client.Tenants;
+import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.proxy.topology.RegionChoice;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.torc.proxy;
 
 import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.proxy.client.ClientSettings;
-import dev.torc.proxy.client.Tenant;
-import dev.torc.proxy.client.Tenants;
 import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.tenant.Tenant;
+import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.AskedNodes;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;

@@ -2,7 +2,12 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.merge.Merge;
+import dev.torc.proxy.merge.Merges;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
 import java.util.LinkedHashMap;

@@ -2,6 +2,9 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.Memory;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.Resp;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,10 +135,10 @@ final class BlockingCommand {
             forbidden |= PassingError.of(address, replyLength, true) == null;
         } else if (type == '*') {
             OpenEnd end = open.remove(refused);
-            if (Replies.number(address) == 0) {
+            if (Resp.number(address) == 0) {
                 ids[end.id] = BEFORE_ALL;
             } else if (!end.wantsLast) {
-                ids[end.id] = Replies.text(Replies.firstElement(Replies.firstElement(address)));
+                ids[end.id] = Resp.text(Resp.firstElement(Resp.firstElement(address)));
             }
         }
     }
@@ -148,13 +151,13 @@ final class BlockingCommand {
      */
     void encodeAgain(ClientRequest request, long elapsedMs, Encoder to) {
         long command = request.address() + request.length() - length;
-        long[] words = new long[(int) Replies.number(command)];
-        words[0] = Replies.firstElement(command);
+        long[] words = new long[(int) Resp.number(command)];
+        words[0] = Resp.firstElement(command);
         for (int i = 1; i < words.length; i++) {
-            words[i] = Replies.next(words[i - 1]);
+            words[i] = Resp.next(words[i - 1]);
         }
         refused = 0;
-        open.forEach(end -> ask(Replies.firstElement(words[end.key]), (int) Replies.number(words[end.key]), to));
+        open.forEach(end -> ask(Resp.firstElement(words[end.key]), (int) Resp.number(words[end.key]), to));
         if (timeoutMs < 0) {
             timeoutMs = timeout == 0 ? FETCH_MS : milliseconds(words[timeout]);
         }
@@ -165,7 +168,7 @@ final class BlockingCommand {
         for (int i = 0; i < words.length; i++) {
             String changed = i > 0 && i == timeout && timeoutMs > 0 ? rest : i < ids.length ? ids[i] : null;
             if (changed == null) {
-                to.word(Replies.firstElement(words[i]), (int) Replies.number(words[i]));
+                to.word(Resp.firstElement(words[i]), (int) Resp.number(words[i]));
             } else {
                 to.word(changed);
             }
@@ -179,7 +182,7 @@ final class BlockingCommand {
 
     /** Reads a timeout. Returns 0 for one that must stay as it is: without end, or for the node to refuse. */
     private long milliseconds(long bulk) {
-        String text = Replies.number(bulk) > Short.MAX_VALUE ? "" : Replies.text(bulk);
+        String text = Resp.number(bulk) > Short.MAX_VALUE ? "" : Resp.text(bulk);
         if (!text.matches(inSeconds ? "[0-9.eE+-]+" : "[1-9][0-9]*")) {
             return 0;
         }

@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.client.Holder;
 import dev.torc.commands.feature.share.FairShare;
+import dev.torc.proxy.tenant.Tenant;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What the clients of all event loops share. The one that takes the most of a full budget is closed. Any thread. */

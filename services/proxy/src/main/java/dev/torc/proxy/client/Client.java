@@ -12,6 +12,8 @@ import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.LoopMemory;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.tenant.Tenant;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import org.jspecify.annotations.Nullable;

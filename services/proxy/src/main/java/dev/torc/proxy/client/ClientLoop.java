@@ -3,9 +3,11 @@ package dev.torc.proxy.client;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
+import dev.torc.proxy.hotkeys.HotKeys;
 import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.LoopMemory;
 import dev.torc.proxy.link.NodeStats;
+import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.transport.Connection;
@@ -61,7 +63,7 @@ public final class ClientLoop {
         this.memcached = new MemcachedDispatcher(this);
         this.warmUp = new WarmUp(this);
         int hot = proxy.settings().hotKeys();
-        this.hotKeys = hot == 0 ? null : new HotKeys(this, proxy.written(), hot);
+        this.hotKeys = hot == 0 ? null : new HotKeys(links.own(), placement, proxy.written(), hot);
         this.nextTrackingCheckNs = loop.turnStartNs();
     }
 
@@ -118,7 +120,7 @@ public final class ClientLoop {
     public void moveTo(Placement now) {
         placement = now;
         if (hotKeys != null) {
-            hotKeys.forgetAll();
+            hotKeys.moveTo(now);
         }
         List.copyOf(tracking).forEach(Tracking::moved);
         List.copyOf(subscribers).forEach(Subscriptions::moved);

@@ -2,8 +2,12 @@ package dev.torc.proxy.client;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
+import dev.torc.proxy.hotkeys.Freshness;
+import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
+import dev.torc.proxy.merge.Merge;
+import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +132,7 @@ final class ClientRequest extends Request {
         } else if (Memory.getByte(address) == '-') {
             sawPassingError |= PassingError.of(address, replyLength, true) != null;
         } else if (warmsUp && Memory.getByte(address) == ':') {
-            timeToLiveMs = Replies.number(address);
+            timeToLiveMs = Resp.number(address);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.tenant.Tenants;
 
 /**
  * Limits and rules for clients.
@@ -25,9 +26,6 @@ public record ClientSettings(
         long itemMax,
         String redisVersion,
         LinkSettings nodes) {
-    /** Longest value of a hot key that is kept, in bytes. */
-    public static final int HOT_VALUE_MAX = 16 << 10;
-
     /** Creates settings for a proxy that keeps no values of hot keys. */
     public ClientSettings(
             Tenants tenants, int clientsMax, int requestsMax, long patienceMs, long slowMs, LinkSettings nodes) {

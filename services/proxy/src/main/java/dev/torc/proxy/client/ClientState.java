@@ -1,5 +1,7 @@
 package dev.torc.proxy.client;
 
+import dev.torc.proxy.tenant.Tenant;
+import dev.torc.proxy.tenant.Tenants;
 import org.jspecify.annotations.Nullable;
 
 /** The state that a client has set for its connection: user, name, protocol, database. */

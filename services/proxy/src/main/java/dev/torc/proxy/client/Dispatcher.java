@@ -6,9 +6,15 @@ import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.UserCheck;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.hotkeys.HotKeys;
+import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
+import dev.torc.proxy.merge.Merges;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
@@ -34,6 +40,9 @@ final class Dispatcher {
             "proto-max-bulk-len",
             "save",
             "timeout");
+
+    /** Most unread replies in bytes with which a client still gets the values of {@link HotKeys}. */
+    private static final int HOT_UNREAD_MAX = 64 << 10;
 
     private final ClientLoop loop;
     private final CommandTable<Boolean> commands;
@@ -116,9 +125,12 @@ final class Dispatcher {
     }
 
     private boolean isServedBeforeMemcached(CommandSpec spec) {
-        boolean needsNode =
-                List.of("multi", "exec", "watch", "wait", "waitaof").contains(spec.name()) || NodesInfo.isAsked(words);
+        boolean needsNode = List.of("multi", "exec", "watch", "wait", "waitaof").contains(spec.name()) || isInfoNodes();
         return routes[spec.index()] == Route.LOCAL && !needsNode;
+    }
+
+    private boolean isInfoNodes() {
+        return words.count() == 2 && words.is(0, "info") && words.is(1, "nodes");
     }
 
     private boolean showsSettings() {
@@ -142,8 +154,7 @@ final class Dispatcher {
 
     private boolean dispatch(Client client, CommandSpec spec, Route route) {
         return switch (route) {
-            case LOCAL ->
-                NodesInfo.isAsked(words) ? splitter.describeNodes(client, spec, words) : local.run(client, spec, words);
+            case LOCAL -> isInfoNodes() ? splitter.describeNodes(client, spec, words) : local.run(client, spec, words);
             case BY_KEY -> byKey(client, spec, null);
             case BLOCKING -> byKey(client, spec, blocking(client, spec));
             case ANY, SETTINGS ->
@@ -174,7 +185,7 @@ final class Dispatcher {
      */
     private boolean isForEachServer(CommandSpec spec) {
         Placement placement = loop.placement();
-        return SubscriberMerges.isFor(spec)
+        return Merges.isPubSub(spec)
                 || Merges.isInvalidation(spec)
                         && placement.connected().size() < placement.shards().size();
     }
@@ -197,9 +208,11 @@ final class Dispatcher {
     /** Sends a command in the bytes that the client has sent. */
     private boolean send(Client client, CommandSpec spec, int group, @Nullable BlockingCommand blocking) {
         HotKeys hot = loop.hotKeys();
-        if (hot != null && spec.fullName().equals("get") && !client.tracking().isOn() && client.user() == null) {
-            byte[] known = hot.get(client, words.address(1), words.length(1), group);
+        if (hot != null && spec.fullName().equals("get") && mayGetHotKeys(client)) {
+            byte[] known = hot.get(
+                    words.address(1), words.length(1), group, client.queue().freshness());
             if (known != null) {
+                loop.proxy().countHotReply();
                 return client.answer(known);
             }
         }
@@ -233,6 +246,16 @@ final class Dispatcher {
             client.waitForAll();
         }
         return true;
+    }
+
+    /** Whether the proxy's own copy of a value may answer a client. If not, the nodes serve it. */
+    private static boolean mayGetHotKeys(Client client) {
+        return !client.tracking().isOn()
+                && client.user() == null
+                && client.state().database == 0
+                && !client.queue().hasWrites()
+                && !client.transaction().isWatching()
+                && client.outputLength() <= HOT_UNREAD_MAX;
     }
 
     /** Whether a group's node accepts more requests at the moment. If not, the client waits for the node. */
@@ -349,7 +372,7 @@ final class Dispatcher {
         if (request.keyWord == 0 || request.group < 0 || request.alone || request.own != null) {
             return request.standIn;
         }
-        long key = RequestText.find(address, request.keyWord);
+        long key = Resp.findWord(address, request.keyWord);
         return loop.placement().standIn(request.group, address + (key >>> 32), (int) key);
     }
 

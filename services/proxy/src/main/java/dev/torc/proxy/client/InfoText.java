@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.feature.server.info.InfoCommand;
+import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.topology.Shard;
 import java.util.Collection;
 import java.util.Collections;

@@ -4,6 +4,8 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.hotkeys.WrittenKeys;
+import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.store.Slots;
 import dev.torc.store.WholeDatabases;

@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.connection.ClientKill;
+import dev.torc.proxy.resp.CommandWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +19,9 @@ final class KillCommand {
     static void run(Client by, CommandWords words) {
         List<Client> victims = new ArrayList<>();
         byte[] reply = ProxyCall.run(
-                by, words, call -> ClientKill.choose(call).forEach(each -> victims.add(((ProxyClient) each).client())));
+                by,
+                words,
+                call -> ClientKill.choose(call).forEach(each -> victims.add(((ClientListing) each).client())));
         if (victims.isEmpty()) {
             by.queue().answer(reply);
         } else {

@@ -6,6 +6,8 @@ import dev.torc.commands.feature.connection.ClientOptions;
 import dev.torc.commands.feature.connection.ConnectionCall;
 import dev.torc.commands.feature.connection.Hello;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,7 +45,7 @@ final class LocalCommands {
         return switch (name) {
             case "ping", "echo" -> client.answer(echo(words));
             case "hello" -> mayLogIn(client, words) && client.answer(ProxyCall.run(client, words, Hello::run));
-            case "auth" -> mayLogIn(client, words) && client.answer(Greetings.auth(client, words));
+            case "auth" -> mayLogIn(client, words) && client.answer(Logins.auth(client, words));
             case "reset" -> maySwitch(client) && client.answer(reset(client));
             case "client" -> ClientCommand.run(client, words);
             case "slowlog", "commandlog" -> client.answer(ProxyCall.run(client, words, ProxySlowLog::run));
@@ -97,7 +99,7 @@ final class LocalCommands {
     }
 
     private static boolean mayLogIn(Client client, CommandWords words) {
-        return maySwitch(client) && Greetings.isReady(client, words);
+        return maySwitch(client) && Logins.isReady(client, words);
     }
 
     private byte[] reset(Client client) {

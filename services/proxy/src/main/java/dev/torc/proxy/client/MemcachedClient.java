@@ -3,10 +3,18 @@ package dev.torc.proxy.client;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MemcachedParser;
 import dev.torc.protocol.memcached.MemcachedParser.Outcome;
+import dev.torc.protocol.memcached.MemcachedRequest;
+import dev.torc.proxy.hotkeys.WrittenKeys;
+import dev.torc.proxy.memcached.Translator;
+import dev.torc.proxy.merge.Merge;
+import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.Shard;
 import dev.torc.transport.Connection;
+import org.jspecify.annotations.Nullable;
 
 /** A client that speaks memcached's protocol. */
-final class MemcachedClient extends Client {
+final class MemcachedClient extends Client implements Translator.Sender {
     /** Largest entry in bytes, memcached's default. */
     private static final long ITEM_MAX = 1 << 20;
 
@@ -69,5 +77,28 @@ final class MemcachedClient extends Client {
             ran++;
         }
         return done;
+    }
+
+    @Override
+    public void sendToGroup(Encoder encoded, Merge reply, int group, @Nullable NodeAddress standIn, boolean readOnly) {
+        MemcachedRequest request = dispatcher.request();
+        loop().warmUp().forget(this, request);
+        ClientRequest sent = new ClientRequest(queue());
+        sent.group = group;
+        sent.standIn = standIn;
+        sent.readOnly = readOnly;
+        sent.merge = reply;
+        if (loop().hotKeys() != null && !readOnly) {
+            sent.written = new int[] {WrittenKeys.hash(request.keyAddress(), request.keyLength())};
+        }
+        loop().dispatcher().send(this, sent, encoded);
+    }
+
+    @Override
+    public void sendToShard(Encoder encoded, Merge reply, Shard shard) {
+        ClientRequest sent = new ClientRequest(queue());
+        sent.group = shard.group();
+        sent.merge = reply;
+        loop().dispatcher().send(this, sent, encoded);
     }
 }

@@ -3,6 +3,8 @@ package dev.torc.proxy.client;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Shard;
 import java.util.ArrayList;
 import java.util.List;

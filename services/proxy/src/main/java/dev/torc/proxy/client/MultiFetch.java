@@ -1,6 +1,8 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
 
 /**
  * What sets MFETCH apart from MGET in the proxy. It stands for many FETCH or GET commands, and is treated like them.

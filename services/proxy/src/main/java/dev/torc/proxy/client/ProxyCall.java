@@ -6,6 +6,8 @@ import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.proxy.link.LinkKind;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.function.Consumer;
@@ -57,20 +59,20 @@ record ProxyCall(Client caller, CommandWords words, Reply reply) implements Conn
 
     @Override
     public ListedClient client() {
-        return new ProxyClient(caller);
+        return new ClientListing(caller);
     }
 
     @Override
     public @Nullable ListedClient client(long id) {
         Client client = caller.loop().proxy().byId().get(id);
-        return client != null && isSeen(client) ? new ProxyClient(client) : null;
+        return client != null && isSeen(client) ? new ClientListing(client) : null;
     }
 
     @Override
     public List<ListedClient> clients() {
         return caller.loop().proxy().byId().values().stream()
                 .filter(this::isSeen)
-                .<ListedClient>map(ProxyClient::new)
+                .<ListedClient>map(ClientListing::new)
                 .toList();
     }
 
@@ -100,7 +102,7 @@ record ProxyCall(Client caller, CommandWords words, Reply reply) implements Conn
 
     @Override
     public boolean logIn(int i) {
-        String refusal = Greetings.refusal(caller, words.text(i), words.text(i + 1));
+        String refusal = Logins.refusal(caller, words.text(i), words.text(i + 1));
         if (refusal != null) {
             reply.error(refusal);
         }

@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.proxy.link.NodeStats;
+import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.server.admin.Exposition;
 import java.util.ArrayList;

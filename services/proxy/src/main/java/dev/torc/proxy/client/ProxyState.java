@@ -1,6 +1,9 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandTable;
+import dev.torc.proxy.hotkeys.WrittenKeys;
+import dev.torc.proxy.tenant.NodeUsers;
+import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.KeylessProcess;

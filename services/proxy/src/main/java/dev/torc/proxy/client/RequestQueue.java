@@ -2,9 +2,12 @@ package dev.torc.proxy.client;
 
 import dev.torc.memory.Memory;
 import dev.torc.proxy.client.ClientRequest.State;
+import dev.torc.proxy.hotkeys.Freshness;
 import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request.Fate;
+import dev.torc.proxy.merge.Merge;
+import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.topology.Placement;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,20 +13,6 @@ final class RequestText {
     private RequestText() {}
 
     /**
-     * Finds a word of a request. Returns the word's offset in the upper half and its length in the lower.
-     *
-     * @param address of a request in Redis's protocol
-     * @param word index of the word from 1 on; the request must have it
-     */
-    static long find(long address, int word) {
-        long at = Replies.firstElement(address);
-        for (int i = 0; i < word; i++) {
-            at = Replies.next(at);
-        }
-        return Replies.firstElement(at) - address << 32 | Replies.number(at);
-    }
-
-    /**
      * Returns the first words of a request.
      *
      * @param address of a request as nodes get it

@@ -4,6 +4,7 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.proxy.hotkeys.Freshness;
 import java.util.Set;
 
 /** The ways in which the proxy handles a command. The command's spec decides. */

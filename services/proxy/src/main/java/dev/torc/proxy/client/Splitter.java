@@ -4,6 +4,12 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.hotkeys.WrittenKeys;
+import dev.torc.proxy.merge.Merge;
+import dev.torc.proxy.merge.Merges;
+import dev.torc.proxy.merge.ScanPage;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Shard;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -37,11 +43,7 @@ final class Splitter {
         }
 
         int[] partOfKey = new int[sorted.length];
-        Merge merge = switch (spec.name()) {
-            case "mget" -> new Replies(pool, parts, (replies, to) -> Merges.inOrder(replies, partOfKey, 1, to));
-            case "mfetch" -> new Replies(pool, parts, (replies, to) -> Merges.inOrder(replies, partOfKey, 2, to));
-            default -> Merges.of(spec, pool, parts);
-        };
+        Merge merge = Merges.ofKeys(spec, pool, parts, partOfKey);
         int part = 0;
         for (int from = 0; from < sorted.length; part++) {
             int to = from;
@@ -125,8 +127,7 @@ final class Splitter {
     /** Answers INFO NODES with what every primary replies to INFO. */
     boolean describeNodes(Client client, CommandSpec info, CommandWords words) {
         boolean resp3 = client.state().resp3;
-        Replies.Rule rule = Replies.orError(false, (replies, output) -> NodesInfo.merge(replies, resp3, output));
-        return toAll(client, info, words, 1, parts -> new Replies(pool, parts, rule));
+        return toAll(client, info, words, 1, parts -> Merges.ofNodesInfo(pool, parts, resp3));
     }
 
     /** @param count how many of the words the shards get */
@@ -146,7 +147,7 @@ final class Splitter {
     /** Sends a SCAN to the shard that its cursor names. */
     boolean scan(Client client, CommandSpec spec, CommandWords words) {
         List<Shard> shards = loop.placement().shards();
-        if (shards.isEmpty() || shards.size() > ScanCursor.SHARDS_MAX) {
+        if (shards.isEmpty() || shards.size() > ScanPage.SHARDS_MAX) {
             return client.refuse(Errors.CLUSTER_DOWN);
         }
         long cursor;
@@ -155,10 +156,10 @@ final class Splitter {
         } catch (NumberFormatException e) {
             return client.refuse("ERR invalid cursor");
         }
-        int shard = Math.min(ScanCursor.shard(cursor), shards.size() - 1);
-        encoder.command(words.count()).word("SCAN").word(Long.toUnsignedString(ScanCursor.ofNode(cursor)));
+        ScanPage page = new ScanPage(cursor, shards.size());
+        encoder.command(words.count()).word("SCAN").word(Long.toUnsignedString(page.nodeCursor()));
         encoder.words(words, 2, words.count());
-        send(client, spec, words, shards.get(shard).group(), new Merges.Page(shard, shards.size()), null);
+        send(client, spec, words, shards.get(page.shard()).group(), page, null);
         return true;
     }
 }

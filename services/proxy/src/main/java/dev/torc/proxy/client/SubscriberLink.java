@@ -2,6 +2,9 @@ package dev.torc.proxy.client;
 
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -72,8 +75,8 @@ final class SubscriberLink {
         } else if (beginsWithStrings(address, 3)) {
             owner.message(this, address, length);
         } else if (beginsWithStrings(address, 2)) { // a confirmation ends with a number
-            long type = Replies.firstElement(address);
-            confirmed(Replies.text(type), Replies.text(Replies.next(type)));
+            long type = Resp.firstElement(address);
+            confirmed(Resp.text(type), Resp.text(Resp.next(type)));
         } else {
             link.close();
         }
@@ -82,12 +85,12 @@ final class SubscriberLink {
     /** Whether a complete reply is an array or a push whose first elements are bulk strings. */
     private static boolean beginsWithStrings(long address, int count) {
         int type = Memory.getByte(address);
-        if (type != '*' && type != '>' || Replies.number(address) < count) {
+        if (type != '*' && type != '>' || Resp.number(address) < count) {
             return false;
         }
-        long at = Replies.firstElement(address);
-        for (int i = 0; i < count; i++, at = Replies.next(at)) {
-            if (Memory.getByte(at) != '$' || Replies.number(at) < 0) {
+        long at = Resp.firstElement(address);
+        for (int i = 0; i < count; i++, at = Resp.next(at)) {
+            if (Memory.getByte(at) != '$' || Resp.number(at) < 0) {
                 return false;
             }
         }

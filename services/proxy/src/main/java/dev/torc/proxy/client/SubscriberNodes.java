@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;

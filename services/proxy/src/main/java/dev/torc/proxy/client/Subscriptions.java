@@ -5,6 +5,10 @@ import dev.torc.commands.feature.share.FairShare;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.client.Subscription.Kind;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.Resp;
 import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -252,10 +256,10 @@ final class Subscriptions {
     /** Passes a message on, unless it comes before its confirmation, or the client gets it from another node. */
     void message(SubscriberLink from, long address, int length) {
         if (hearingEvents > 0 || !unsettled.isEmpty()) {
-            long type = Replies.firstElement(address);
-            long name = Replies.next(type);
-            Subscription by = new Subscription(Kind.of(Replies.text(type)), Replies.text(name));
-            String channel = by.kind() == Kind.PATTERN ? Replies.text(Replies.next(name)) : by.name();
+            long type = Resp.firstElement(address);
+            long name = Resp.next(type);
+            Subscription by = new Subscription(Kind.of(Resp.text(type)), Resp.text(name));
+            String channel = by.kind() == Kind.PATTERN ? Resp.text(Resp.next(name)) : by.name();
             if (!confirmed.contains(by) || by.hearsEvents() && !nodes.isSourceOf(channel, from)) {
                 return;
             }

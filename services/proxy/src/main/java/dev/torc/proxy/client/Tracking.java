@@ -3,6 +3,9 @@ package dev.torc.proxy.client;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +120,7 @@ final class Tracking {
             if (link == null
                     || !link.ask(
                             command,
-                            reply -> answered.accept(Replies.error(reply)),
+                            reply -> answered.accept(Resp.error(reply)),
                             why -> answered.accept("ERR " + why))) {
                 answered.accept("ERR " + client.links().problem(node));
             }

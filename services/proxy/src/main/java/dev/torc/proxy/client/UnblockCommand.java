@@ -3,6 +3,8 @@ package dev.torc.proxy.client;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;

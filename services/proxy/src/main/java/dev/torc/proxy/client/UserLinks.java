@@ -3,6 +3,8 @@ package dev.torc.proxy.client;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.LoopMemory;
+import dev.torc.proxy.tenant.NodeUsers;
+import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.transport.EventLoop;
 import java.util.ArrayList;

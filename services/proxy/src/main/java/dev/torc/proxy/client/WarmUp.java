@@ -7,6 +7,9 @@ import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
@@ -32,7 +35,7 @@ final class WarmUp {
             return false; // another command precedes GET, and its reply would go to the next client
         }
         long address = request.address();
-        long found = RequestText.find(address, request.keyWord);
+        long found = Resp.findWord(address, request.keyWord);
         long key = address + (found >>> 32);
         NodeAddress former = loop.placement().former(request.group, key, (int) found);
         NodeLink link = former == null ? null : loop.links().shared(former, client.linkKind());
@@ -50,13 +53,13 @@ final class WarmUp {
         if (Memory.getByte(reply) != '$' || length == 5 && Memory.getByte(reply + 1) == '-') {
             return;
         }
-        long address = Replies.firstElement(Replies.firstElement(Replies.firstElement(request.address())));
+        long address = Resp.firstElement(Resp.firstElement(Resp.firstElement(request.address())));
         // The request holds PTTL and the key, then GET and the key again.
-        long key = Replies.firstElement(address);
-        int keyLength = (int) Replies.number(address);
-        long value = Replies.firstElement(reply);
+        long key = Resp.firstElement(address);
+        int keyLength = (int) Resp.number(address);
+        long value = Resp.firstElement(reply);
         boolean mortal = request.timeToLiveMs > 0;
-        encoder.command(mortal ? 6 : 4).word("SET").word(key, keyLength).word(value, (int) Replies.number(reply));
+        encoder.command(mortal ? 6 : 4).word("SET").word(key, keyLength).word(value, (int) Resp.number(reply));
         encoder.word("NX");
         if (mortal) {
             encoder.word("PX").word(Long.toString(request.timeToLiveMs));

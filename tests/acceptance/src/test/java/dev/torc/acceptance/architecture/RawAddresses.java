@@ -25,6 +25,7 @@ final class RawAddresses {
             # A request's way from the socket to its handler and back, in a server and in the proxy.
             transport.epoll transport.netty protocol.request protocol.reply protocol.text protocol.memcached
             protocol.client server.session proxy.client proxy.link proxy.topology
+            proxy.resp proxy.merge proxy.hotkeys proxy.memcached
             commands.call commands.call.spec commands.call.client commands.execution commands.feature.users
             commands.feature.events commands.feature.interest commands.feature.tracking commands.feature.stats
             # The handlers of data.

@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.tenant;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ public final class Tenants {
      * Returns these tenants after a change of settings. Tenants that existed before keep their clients and get the new
      * limits.
      */
-    Tenants after(Tenants before) {
+    public Tenants after(Tenants before) {
         Map<String, Tenant> all = new LinkedHashMap<>(byName);
         all.replaceAll((name, now) -> {
             Tenant known = before.byName.get(name);
@@ -38,7 +38,7 @@ public final class Tenants {
     }
 
     /** Returns the tenant of this name, or null. */
-    @Nullable Tenant get(String name) {
+    public @Nullable Tenant get(String name) {
         return byName.get(name);
     }
 

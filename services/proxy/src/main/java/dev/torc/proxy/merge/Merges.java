@@ -1,15 +1,16 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.merge;
 
-import static dev.torc.proxy.client.Replies.firstElement;
-import static dev.torc.proxy.client.Replies.lengthOf;
-import static dev.torc.proxy.client.Replies.number;
-import static dev.torc.proxy.client.Replies.orError;
-import static dev.torc.proxy.client.Replies.writeLine;
+import static dev.torc.proxy.merge.PartReplies.orError;
+import static dev.torc.proxy.resp.Resp.firstElement;
+import static dev.torc.proxy.resp.Resp.lengthOf;
+import static dev.torc.proxy.resp.Resp.number;
+import static dev.torc.proxy.resp.Resp.writeLine;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.proxy.link.Bytes;
+import dev.torc.proxy.resp.Answer;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -17,27 +18,52 @@ import java.util.concurrent.ThreadLocalRandom;
  * Merges the replies of several nodes by a command's {@code response_policy}. If one node replies with an error, the
  * client gets that error.
  */
-final class Merges {
+public final class Merges {
     private Merges() {}
 
-    static boolean isInvalidation(CommandSpec spec) {
+    /** Whether a command is one of INVALIDATE that deletes keys. */
+    public static boolean isInvalidation(CommandSpec spec) {
         String name = spec.fullName();
         return name.startsWith("invalidate|") && !name.endsWith("|status") && !name.endsWith("|help");
     }
 
-    static Merge of(CommandSpec spec, BufferPool pool, int parts) {
-        return new Replies(pool, parts, ruleOf(spec));
+    /** Whether a command is one of PUBSUB that lists or counts subscriptions. */
+    public static boolean isPubSub(CommandSpec spec) {
+        return spec.fullName().startsWith("pubsub|") && !spec.fullName().endsWith("|help");
     }
 
-    private static Replies.Rule ruleOf(CommandSpec spec) {
+    /** Returns the merge for a command that goes to several shards. */
+    public static Merge of(CommandSpec spec, BufferPool pool, int parts) {
+        return new PartReplies(pool, parts, ruleOf(spec));
+    }
+
+    /**
+     * Returns the merge for a command that is split by its keys.
+     *
+     * @param partOfKey for each key the index of its part; read when the last reply is added
+     */
+    public static Merge ofKeys(CommandSpec spec, BufferPool pool, int parts, int[] partOfKey) {
+        return switch (spec.name()) {
+            case "mget" -> new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 1, to));
+            case "mfetch" -> new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 2, to));
+            default -> of(spec, pool, parts);
+        };
+    }
+
+    /** Returns the merge that makes the reply to INFO NODES from each primary's INFO. */
+    public static Merge ofNodesInfo(BufferPool pool, int parts, boolean resp3) {
+        return new PartReplies(pool, parts, orError(false, (replies, to) -> NodesInfo.merge(replies, resp3, to)));
+    }
+
+    private static PartReplies.Rule ruleOf(CommandSpec spec) {
         if (spec.name().equals("randomkey")) {
             return Merges::oneOf;
         }
         if (isInvalidation(spec)) {
             return orError(true, Merges::first);
         }
-        if (SubscriberMerges.isFor(spec)) {
-            return orError(false, spec.fullName().endsWith("|numpat") ? Merges::sum : SubscriberMerges.of(spec));
+        if (isPubSub(spec)) {
+            return orError(false, spec.fullName().endsWith("|numpat") ? Merges::sum : PubSubMerges.of(spec));
         }
         List<String> tips = spec.tips();
         if (tips.contains("response_policy:agg_sum")) {
@@ -55,7 +81,7 @@ final class Merges {
         return orError(false, Merges::allElements);
     }
 
-    private static boolean sum(Replies replies, Bytes output) {
+    private static boolean sum(PartReplies replies, Bytes output) {
         long sum = 0;
         for (int i = 0; i < replies.parts(); i++) {
             sum += number(replies.address(i));
@@ -64,7 +90,7 @@ final class Merges {
     }
 
     /** Returns the least number, or for arrays the least number at each index. */
-    private static boolean least(Replies replies, Bytes output) {
+    private static boolean least(PartReplies replies, Bytes output) {
         boolean array = Memory.getByte(replies.address(0)) == '*';
         long count = array ? number(replies.address(0)) : 1;
         for (int i = 1; i < replies.parts(); i++) {
@@ -89,11 +115,11 @@ final class Merges {
         return written;
     }
 
-    private static boolean first(Replies replies, Bytes output) {
+    private static boolean first(PartReplies replies, Bytes output) {
         return replies.writePart(0, output);
     }
 
-    private static boolean oneSucceeded(Replies replies, Bytes output) {
+    private static boolean oneSucceeded(PartReplies replies, Bytes output) {
         for (int i = 0; i < replies.parts(); i++) {
             if (!replies.isError(i)) {
                 return replies.writePart(i, output);
@@ -103,7 +129,7 @@ final class Merges {
     }
 
     /** Returns any reply that is not null. */
-    private static boolean oneOf(Replies replies, Bytes output) {
+    private static boolean oneOf(PartReplies replies, Bytes output) {
         int from = ThreadLocalRandom.current().nextInt(replies.parts());
         for (int i = 0; i < replies.parts(); i++) {
             int part = (from + i) % replies.parts();
@@ -115,7 +141,7 @@ final class Merges {
     }
 
     /** Returns one array with the elements of all. */
-    private static boolean allElements(Replies replies, Bytes output) {
+    private static boolean allElements(PartReplies replies, Bytes output) {
         long count = 0;
         for (int i = 0; i < replies.parts(); i++) {
             count += Math.max(0, number(replies.address(i)));
@@ -134,7 +160,7 @@ final class Merges {
      * @param partOfKey for each key the index of its part; a part has its keys in their original order
      * @param width number of elements for each key
      */
-    static boolean inOrder(Replies replies, int[] partOfKey, int width, Bytes output) {
+    private static boolean inOrder(PartReplies replies, int[] partOfKey, int width, Bytes output) {
         if (replies.firstError() >= 0) {
             return replies.writePart(replies.firstError(), output);
         }
@@ -151,22 +177,5 @@ final class Merges {
             }
         }
         return written;
-    }
-
-    /** Returns a page of SCAN. The shard's number is added to its cursor. */
-    record Page(int shard, int shards) implements Merge {
-
-        @Override
-        public boolean add(long address, int length, Bytes output) {
-            if (Memory.getByte(address) != '*') {
-                return output.append(address, length);
-            }
-            long cursorAt = Replies.firstElement(address);
-            long cursor = Long.parseUnsignedLong(Replies.text(cursorAt));
-            String next = Long.toUnsignedString(ScanCursor.after(cursor, shard, shards));
-            long rest = Replies.next(cursorAt);
-            return output.append(new Answer(false).array(2).bulk(next).bytes())
-                    && output.append(rest, (int) (address + length - rest));
-        }
     }
 }

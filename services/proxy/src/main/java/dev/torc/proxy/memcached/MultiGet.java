@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.memcached;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MemcachedRequest;

@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.tenant;
 
 import dev.torc.commands.feature.users.User;
 import dev.torc.nodes.RateLimit;
@@ -49,7 +49,8 @@ public final class Tenant {
         return this;
     }
 
-    @Nullable User user() {
+    /** Returns the user of the nodes that this is; null for a tenant of the proxy's own. */
+    public @Nullable User user() {
         return user;
     }
 
@@ -74,12 +75,12 @@ public final class Tenant {
      *
      * @param other null for clients that have not logged in
      */
-    boolean sees(@Nullable Tenant other) {
+    public boolean sees(@Nullable Tenant other) {
         return other == this || user != null || needsPassword() && name().equals(DEFAULT);
     }
 
     /** Returns a tenant's name for people. Null stands for clients that have not logged in. */
-    static String nameOf(@Nullable Tenant tenant) {
+    public static String nameOf(@Nullable Tenant tenant) {
         return tenant == null ? "" : tenant.name();
     }
 
@@ -87,7 +88,8 @@ public final class Tenant {
         return settings.password() != null;
     }
 
-    boolean isRight(String password) {
+    /** Whether a password is right. Each of its characters is one byte. */
+    public boolean isRight(String password) {
         User ofNodes = user;
         if (ofNodes != null) {
             return ofNodes.accepts(password.getBytes(StandardCharsets.ISO_8859_1));
@@ -99,7 +101,7 @@ public final class Tenant {
     }
 
     /** Counts a new client. Returns false if there are too many. */
-    boolean enter() {
+    public boolean enter() {
         int most = settings.clientsMax();
         if (clients.incrementAndGet() > most && most > 0) {
             clients.decrementAndGet();
@@ -108,11 +110,13 @@ public final class Tenant {
         return true;
     }
 
-    void leave() {
+    /** Ends the count of a client that has {@link #enter entered}. */
+    public void leave() {
         clients.decrementAndGet();
     }
 
-    RateLimit rate() {
+    /** Returns the limit that the requests of all its clients share. */
+    public RateLimit rate() {
         return rate;
     }
 }

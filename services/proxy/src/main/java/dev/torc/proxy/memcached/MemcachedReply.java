@@ -1,9 +1,12 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.memcached;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.Verb;
 import dev.torc.protocol.reply.MemcachedErrors;
 import dev.torc.proxy.link.Bytes;
+import dev.torc.proxy.merge.Merge;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.Resp;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +54,8 @@ final class MemcachedReply implements Merge {
             failed = true;
             return output.append(MemcachedErrors.reply(Memory.toLatin1(address + 1, length - 3)));
         }
-        long text = type == '$' ? Replies.firstElement(address) : address;
-        int bytes = type == '$' ? (int) Replies.number(address) : length;
+        long text = type == '$' ? Resp.firstElement(address) : address;
+        int bytes = type == '$' ? (int) Resp.number(address) : length;
         if (type != '$' && isError(address)) {
             failed = true;
             return output.append(text, bytes);

@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.resp;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
@@ -9,34 +9,34 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes requests to nodes that differ from the client's own bytes. One object serves a loop. */
-final class Encoder {
+public final class Encoder {
     private final Bytes bytes;
     private boolean complete = true;
 
-    Encoder(BufferPool pool) {
+    public Encoder(BufferPool pool) {
         bytes = new Bytes(pool);
     }
 
     /** Begins a command of {@code words} words behind the commands already encoded. */
-    Encoder command(int words) {
-        complete &= Replies.writeLine(bytes, '*', words);
+    public Encoder command(int words) {
+        complete &= Resp.writeLine(bytes, '*', words);
         return this;
     }
 
-    Encoder word(String word) {
+    public Encoder word(String word) {
         byte[] encoded = word.getBytes(StandardCharsets.ISO_8859_1);
-        complete &= Replies.writeLine(bytes, '$', encoded.length);
+        complete &= Resp.writeLine(bytes, '$', encoded.length);
         return bytes(encoded).lineEnd();
     }
 
-    Encoder word(long address, int length) {
-        complete &= Replies.writeLine(bytes, '$', length);
+    public Encoder word(long address, int length) {
+        complete &= Resp.writeLine(bytes, '$', length);
         complete &= bytes.append(address, length);
         return lineEnd();
     }
 
     /** Appends all words of a command, in RESP even if the client typed them by hand. */
-    Encoder all(CommandWords words) {
+    public Encoder all(CommandWords words) {
         if (words.isEncoded()) {
             complete &= bytes.append(words.start(), words.encodedLength());
             return this;
@@ -45,7 +45,7 @@ final class Encoder {
     }
 
     /** Appends the words of a command from index {@code from} up to, but without, {@code to}. */
-    Encoder words(CommandWords words, int from, int to) {
+    public Encoder words(CommandWords words, int from, int to) {
         for (int i = from; i < to; i++) {
             word(words.address(i), words.length(i));
         }
@@ -53,18 +53,18 @@ final class Encoder {
     }
 
     /** Appends text that already is an encoded command, one byte for each character. */
-    Encoder text(String text) {
+    public Encoder text(String text) {
         return bytes(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Appends bytes that already are encoded commands. */
-    Encoder bytes(byte[] commands) {
+    public Encoder bytes(byte[] commands) {
         complete &= bytes.append(commands);
         return this;
     }
 
     /** Appends encoded commands from memory. Returns false if there was no memory for all that was appended. */
-    boolean appendCopy(long address, int length) {
+    public boolean appendCopy(long address, int length) {
         complete &= bytes.append(address, length);
         return complete;
     }
@@ -80,7 +80,7 @@ final class Encoder {
     }
 
     /** Whether there was memory for all that was appended. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return complete;
     }
 
@@ -90,25 +90,25 @@ final class Encoder {
      * @param repliesBefore number of replies before the one that counts
      * @return false if there is no connection or no memory
      */
-    boolean sendTo(@Nullable NodeLink link, Request request, int repliesBefore) {
+    public boolean sendTo(@Nullable NodeLink link, Request request, int repliesBefore) {
         boolean sent = link != null && complete && link.send(request, address(), length(), repliesBefore);
         clear();
         return sent;
     }
 
-    long address() {
+    public long address() {
         return bytes.first();
     }
 
-    int capacity() {
+    public int capacity() {
         return bytes.capacity();
     }
 
-    int length() {
+    public int length() {
         return bytes.length();
     }
 
-    void clear() {
+    public void clear() {
         bytes.release();
         complete = true;
     }

@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.resp;
 
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.memory.Memory;
@@ -8,7 +8,7 @@ import dev.torc.protocol.request.Requests;
  * Gives access to the words of one command in a client's input, without copying them. One object serves all commands of
  * a loop.
  */
-final class CommandWords implements Arguments {
+public final class CommandWords implements Arguments {
     private static final int CRLF = '\r' | '\n' << 8;
 
     private final Requests requests;
@@ -17,7 +17,7 @@ final class CommandWords implements Arguments {
     private long start;
     private int length;
 
-    CommandWords(Requests requests) {
+    public CommandWords(Requests requests) {
         this.requests = requests;
     }
 
@@ -26,7 +26,7 @@ final class CommandWords implements Arguments {
      *
      * @param input where the parsed input begins
      */
-    void turnTo(int command, long input) {
+    public void turnTo(int command, long input) {
         first = requests.first(command);
         count = requests.count(command);
         long end = input + requests.end(command);
@@ -80,16 +80,16 @@ final class CommandWords implements Arguments {
      * Whether the command is already encoded in RESP, so that its bytes can go to a node. A command typed by hand is
      * not.
      */
-    boolean isEncoded() {
+    public boolean isEncoded() {
         return length > 0;
     }
 
     /** Returns the address of the encoded command. */
-    long start() {
+    public long start() {
         return start;
     }
 
-    int encodedLength() {
+    public int encodedLength() {
         return length;
     }
 }

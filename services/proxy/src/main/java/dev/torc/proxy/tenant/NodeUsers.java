@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.tenant;
 
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.feature.users.RuleException;
@@ -35,7 +35,7 @@ public final class NodeUsers {
     /** Users that were deleted, as long as they have clients. */
     private final Set<Tenant> deleted = new HashSet<>();
 
-    NodeUsers(CommandTable<?> commands) {
+    public NodeUsers(CommandTable<?> commands) {
         this.commands = commands;
     }
 
@@ -45,7 +45,7 @@ public final class NodeUsers {
     }
 
     /** Asks the nodes, and runs {@code then} when everything that had changed before is known here. */
-    void ask(Runnable then) {
+    public void ask(Runnable then) {
         source.accept(then);
     }
 
@@ -53,12 +53,12 @@ public final class NodeUsers {
      * Returns the user of this name, or null. There is no default user: clients that give no name are the proxy's own
      * tenant, whose password may differ from the nodes'.
      */
-    @Nullable Tenant find(String name) {
+    public @Nullable Tenant find(String name) {
         return byName.get(name);
     }
 
     /** Whether the nodes have told their users. Each node has one at least. */
-    boolean areKnown() {
+    public boolean areKnown() {
         return !seen.isEmpty();
     }
 
@@ -68,7 +68,7 @@ public final class NodeUsers {
     }
 
     /** Takes what ACL LIST returns. Returns the deleted users whose connections have to be closed. */
-    Set<Tenant> take(List<String> lines) {
+    public Set<Tenant> take(List<String> lines) {
         deleted.removeIf(user -> user.clients() == 0);
         if (lines.equals(seen)) {
             return Set.copyOf(deleted);

@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.merge;
 
 import dev.torc.proxy.link.Bytes;
 
@@ -6,7 +6,7 @@ import dev.torc.proxy.link.Bytes;
  * Merges the replies to a command's parts, which went to several nodes, into one. They are added in the order in which
  * the parts were sent.
  */
-interface Merge {
+public interface Merge {
     /**
      * Adds the reply to a part. The last one makes it write the whole reply.
      *

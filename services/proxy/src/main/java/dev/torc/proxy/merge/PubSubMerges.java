@@ -1,34 +1,32 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.merge;
 
-import static dev.torc.proxy.client.Replies.firstElement;
-import static dev.torc.proxy.client.Replies.lengthOf;
-import static dev.torc.proxy.client.Replies.number;
-import static dev.torc.proxy.client.Replies.writeLine;
+import static dev.torc.proxy.resp.Resp.firstElement;
+import static dev.torc.proxy.resp.Resp.lengthOf;
+import static dev.torc.proxy.resp.Resp.number;
+import static dev.torc.proxy.resp.Resp.writeLine;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.proxy.link.Bytes;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.Resp;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** Merges the nodes' replies to PUBSUB, since the subscriptions of the proxy's clients are spread over the nodes. */
-final class SubscriberMerges {
-    private SubscriberMerges() {}
-
-    static boolean isFor(CommandSpec spec) {
-        return spec.fullName().startsWith("pubsub|") && !spec.fullName().endsWith("|help");
-    }
+final class PubSubMerges {
+    private PubSubMerges() {}
 
     /** Returns the rule for a subcommand that lists channels or counts subscribers. */
-    static Replies.Rule of(CommandSpec spec) {
-        return spec.fullName().endsWith("numsub") ? SubscriberMerges::counts : SubscriberMerges::names;
+    static PartReplies.Rule of(CommandSpec spec) {
+        return spec.fullName().endsWith("numsub") ? PubSubMerges::counts : PubSubMerges::names;
     }
 
     /** Merges lists of names. Each name appears once. */
-    private static boolean names(Replies replies, Bytes output) {
+    private static boolean names(PartReplies replies, Bytes output) {
         Set<String> names = new LinkedHashSet<>();
         for (int i = 0; i < replies.parts(); i++) {
-            for (long at = firstElement(replies.address(i)); at < replies.end(i); at = Replies.next(at)) {
-                names.add(Replies.text(at));
+            for (long at = firstElement(replies.address(i)); at < replies.end(i); at = Resp.next(at)) {
+                names.add(Resp.text(at));
             }
         }
         Answer answer = new Answer(false).array(names.size());
@@ -37,7 +35,7 @@ final class SubscriberMerges {
     }
 
     /** Adds up the numbers behind each name. All nodes list the names in the same order. */
-    private static boolean counts(Replies replies, Bytes output) {
+    private static boolean counts(PartReplies replies, Bytes output) {
         long elements = number(replies.address(0));
         long[] at = new long[replies.parts()];
         for (int i = 0; i < at.length; i++) {

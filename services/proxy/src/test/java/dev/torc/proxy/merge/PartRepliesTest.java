@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.merge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import dev.torc.proxy.link.Bytes;
 import dev.torc.server.session.NetworkMemory;
 import org.junit.jupiter.api.Test;
 
-class RepliesTest {
+class PartRepliesTest {
     @Test
     void aMergeThatRunsOutOfMemoryKeepsNone() {
         NetworkMemory.Budget budget = new NetworkMemory.Budget(4_096);
@@ -16,7 +16,7 @@ class RepliesTest {
                 NativeBuffer reply = NativeBuffer.confined(8_192)) {
             NetworkMemory pool = new NetworkMemory(pages, budget);
             Bytes output = new Bytes(pool);
-            Replies replies = new Replies(pool, 3, (_, _) -> true);
+            PartReplies replies = new PartReplies(pool, 3, (_, _) -> true);
             assertThat(replies.add(reply.address(), 10, output)).isTrue();
             assertThat(replies.add(reply.address(), 8_192, output)).isFalse();
             replies.add(reply.address(), 10, output);

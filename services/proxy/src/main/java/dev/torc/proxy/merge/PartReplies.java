@@ -1,19 +1,16 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.merge;
 
 import dev.torc.memory.Memory;
-import dev.torc.protocol.client.MalformedReplyException;
-import dev.torc.protocol.client.ReplyScanner;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.proxy.link.Bytes;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
+import dev.torc.proxy.resp.Answer;
 
 /** Collects the replies to all parts of a command, one behind the other. */
-final class Replies implements Merge {
+final class PartReplies implements Merge {
     /** Makes one reply of those of all parts. */
     interface Rule {
         /** Writes the merged reply. Returns false if there is no memory for it. */
-        boolean write(Replies replies, Bytes output);
+        boolean write(PartReplies replies, Bytes output);
     }
 
     private final Rule rule;
@@ -29,7 +26,7 @@ final class Replies implements Merge {
     private boolean failed;
 
     /** @param parts number of replies to come, at least 1 */
-    Replies(BufferPool pool, int parts, Rule rule) {
+    PartReplies(BufferPool pool, int parts, Rule rule) {
         this.rule = rule;
         this.bytes = new Bytes(pool);
         this.parts = parts;
@@ -121,59 +118,5 @@ final class Replies implements Merge {
         String error = Memory.toLatin1(address(first) + 1, length(first) - 3);
         return output.append(Answer.error(
                 "PARTIAL " + failed + " of " + parts + " parts failed, the others were executed: " + error));
-    }
-
-    /** Returns the number in a reply's first line: an integer, or the count of an aggregate. Negative for null. */
-    static long number(long address) {
-        long number = 0;
-        boolean negative = false;
-        for (long at = address + 1; ; at++) {
-            int c = Memory.getByte(at);
-            if (c == '\r') {
-                return negative ? -number : number;
-            }
-            if (c == '-') {
-                negative = true;
-            } else {
-                number = number * 10 + (c - '0');
-            }
-        }
-    }
-
-    /** Returns the address of an aggregate's first element. */
-    static long firstElement(long address) {
-        long at = address;
-        while (Memory.getByte(at) != '\n') {
-            at++;
-        }
-        return at + 1;
-    }
-
-    /** Returns the content of a bulk string, one character for each byte. */
-    static String text(long bulk) {
-        return Memory.toLatin1(firstElement(bulk), (int) number(bulk));
-    }
-
-    /** Returns the text of an error reply, or null for any other reply. */
-    static @Nullable String error(String reply) {
-        return reply.startsWith("-") ? reply.substring(1, reply.length() - 2) : null;
-    }
-
-    /** Returns the address behind a bulk string. */
-    static long next(long bulk) {
-        return firstElement(bulk) + number(bulk) + 2;
-    }
-
-    /** Returns the length of a reply that is known to be complete. */
-    static int lengthOf(long address, long end) {
-        try {
-            return new ReplyScanner().scan(address, (int) (end - address));
-        } catch (MalformedReplyException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    static boolean writeLine(Bytes output, char type, long number) {
-        return output.append((type + Long.toString(number) + "\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -3,11 +3,12 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.connection.ListedClient;
 import dev.torc.proxy.client.Subscription.Kind;
+import dev.torc.proxy.tenant.Tenant;
 import dev.torc.transport.Connection;
 import org.jspecify.annotations.Nullable;
 
 /** A client of the proxy, as CLIENT shows and changes it. */
-record ProxyClient(Client client) implements ListedClient {
+record ClientListing(Client client) implements ListedClient {
     @Override
     public long id() {
         return client.id();

@@ -1,8 +1,10 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.hotkeys;
 
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.LinkKind;
+import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
 import java.util.List;
 import java.util.function.Consumer;
@@ -11,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A connection to a node that reports changes of the keys that were read through it. It is opened on the first use. */
-final class TrackedLink {
-    private static final Logger LOG = LoggerFactory.getLogger(TrackedLink.class);
+final class InvalidationLink {
+    private static final Logger LOG = LoggerFactory.getLogger(InvalidationLink.class);
 
     /** Pause between two attempts to open the connection. */
     private static final long RETRY_NS = 1_000_000_000;
 
-    private final ClientLoop loop;
+    private final LinkTable nodes;
     private final NodeAddress node;
     private final Consumer<@Nullable String> changed;
     private @Nullable NodeLink link;
@@ -26,8 +28,8 @@ final class TrackedLink {
     private boolean refused;
 
     /** @param changed gets the key of each change; null means that any key may have changed */
-    TrackedLink(ClientLoop loop, NodeAddress node, Consumer<@Nullable String> changed) {
-        this.loop = loop;
+    InvalidationLink(LinkTable nodes, NodeAddress node, Consumer<@Nullable String> changed) {
+        this.nodes = nodes;
         this.node = node;
         this.changed = changed;
     }
@@ -38,13 +40,13 @@ final class TrackedLink {
         if (open != null && open.isUsable()) {
             return open;
         }
-        if (tried && nowNs - triedNs < RETRY_NS || loop.links().isDoubtful(node)) {
+        if (tried && nowNs - triedNs < RETRY_NS || nodes.isDoubtful(node)) {
             return null;
         }
         tried = true;
         triedNs = nowNs;
         // The connection begins in RESP2, so that a server without RESP3 is not taken for one that is down.
-        open = loop.links().open(node, LinkKind.of(false, false, 0));
+        open = nodes.open(node, LinkKind.of(false, false, 0));
         link = open;
         if (open == null) {
             return null;
@@ -62,7 +64,7 @@ final class TrackedLink {
         Consumer<String> onReply = reply -> {
             if (reply.startsWith("-")) {
                 if (!refused) {
-                    LOG.warn("Hot keys of {} are not kept, as it does not track keys: {}", node, Replies.error(reply));
+                    LOG.warn("Hot keys of {} are not kept, as it does not track keys: {}", node, Resp.error(reply));
                 }
                 refused = true;
                 on.close();
@@ -74,16 +76,16 @@ final class TrackedLink {
     /** Handles a message: {@code invalidate} and an array of keys, or null. */
     private void message(long address, int length) {
         long end = address + length;
-        long name = Replies.firstElement(address);
-        long keys = name + Replies.lengthOf(name, end);
+        long name = Resp.firstElement(address);
+        long keys = name + Resp.lengthOf(name, end);
         if (Memory.getByte(keys) != '*') {
             changed.accept(null);
             return;
         }
-        long at = Replies.firstElement(keys);
-        for (long left = Replies.number(keys); left > 0; left--) {
-            changed.accept(Replies.text(at));
-            at = Replies.next(at);
+        long at = Resp.firstElement(keys);
+        for (long left = Resp.number(keys); left > 0; left--) {
+            changed.accept(Resp.text(at));
+            at = Resp.next(at);
         }
     }
 

@@ -1,14 +1,17 @@
 package dev.torc.proxy.client;
 
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.tenant.Tenant;
 import org.jspecify.annotations.Nullable;
 
 /** Logs clients in, for AUTH and HELLO. */
-final class Greetings {
+final class Logins {
     /** Whoever has a user at servers that do not tell their users would look for the mistake in the password. */
     private static final String NOT_OF_THE_NODES = " The proxy has users of its own (tenant), not those of the nodes.";
 
-    private Greetings() {}
+    private Logins() {}
 
     /**
      * Whether AUTH or HELLO can be answered now. If not, the client waits: for earlier replies, as the requests of

@@ -1,8 +1,9 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.merge;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.proxy.link.Bytes;
+import dev.torc.proxy.resp.Answer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +16,8 @@ import java.util.UUID;
 final class NodesInfo {
     private NodesInfo() {}
 
-    /** Whether the words are INFO NODES. */
-    static boolean isAsked(CommandWords words) {
-        return words.count() == 2 && words.is(0, "info") && words.is(1, "nodes");
-    }
-
     /** Makes one reply of the replies of all primaries to INFO. */
-    static boolean merge(Replies replies, boolean resp3, Bytes output) {
+    static boolean merge(PartReplies replies, boolean resp3, Bytes output) {
         List<String> terms = new ArrayList<>();
         long evicted = 0;
         for (int i = 0; i < replies.parts(); i++) {

@@ -1,4 +1,4 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.hotkeys;
 
 import dev.torc.commands.call.spec.CommandSpec;
 
@@ -6,22 +6,22 @@ import dev.torc.commands.call.spec.CommandSpec;
  * What REGION FRESH and REGION WAIT mean for one client's later reads. Both go to the node of each shard that answers
  * reads. These nodes know nothing of the proxy's {@link HotKeys}, so older copies must not answer afterwards.
  */
-final class Freshness {
+public final class Freshness {
     private int unanswered;
     private boolean hasAsked;
     private long answeredNs;
 
-    static boolean isDemandedBy(CommandSpec spec) {
+    public static boolean isDemandedBy(CommandSpec spec) {
         return spec.fullName().equals("region|fresh") || spec.fullName().equals("region|wait");
     }
 
     /** Notes that a node gets one of the two commands. */
-    void asked() {
+    public void asked() {
         unanswered++;
         hasAsked = true;
     }
 
-    void answered() {
+    public void answered() {
         unanswered--;
         answeredNs = System.nanoTime();
     }

@@ -1,8 +1,10 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.hotkeys;
 
 import dev.torc.memory.Memory;
+import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -18,10 +20,13 @@ import org.jspecify.annotations.Nullable;
  * a reply with the older value.
  *
  * <p><b>Own writes.</b> A value is not used if it was requested before any client of this proxy got the reply to a
- * write of its key. A client with unanswered writes, or with watched keys, is always served by the nodes. REGION WAIT
- * counts as a write of all keys. After REGION FRESH, its client gets only values that were requested later.
+ * write of its key. REGION WAIT counts as a write of all keys. After REGION FRESH, its client gets only values that
+ * were requested later.
  */
-final class HotKeys {
+public final class HotKeys {
+    /** Longest value that is kept, in bytes. */
+    public static final int VALUE_MAX = 16 << 10;
+
     private static final long AGE_MAX_NS = 1_000_000_000;
 
     /** Age from which a value is requested again, if it is still in demand. */
@@ -32,14 +37,11 @@ final class HotKeys {
     /** Least number of recent reads that makes a key hot. */
     private static final int READS_LEAST = 8;
 
-    /** Most unread replies in bytes. Clients with more are served by the nodes. */
-    private static final int UNREAD_MAX = 64 << 10;
-
-    private final ClientLoop loop;
+    private final LinkTable nodes;
     private final WrittenKeys written;
     private final int limit;
     private final Map<String, Value> values = new HashMap<>();
-    private final Map<NodeAddress, TrackedLink> links = new HashMap<>();
+    private final Map<NodeAddress, InvalidationLink> links = new HashMap<>();
 
     /** Number of recent reads by hash, for keys without a value here. */
     private final int[] reads = new int[WrittenKeys.HASHES];
@@ -49,8 +51,12 @@ final class HotKeys {
 
     private long checkedNs = System.nanoTime();
 
-    HotKeys(ClientLoop loop, WrittenKeys written, int limit) {
-        this.loop = loop;
+    private Placement placement;
+
+    /** @param limit most keys whose values are kept */
+    public HotKeys(LinkTable nodes, Placement placement, WrittenKeys written, int limit) {
+        this.nodes = nodes;
+        this.placement = placement;
         this.written = written;
         this.limit = limit;
     }
@@ -78,13 +84,12 @@ final class HotKeys {
         }
     }
 
-    /** Returns the reply to a GET, or null if a node has to be asked. */
-    byte @Nullable [] get(Client client, long key, int length, int group) {
-        if (length > KEY_MAX
-                || client.state().database != 0
-                || client.queue().hasWrites()
-                || client.transaction().isWatching()
-                || client.outputLength() > UNREAD_MAX) {
+    /**
+     * Returns the reply to a GET in database 0, or null if a node has to be asked. Do not call it for a client with
+     * unanswered writes or with watched keys.
+     */
+    public byte @Nullable [] get(long key, int length, int group, Freshness freshness) {
+        if (length > KEY_MAX) {
             return null;
         }
         // reads the clock anew, since the turn may have begun long ago if the process was stopped
@@ -110,19 +115,18 @@ final class HotKeys {
         if (now - value.readNs > REFRESH_NS && value.askedNs == 0 && value.uses >= enough) {
             ask(name, value, now);
         }
-        if (!client.queue().freshness().allows(value.readNs)) {
+        if (!freshness.allows(value.readNs)) {
             return null;
         }
-        loop.proxy().countHotReply();
         return value.reply;
     }
 
     private void begin(String name, int hash, int group, long now) {
-        Shard shard = loop.placement().shard(group);
+        Shard shard = placement.shard(group);
         if (shard == null) {
             return;
         }
-        NodeLink link = links.computeIfAbsent(shard.primary(), node -> new TrackedLink(loop, node, this::changed))
+        NodeLink link = links.computeIfAbsent(shard.primary(), node -> new InvalidationLink(nodes, node, this::changed))
                 .get(now);
         if (link != null) {
             Value value = new Value(hash, link);
@@ -136,7 +140,7 @@ final class HotKeys {
         value.uses = 0;
         value.askedNs = now;
         int writes = written.count(value.hash);
-        List<String> words = List.of("GETRANGE", name, "0", Integer.toString(ClientSettings.HOT_VALUE_MAX));
+        List<String> words = List.of("GETRANGE", name, "0", Integer.toString(VALUE_MAX));
         if (!value.from.ask(words, reply -> store(value, reply, now, writes), _ -> values.remove(name, value))) {
             values.remove(name);
         }
@@ -149,7 +153,7 @@ final class HotKeys {
         value.writes = writes;
         long length = reply.startsWith("$") ? Long.parseLong(reply, 1, reply.indexOf('\r'), 10) : 0;
         // An empty string may stand for a missing key.
-        boolean kept = length > 0 && length <= ClientSettings.HOT_VALUE_MAX;
+        boolean kept = length > 0 && length <= VALUE_MAX;
         value.reply = kept ? reply.getBytes(StandardCharsets.ISO_8859_1) : null;
     }
 
@@ -162,14 +166,15 @@ final class HotKeys {
     }
 
     /** Drops all values, because the keys may have moved to other nodes. */
-    void forgetAll() {
+    public void moveTo(Placement now) {
+        placement = now;
         values.clear();
-        links.values().forEach(TrackedLink::close);
+        links.values().forEach(InvalidationLink::close);
         links.clear();
     }
 
     /** Drops values that are hardly read any more, and connections that do not answer. Called once a second. */
-    void check() {
+    public void check() {
         long now = System.nanoTime();
         if (now - checkedNs < AGE_MAX_NS) {
             return;

@@ -1,73 +1,73 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.resp;
 
 import dev.torc.protocol.reply.ErrorReply;
 import java.nio.charset.StandardCharsets;
 
 /** Writes the proxy's own short replies in the client's version of RESP. One character is one byte. */
-final class Answer {
-    static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
-    static final byte[] QUEUED = "+QUEUED\r\n".getBytes(StandardCharsets.US_ASCII);
-    static final byte[] PONG = "+PONG\r\n".getBytes(StandardCharsets.US_ASCII);
+public final class Answer {
+    public static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
+    public static final byte[] QUEUED = "+QUEUED\r\n".getBytes(StandardCharsets.US_ASCII);
+    public static final byte[] PONG = "+PONG\r\n".getBytes(StandardCharsets.US_ASCII);
 
     private final StringBuilder text = new StringBuilder();
     private final boolean resp3;
 
-    Answer(boolean resp3) {
+    public Answer(boolean resp3) {
         this.resp3 = resp3;
     }
 
     /** Returns an error reply. The text begins with the error's code. */
-    static byte[] error(String text) {
+    public static byte[] error(String text) {
         String line = text.replace('\r', ' ').replace('\n', ' ');
         return ("-" + line + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    static byte[] error(ErrorReply error) {
+    public static byte[] error(ErrorReply error) {
         return error(error.text());
     }
 
     /** Returns a reply line of memcached's protocol. */
-    static byte[] memcached(String line) {
+    public static byte[] memcached(String line) {
         return (line + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    Answer bulk(String value) {
+    public Answer bulk(String value) {
         text.append('$').append(value.length()).append("\r\n").append(value).append("\r\n");
         return this;
     }
 
-    Answer integer(long value) {
+    public Answer integer(long value) {
         text.append(':').append(value).append("\r\n");
         return this;
     }
 
-    Answer nullValue() {
+    public Answer nullValue() {
         text.append(resp3 ? "_\r\n" : "$-1\r\n");
         return this;
     }
 
-    Answer nullArray() {
+    public Answer nullArray() {
         text.append(resp3 ? "_\r\n" : "*-1\r\n");
         return this;
     }
 
-    Answer array(int count) {
+    public Answer array(int count) {
         text.append('*').append(count).append("\r\n");
         return this;
     }
 
-    Answer push(int count) {
+    public Answer push(int count) {
         text.append(resp3 ? '>' : '*').append(count).append("\r\n");
         return this;
     }
 
-    Answer map(int pairs) {
+    public Answer map(int pairs) {
         text.append(resp3 ? '%' : '*').append(resp3 ? pairs : 2 * pairs).append("\r\n");
         return this;
     }
 
     /** Writes text for people. redis-cli prints it as it is. */
-    Answer verbatim(String value) {
+    public Answer verbatim(String value) {
         if (resp3) {
             text.append('=')
                     .append(value.length() + 4)
@@ -79,7 +79,7 @@ final class Answer {
         return bulk(value);
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return text.toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 }

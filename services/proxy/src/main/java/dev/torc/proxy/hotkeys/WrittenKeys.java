@@ -1,9 +1,10 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.hotkeys;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.memory.Memory;
+import dev.torc.proxy.resp.CommandWords;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
@@ -12,20 +13,21 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
  * is newer than all writes of the proxy's clients. Keys with equal hashes share a count, so some only seem to have been
  * written. All event loops share this object.
  */
-final class WrittenKeys {
+public final class WrittenKeys {
     /** Number of hashes. Each hash is below it. */
     static final int HASHES = 1 << 16;
 
-    static final int[] NONE = {};
+    public static final int[] NONE = {};
 
     /** Stands for all keys, for commands that may write any key. */
-    static final int[] ALL = {HASHES};
+    @SuppressWarnings("MutablePublicArray") // never written; a copy would allocate on the path of a request
+    public static final int[] ALL = {HASHES};
 
     private static final int JOINED_MAX = 256;
 
     private final AtomicIntegerArray writes = new AtomicIntegerArray(HASHES + 1);
 
-    static int hash(long key, int length) {
+    public static int hash(long key, int length) {
         int hash = 0;
         for (int i = 0; i < length; i++) {
             hash = 31 * hash + Memory.getByte(key + i);
@@ -35,7 +37,7 @@ final class WrittenKeys {
     }
 
     /** Returns the hashes of the keys that a command may write. */
-    static int[] of(CommandSpec spec, CommandWords words, KeyPositions keys) {
+    public static int[] of(CommandSpec spec, CommandWords words, KeyPositions keys) {
         if (spec.isReadonly()) {
             return NONE;
         }
@@ -54,7 +56,7 @@ final class WrittenKeys {
     }
 
     /** Returns the hashes of two commands together. */
-    static int[] join(int[] some, int[] more) {
+    public static int[] join(int[] some, int[] more) {
         if (some.length == 0 || isAll(more)) {
             return more;
         }
@@ -75,7 +77,7 @@ final class WrittenKeys {
     }
 
     /** Counts a write that has ended. Must be called before the client gets the reply. */
-    void written(int[] hashes) {
+    public void written(int[] hashes) {
         for (int hash : hashes) {
             writes.incrementAndGet(hash);
         }

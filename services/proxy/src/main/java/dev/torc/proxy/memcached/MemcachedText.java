@@ -1,9 +1,10 @@
-package dev.torc.proxy.client;
+package dev.torc.proxy.memcached;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.protocol.memcached.MetaFlags;
 import dev.torc.protocol.memcached.Verb;
+import dev.torc.proxy.resp.Encoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
