@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.HelpText;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.connection.ClientOptions;
 import dev.torc.commands.feature.connection.ConnectionCall;
 import dev.torc.commands.feature.connection.Hello;
@@ -22,8 +23,6 @@ final class LocalCommands {
             asking auth client cluster commandlog discard echo exec hello info multi ping quit readonly readwrite reset
             role select slowlog unwatch wait waitaof watch""".split("\\s"));
 
-    static final String WRONG_PING = "ERR wrong number of arguments for 'ping' command";
-
     private final ClientLoop loop;
     private final KeyGroups keys = new KeyGroups();
 
@@ -43,7 +42,7 @@ final class LocalCommands {
         }
         String name = container == null ? spec.name() : container.name();
         return switch (name) {
-            case "ping", "echo" -> client.answer(echo(words));
+            case "ping", "echo" -> client.answer(echo(spec, words));
             case "hello" -> mayLogIn(client, words) && client.answer(ProxyCall.run(client, words, Hello::run));
             case "auth" -> mayLogIn(client, words) && client.answer(Logins.auth(client, words));
             case "reset" -> maySwitch(client) && client.answer(reset(client));
@@ -85,11 +84,11 @@ final class LocalCommands {
         };
     }
 
-    private static byte[] echo(CommandWords words) {
+    private static byte[] echo(CommandSpec spec, CommandWords words) {
         return switch (words.count()) {
             case 1 -> Answer.PONG;
             case 2 -> new Answer(false).bulk(words.text(1)).bytes();
-            default -> Answer.error(WRONG_PING);
+            default -> Answer.error(Rejection.wrongArity(spec));
         };
     }
 

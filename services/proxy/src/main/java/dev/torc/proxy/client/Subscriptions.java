@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.share.FairShare;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
@@ -107,7 +108,7 @@ final class Subscriptions {
         } else if (!spec.name().equals("ping")) {
             client.refuse(Errors.notWhileSubscribed(spec.fullName()));
         } else if (words.count() > 2) {
-            client.refuse(LocalCommands.WRONG_PING);
+            client.refuse(Rejection.wrongArity(spec));
         } else {
             String text = words.count() == 2 ? words.text(1) : "";
             client.queue()

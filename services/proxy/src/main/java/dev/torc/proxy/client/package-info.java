@@ -1,4 +1,67 @@
-/** The clients of a proxy: parses their requests, sends them to the nodes, and returns the replies in order. */
+/**
+ * The clients of a proxy: parses their requests, sends them to the nodes, and returns the replies in order.
+ *
+ * <p>Reading order is a request's way: {@link dev.torc.proxy.client.Client} finds it in the input,
+ * {@link dev.torc.proxy.client.Dispatcher} sends it, and {@link dev.torc.proxy.client.RequestQueue} returns its reply.
+ *
+ * <h2>Rooms</h2>
+ *
+ * <p>The classes here read and change the state of a client and of its event loop, mostly without a lock. That state is
+ * not public, so they stay in one package. A new class that can do without it belongs into one of the packages beside
+ * this one.
+ *
+ * <p>The package is divided into rooms. A room may use the {@code shared} classes of the rooms that it names under
+ * {@code uses}. No other room uses its {@code own} classes. {@code RoomsTest} compares this table with the compiled
+ * classes.
+ *
+ * <pre>
+ * loop: what the clients of one event loop share, and those of all loops
+ *   shared  ClientLoop ProxyState ClientSettings Budgets Pause
+ *   own     UserLinks
+ *   uses    connection routing pubsub tracking memcached statistics
+ *
+ * connection: reads a client's requests and sends its replies, within its limits
+ *   shared  Client ClientState ClientActivity ReplyMode
+ *   uses    loop routing requests transactions pubsub tracking
+ *
+ * routing: chooses the nodes for a command, splits it if need be, and sends it
+ *   shared  Dispatcher Route KeyGroups ReplicaReads WarmUp
+ *   own     Splitter MultiFetch
+ *   uses    loop connection requests transactions pubsub tracking local
+ *
+ * requests: keeps a client's replies in order, and sends a request again where that is safe
+ *   shared  RequestQueue ClientRequest BlockingCommand PassingError AcknowledgedWrites
+ *   uses    loop connection routing statistics
+ *
+ * transactions: MULTI, EXEC and WATCH
+ *   shared  Transaction
+ *   uses    loop connection routing requests
+ *
+ * pubsub: subscriptions and MONITOR, on connections of the client's own
+ *   shared  Subscriptions Subscription
+ *   own     SubscriberNodes SubscriberLink Monitor
+ *   uses    loop connection routing requests
+ *
+ * tracking: CLIENT TRACKING, for client-side caching
+ *   shared  Tracking
+ *   uses    loop connection requests transactions
+ *
+ * memcached: clients that speak memcached's protocol
+ *   shared  MemcachedClient MemcachedDispatcher
+ *   uses    loop connection routing requests
+ *
+ * local: commands that the proxy answers itself
+ *   shared  LocalCommands
+ *   own     Logins SelectCommand InfoText ProxySlowLog ProxyCall
+ *   own     ClientCommand ClientListing KillCommand UnblockCommand
+ *   uses    loop connection routing requests transactions pubsub tracking statistics
+ *
+ * statistics: counters, slow requests and the page /metrics
+ *   shared  LoopStats SlowRequests
+ *   own     RequestText ProxyMetrics
+ *   uses    loop connection requests
+ * </pre>
+ */
 @NullMarked
 package dev.torc.proxy.client;
 
