@@ -2,10 +2,13 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.HelpText;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.connection.ClientOptions;
 import dev.torc.commands.feature.connection.ConnectionCall;
 import dev.torc.commands.feature.connection.Hello;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -19,8 +22,6 @@ final class LocalCommands {
     static final Set<String> NAMES = Set.of("""
             asking auth client cluster commandlog discard echo exec hello info multi ping quit readonly readwrite reset
             role select slowlog unwatch wait waitaof watch""".split("\\s"));
-
-    static final String WRONG_PING = "ERR wrong number of arguments for 'ping' command";
 
     private final ClientLoop loop;
     private final KeyGroups keys = new KeyGroups();
@@ -41,9 +42,9 @@ final class LocalCommands {
         }
         String name = container == null ? spec.name() : container.name();
         return switch (name) {
-            case "ping", "echo" -> client.answer(echo(words));
+            case "ping", "echo" -> client.answer(echo(spec, words));
             case "hello" -> mayLogIn(client, words) && client.answer(ProxyCall.run(client, words, Hello::run));
-            case "auth" -> mayLogIn(client, words) && client.answer(Greetings.auth(client, words));
+            case "auth" -> mayLogIn(client, words) && client.answer(Logins.auth(client, words));
             case "reset" -> maySwitch(client) && client.answer(reset(client));
             case "client" -> ClientCommand.run(client, words);
             case "slowlog", "commandlog" -> client.answer(ProxyCall.run(client, words, ProxySlowLog::run));
@@ -83,11 +84,11 @@ final class LocalCommands {
         };
     }
 
-    private static byte[] echo(CommandWords words) {
+    private static byte[] echo(CommandSpec spec, CommandWords words) {
         return switch (words.count()) {
             case 1 -> Answer.PONG;
             case 2 -> new Answer(false).bulk(words.text(1)).bytes();
-            default -> Answer.error(WRONG_PING);
+            default -> Answer.error(Rejection.wrongArity(spec));
         };
     }
 
@@ -97,7 +98,7 @@ final class LocalCommands {
     }
 
     private static boolean mayLogIn(Client client, CommandWords words) {
-        return maySwitch(client) && Greetings.isReady(client, words);
+        return maySwitch(client) && Logins.isReady(client, words);
     }
 
     private byte[] reset(Client client) {
