@@ -1,10 +1,13 @@
 package dev.torc.acceptance.differential;
 
+import dev.torc.commands.call.spec.CommandArgument;
+import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.peers.RespReply;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What replies of COMMAND must have in common. Prose is left out: it is Torc's own. Subcommands are sorted, since
@@ -15,6 +18,13 @@ final class CommandFacts {
     private static final int SUBCOMMANDS = 9;
     private static final Set<String> PROSE =
             Set.of("summary", "complexity", "history", "replaced_by", "notes", "display_text");
+
+    /** Name and version of each argument that Torc adds to a command of Redis. */
+    private static final List<List<String>> EXTENSIONS =
+            CommandTable.<Boolean>builder().registerRest(true, _ -> true).build().all().stream()
+                    .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().stream()))
+                    .flatMap(spec -> extensions(spec.docs().arguments()))
+                    .toList();
 
     private CommandFacts() {}
 
@@ -65,7 +75,7 @@ final class CommandFacts {
         return docs.withItems(fields);
     }
 
-    /** Without those that Redis does not have. They name a version of Torc, which is below 1. */
+    /** Without those that Redis does not have. */
     private static RespReply ofArguments(RespReply arguments) {
         return arguments.withItems(arguments.items().stream()
                 .filter(argument -> !isTorcs(argument))
@@ -74,9 +84,17 @@ final class CommandFacts {
     }
 
     private static boolean isTorcs(RespReply argument) {
-        return argument.entries().stream()
-                .filter(field -> field.getFirst().text().equals("since"))
-                .anyMatch(field -> field.getLast().text().startsWith("0."));
+        return EXTENSIONS.contains(argument.entries().stream()
+                .filter(field -> field.getFirst().text().matches("name|since"))
+                .map(field -> field.getLast().text())
+                .toList());
+    }
+
+    private static Stream<List<String>> extensions(List<CommandArgument> arguments) {
+        return arguments.stream()
+                .flatMap(argument -> argument.isExtension()
+                        ? Stream.of(List.of(argument.name(), String.valueOf(argument.since())))
+                        : extensions(argument.arguments()));
     }
 
     private static RespReply facts(RespReply map) {

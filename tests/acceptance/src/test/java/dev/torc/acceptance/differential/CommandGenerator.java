@@ -219,13 +219,12 @@ final class CommandGenerator {
         return withoutSoonExpiry(words);
     }
 
-    /** Without what the oracle does not know. Torc's own arguments have versions below 1. */
+    /** Without what the oracle does not know. */
     private List<CommandArgument> shared(List<CommandArgument> arguments) {
         return arguments.stream()
                 .filter(argument -> {
-                    String since = argument.since();
                     String token = Objects.requireNonNullElse(argument.token(), "");
-                    return !(ids && UNSTEADY.contains(token)) && (since == null || !since.startsWith("0."));
+                    return !(ids && UNSTEADY.contains(token)) && !argument.isExtension();
                 })
                 .toList();
     }

@@ -145,7 +145,7 @@ class SpecRepliesTest {
     }
 
     private static boolean isRediss(CommandSpec spec) {
-        return !spec.docs().since().startsWith("0.") && !VALKEYS.contains(spec.fullName());
+        return !spec.docs().isExtension() && !VALKEYS.contains(spec.fullName());
     }
 
     /** @param beside another name to ask for in the same request */

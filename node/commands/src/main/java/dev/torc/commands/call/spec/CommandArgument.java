@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param displayText how a syntax shows it; usually its name
  * @param keySpec the index of its key spec, or -1
  * @param token the word before it, or the argument itself for a pure-token; may be empty
+ * @param since the version that added it to the command: Redis's, or Torc's for an extension
+ * @param isExtension whether Torc adds the argument to those of Redis
  * @param flags optional, multiple, multiple_token
  */
 public record CommandArgument(
@@ -20,6 +22,7 @@ public record CommandArgument(
         int keySpec,
         @Nullable String token,
         @Nullable String since,
+        boolean isExtension,
         @Nullable String deprecatedSince,
         List<String> flags,
         List<CommandArgument> arguments) {
@@ -68,7 +71,8 @@ public record CommandArgument(
                 display,
                 keySpec,
                 token,
-                since,
+                since == null ? null : since.replace(CommandDocs.OF_TORC, ""),
+                since != null && since.startsWith(CommandDocs.OF_TORC),
                 deprecated,
                 List.copyOf(flags),
                 List.copyOf(inside));

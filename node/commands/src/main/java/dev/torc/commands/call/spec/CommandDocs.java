@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A command's documentation for COMMAND DOCS.
  *
+ * @param since the first version of Redis that had the command, or of Torc for an extension
+ * @param isExtension whether Torc adds the command to those of Redis
  * @param complexity null for the few commands without one
  * @param flags {@code deprecated}, {@code syscmd}
  * @param deprecatedSince a version, or null
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record CommandDocs(
         String summary,
         String since,
+        boolean isExtension,
         @Nullable String complexity,
         List<String> flags,
         @Nullable String deprecatedSince,
@@ -26,6 +29,9 @@ public record CommandDocs(
 
     /** A change of the command in a version. */
     public record Change(String version, String text) {}
+
+    /** Stands before a version of Torc in a spec. */
+    static final String OF_TORC = "torc-";
 
     /** Documentation by file, then by full name. Each file is read once, as a whole. */
     private static final Map<String, Map<String, CommandDocs>> READ = new ConcurrentHashMap<>();
@@ -69,9 +75,11 @@ public record CommandDocs(
         }
         String flags = fields.get("flags");
         String deprecated = fields.get("deprecated");
+        String since = fields.getOrDefault("since", "");
         return new CommandDocs(
                 fields.getOrDefault("summary", ""),
-                fields.getOrDefault("since", ""),
+                since.replace(OF_TORC, ""),
+                since.startsWith(OF_TORC),
                 fields.get("complexity"),
                 flags == null ? List.of() : List.of(flags.split(" ", -1)),
                 deprecated == null ? null : firstWord(deprecated),

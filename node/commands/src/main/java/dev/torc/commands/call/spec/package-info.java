@@ -30,6 +30,8 @@
  *     argument condition oneof optional since=2.6.12
  *       argument nx pure-token token=NX
  * </pre>
+ *
+ * <p>Versions are Redis's. A command or argument that Torc adds has Torc's version, written {@code torc-1.0.0}.
  */
 @NullMarked
 package dev.torc.commands.call.spec;

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.execution.CommandFamilies;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CommandDocsTest {
@@ -27,6 +29,49 @@ class CommandDocsTest {
                     .as("what replaces " + spec)
                     .isTrue();
         });
+    }
+
+    /** Both Redis and Torc began with 1.0.0. */
+    @Test
+    void everyVersionHasExisted() throws IOException {
+        String current =
+                Files.readString(Path.of("../../.mvn/maven.config")).replaceFirst("(?s).*-Drevision=([0-9.]+).*", "$1");
+        SpecReader.readAll().values().forEach(spec -> {
+            CommandDocs docs = spec.docs();
+            requireVersion(spec, docs.since(), docs.isExtension(), current);
+            docs.history().forEach(change -> requireVersion(spec, change.version(), false, current));
+            requireVersions(spec, docs.arguments(), current);
+        });
+    }
+
+    private static void requireVersions(CommandSpec spec, List<CommandArgument> arguments, String current) {
+        for (CommandArgument argument : arguments) {
+            if (argument.since() instanceof String since) {
+                requireVersion(spec, since, argument.isExtension(), current);
+            }
+            requireVersions(spec, argument.arguments(), current);
+        }
+    }
+
+    private static void requireVersion(CommandSpec spec, String version, boolean isTorcs, String current) {
+        assertThat(version).as("a version in " + spec).matches("[1-9]\\d*\\.\\d+\\.\\d+");
+        if (isTorcs) {
+            assertThat(Version.parse(version)).as("a version in " + spec).isLessThanOrEqualTo(Version.parse(current));
+        }
+    }
+
+    @Test
+    void anExtensionHasThePlainVersionOfTorc() {
+        CommandDocs fetch = requireNonNull(TABLE.lookup("fetch")).docs();
+        CommandDocs set = requireNonNull(TABLE.lookup("set")).docs();
+
+        assertThat(List.of(fetch.since(), set.since())).containsOnly("1.0.0");
+        assertThat(fetch.isExtension()).isTrue();
+        assertThat(set.isExtension()).isFalse();
+        assertThat(set.arguments())
+                .filteredOn(CommandArgument::isExtension)
+                .extracting(argument -> argument.name() + " " + argument.since())
+                .containsExactly("keepflags 1.0.0", "fresh 1.0.0", "tags 1.0.0");
     }
 
     @Test

@@ -27,7 +27,7 @@ public final class CommandsPage {
         }
         out.append("# Commands\n\n")
                 .append("Generated from the command specs; do not edit. Flags, categories and key positions are ")
-                .append("what `COMMAND INFO` answers. Versions are Redis's, for Torc's own commands Torc's.\n");
+                .append("what `COMMAND INFO` answers. Versions are Redis's, unless they name Torc.\n");
         groups.forEach((group, specs) -> {
             specs.sort(Comparator.comparing(CommandSpec::name));
             out.append("\n## ").append(titleOf(group)).append("\n\n");
@@ -49,7 +49,11 @@ public final class CommandsPage {
         CommandDocs docs = spec.docs();
         String name = title(spec);
         out.append("| [").append(name).append("](#").append(anchor(name)).append(") | ");
-        out.append(cell(docs.summary())).append(" | ").append(docs.since()).append(" | ");
+        out.append(cell(docs.summary()))
+                .append(" | ")
+                .append(docs.isExtension() ? "Torc " : "")
+                .append(docs.since())
+                .append(" | ");
         String complexity = docs.complexity();
         out.append(complexity == null ? "" : cell(complexity)).append(" |\n");
     }
