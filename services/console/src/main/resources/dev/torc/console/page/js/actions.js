@@ -41,6 +41,12 @@ function menu(label, items) {
   }}, name))));
 }
 
+/** Shows a node's address. A line may break within a long host, but never within the port. */
+function address(node) {
+  const colon = node.address.lastIndexOf(':');
+  return h('span', {class: 'address'}, node.address.slice(0, colon), h('span', {}, node.address.slice(colon)));
+}
+
 /** Buttons for the whole cluster. */
 export function operations(state, session) {
   if (!session.operate) {
@@ -58,8 +64,8 @@ export function operations(state, session) {
           : h('button', {class: 'plain', onclick: () =>
             act('Give each shard as many slots?', 'Move slots', {action: 'rebalance'})}, 'Rebalance …'),
       state.spares.filter(node => node.state === 'drained').map(node => h('button', {class: 'plain', onclick: () =>
-        act(`Use ${node.address} again?`, 'Use it', {action: 'use', of: node.address})}, `Use ${node.address} …`)),
-      state.spares.some(node => node.state !== 'drained') && h('button', {class: 'plain', onclick: () =>
+        act(`Use ${node.address} again?`, 'Use it', {action: 'use', of: node.address})}, 'Use again …', address(node))),
+      state.spares.some(node => node.state === 'spare') && h('button', {class: 'plain', onclick: () =>
         act('Make a shard of the spare nodes?', 'Add a shard', {action: 'add-shard'})}, 'Add a shard …'),
       backup);
 }

@@ -2,7 +2,7 @@
 
 import {get, post, repeat} from './api.js';
 import {remedies} from './remedies.js';
-import {attempt, bytes, confirm, duration, h, keyLink, micros, number, redraw, show, text, toast} from './dom.js';
+import {attempt, bytes, clock, confirm, duration, h, keyLink, micros, number, redraw, show, text, toast} from './dom.js';
 
 const SHOWN = 100;
 
@@ -38,7 +38,7 @@ export function activity(page, session) {
         panel('Big keys', 'No key takes much memory.', ['Key', 'Memory', 'Node'], data.bigKeys, entry =>
           [keyLink(entry.key), bytes(entry.bytes), entry.node]),
         panel('Slow requests', 'No request was slow.', ['When', 'Took', 'Command', 'Client', 'Node'], data.slow, entry => [
-          new Date(entry.at).toLocaleTimeString(), micros(entry.micros),
+          clock(entry.at), micros(entry.micros),
           h('code', {title: entry.command.map(text).join(' ')}, entry.command.map(text).join(' ').slice(0, 120)),
           entry.client, entry.node], true),
         panel('Clients', 'There are no clients.', ['Address', 'User', 'Last command', 'Idle', 'Connected', 'Memory', 'Node', ''],

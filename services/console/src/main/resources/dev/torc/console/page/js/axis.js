@@ -1,6 +1,6 @@
 // What an axis of a chart measures: where its ticks stand, and how its values read.
 
-import {bytes, micros, number} from './dom.js';
+import {bytes, clock, micros, number} from './dom.js';
 
 /** Returns the smallest of 1, 2, 5, 10, 20 … that is not below a value. */
 function decimalStep(least) {
@@ -12,11 +12,6 @@ const CLOCK_STEPS = [10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600].map(seconds
 const withoutZero = text => text.replace(/\.0(?!\d)/, '');
 const compact = new Intl.NumberFormat('en', {notation: 'compact', maximumFractionDigits: 1});
 const short = value => compact.format(value).replace('K', 'k');
-
-/** Returns a time of day in the browser's zone: 14:05:09. */
-export function clock(ms) {
-  return new Date(ms).toLocaleTimeString('en-GB');
-}
 
 /**
  * A unit has `step(least)`, the next round distance of ticks; `tick(value, step)`, a short text for the axis;

@@ -60,6 +60,11 @@ export function number(value) {
   return Math.round(value).toLocaleString('en');
 }
 
+/** Returns a count with its noun: 1 key, 2,000 keys. */
+export function plural(count, one, many = `${one}s`) {
+  return `${number(count)} ${Math.round(count) === 1 ? one : many}`;
+}
+
 export function bytes(value) {
   return value < 1024 ? `${Math.round(value)} B` : scaled(value, 1024, ['B', ' KB', ' MB', ' GB', ' TB']);
 }
@@ -80,6 +85,11 @@ export function percent(part) {
 export function micros(value) {
   const [amount, unit] = value < 1e3 ? [value, 'µs'] : value < 1e6 ? [value / 1e3, 'ms'] : [value / 1e6, 's'];
   return `${amount < 10 ? amount.toFixed(1) : Math.round(amount)} ${unit}`;
+}
+
+/** Returns a time of day in the browser's zone, with 24 hours in any locale: 14:05:09. */
+export function clock(ms) {
+  return new Date(ms).toLocaleTimeString('en-GB');
 }
 
 export function duration(seconds) {

@@ -1,6 +1,6 @@
 // JSON as a tree. It shows the tokens as they are stored: JSON.parse would round numbers, and sort or drop names.
 
-import {h} from './dom.js';
+import {h, plural} from './dom.js';
 import {TOKEN} from './editor.js';
 
 /** Members that are drawn at a time. */
@@ -54,10 +54,9 @@ function draw(node, levels) {
   if (levels > 0) {
     drawFrom(0);
   }
-  const plural = count === 1 ? '' : 's';
   return h('details', {open: levels > 0, ontoggle: () => list.hasChildNodes() || drawFrom(0)},
       h('summary', {}, name,
-          h('span', {class: 'muted'}, node.token === '{' ? `{ ${count} field${plural} }` : `[ ${count} item${plural} ]`)),
+          h('span', {class: 'muted'}, node.token === '{' ? `{ ${plural(count, 'field')} }` : `[ ${plural(count, 'item')} ]`)),
       list);
 }
 

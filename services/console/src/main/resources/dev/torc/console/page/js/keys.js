@@ -1,7 +1,7 @@
 // Keys by prefix as a tree, search, and one key's value.
 
 import {get, post, sessionFor} from './api.js';
-import {attempt, bytes, confirm, duration, h, isBinary, keyLink, number, percent, show, text, toast} from './dom.js';
+import {attempt, bytes, confirm, duration, h, isBinary, keyLink, number, percent, plural, show, text, toast} from './dom.js';
 import {canCreate, newKey} from './create.js';
 import {value} from './value.js';
 
@@ -45,7 +45,7 @@ export function keys(page, session, rest) {
     show(tree, found.groups.length === 0
         ? h('p', {class: 'muted'}, 'There are no keys yet.')
         : [h('p', {class: 'muted'},
-            `${number(found.keys)} keys`,
+            plural(found.keys, 'key'),
             found.estimated && `. Figures with ≈ are estimated from ${number(found.samples)} of them.`),
         h('div', {class: 'row head'}, ['Name', 'Keys', 'Memory', 'Expire'].map(name => h('span', {}, name))),
         found.groups.map(group => branch(group, all, 0))]);
@@ -96,7 +96,8 @@ export function keys(page, session, rest) {
     show(list,
         h('header', {}, h('p', {class: 'muted'}, rows.length === 0
             ? `No key ${isExact ? 'has this name' : 'matches'}${found.next ? ' so far' : ''}.`
-            : `${number(rows.length)}${found.next ? ' or more' : ''} keys match ${wanted}`),
+            : found.next ? `At least ${plural(rows.length, 'key matches', 'keys match')} ${wanted}`
+              : `${plural(rows.length, 'key matches', 'keys match')} ${wanted}`),
         session.may('INVALIDATE') && wanted !== '*' && rows.length > 0 && !isExact
             && h('button', {class: 'danger small', onclick: () => invalidate({match: wanted}, `All keys that match ${wanted}`)},
                 'Delete them all …'),
@@ -113,13 +114,13 @@ export function keys(page, session, rest) {
       return;
     }
     const body = [
-      h('p', {}, what, ' will be gone: ', h('strong', {}, `${preview.exact ? '' : 'about '}${number(preview.keys)} keys`), '.'),
+      h('p', {}, what, ' will be gone: ', h('strong', {}, `${preview.exact ? '' : 'about '}${plural(preview.keys, 'key')}`), '.'),
       h('ul', {class: 'examples'}, preview.examples.map(key => h('li', {}, text(key)))),
       preview.keys > preview.examples.length && h('p', {class: 'muted'}, 'and others'),
     ];
     if (preview.keys === 0 && preview.exact) {
       await confirm('Nothing to delete', h('p', {}, `${what}: there are none.`));
-    } else if (await confirm('Delete these keys?', body, `Delete ${preview.exact ? '' : 'about '}${number(preview.keys)} keys`, true)) {
+    } else if (await confirm('Delete these keys?', body, `Delete ${preview.exact ? '' : 'about '}${plural(preview.keys, 'key')}`, true)) {
       if (await attempt(() => post('v1/invalidate', request))) {
         toast(`${what}: deleted`);
         setTimeout(sample, 500);

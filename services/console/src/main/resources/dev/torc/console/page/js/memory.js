@@ -2,7 +2,7 @@
 
 import {get, repeat} from './api.js';
 import {UNITS} from './axis.js';
-import {bytes, h, number, redraw, show} from './dom.js';
+import {bytes, h, plural, redraw, show} from './dom.js';
 import {plot} from './plot.js';
 
 /** A smaller change of the hit ratio is within the estimate's error. */
@@ -57,7 +57,7 @@ function less(curve) {
 
 function assumptions(curve, isSum) {
   return [
-    `Estimated from ${number(curve.sampledKeys)} keys and the reads of the last minutes.`,
+    `Estimated from ${plural(curve.sampledKeys, 'key')} and the reads of the last minutes.`,
     isSum && 'Memory is that of all primaries together.',
     !curve.limited && 'There is no maxmemory, so today\'s memory is what the data takes.',
     !curve.evicts && 'The policy is noeviction: the curve assumes allkeys-tinylfu, and does not see refused writes.',

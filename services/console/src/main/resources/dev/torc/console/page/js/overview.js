@@ -2,7 +2,7 @@
 
 import {get, repeat} from './api.js';
 import {ring} from './ring.js';
-import {bytes, duration, h, keyLink, micros, number, percent, redraw, show} from './dom.js';
+import {bytes, duration, h, keyLink, micros, number, percent, plural, redraw, show} from './dom.js';
 import {actionsOf, balance, canBalance, operations} from './actions.js';
 import {remedies} from './remedies.js';
 import {sourceFigures, sourceNotices} from './sources.js';
@@ -77,13 +77,13 @@ function news(state, session) {
     const down = shard.nodes.filter(node => node.health === 'failed');
     if (down.length) {
       notices.push(h('div', {class: 'notice bad'}, h('div', {},
-          h('strong', {}, `${shard.id}: ${down.map(node => node.address).join(', ')} does not answer. `),
+          h('strong', {}, `${shard.id}: ${down.map(node => node.address).join(', ')} ${down.length === 1 ? 'does' : 'do'} not answer. `),
           down[0].role === 'primary' ? 'A replica takes over within seconds, if there is one.' : 'The others go on.')));
     }
   }
   if (state.moves?.length) {
     const slots = state.moves.reduce((sum, move) => sum + move.count, 0);
-    notices.push(h('div', {class: 'notice'}, h('div', {}, h('strong', {}, `${number(slots)} slots are moving. `),
+    notices.push(h('div', {class: 'notice'}, h('div', {}, h('strong', {}, `${plural(slots, 'slot is', 'slots are')} moving. `),
         state.moves.slice(0, 4).map(move => `${move.from} → ${move.to}`).join(', '))));
   }
   for (const manager of state.missingManagers ?? []) {
@@ -122,18 +122,23 @@ function hotNotice(shard, state, session) {
 function ringCard(state, session) {
   const nodes = state.shards.reduce((sum, shard) => sum + shard.nodes.length, 0) + (state.spares?.length ?? 0);
   const parts = state.shards.map((shard, i) => ({
-    slots: shard.slots, color: shardColor(i, shard), title: `${shard.id}: ${number(shard.slotCount)} slots`,
+    slots: shard.slots, color: shardColor(i, shard), title: `${shard.id}: ${plural(shard.slotCount, 'slot')}`,
     class: shard.hotter ? 'hot' : ''}));
   const moving = (state.moves ?? []).map(move => ({
     slots: move.slots, color: shardColor(state.shards.findIndex(shard => shard.id === move.to)),
-    radius: 67, width: 6, class: 'moving', title: `${number(move.count)} slots go to ${move.to}`}));
+    radius: 67, width: 6, class: 'moving', title: `${plural(move.count, 'slot goes', 'slots go')} to ${move.to}`}));
   return [
-    ring([...parts, ...moving], state.cluster
-        ? [`${state.shards.length} shard${state.shards.length === 1 ? '' : 's'}`, `${nodes} nodes`]
-        : ['1 server', `${nodes} node${nodes === 1 ? '' : 's'}`]),
-    state.spares?.length > 0 && h('p', {class: 'muted'}, 'Spare: ', state.spares.map(node => node.address).join(', ')),
+    ring([...parts, ...moving], [state.cluster ? plural(state.shards.length, 'shard') : '1 server', plural(nodes, 'node')]),
+    outsideShards(state.spares ?? []),
     operations(state, session),
   ];
+}
+
+/** A line for each state of the nodes in no shard. Only the managers know whether such a node is a spare. */
+function outsideShards(nodes) {
+  const labelOf = ({state = 'in no shard'}) => state[0].toUpperCase() + state.slice(1);
+  return [...new Set(nodes.map(labelOf))].map(label => h('p', {class: 'muted'},
+      `${label}: `, nodes.filter(node => labelOf(node) === label).map(node => node.address).join(', ')));
 }
 
 function shardList(state, session) {
@@ -153,7 +158,7 @@ function shardRow(shard, i, state, session) {
   return h('tr', {class: shard.hotter ? 'hot' : '', 'data-shard': shard.id},
       h('th', {scope: 'row'}, swatch, shard.id,
           shard.hotter && h('span', {class: 'flame'}, 'hot'),
-          h('small', {}, state.cluster ? `${number(shard.slotCount)} slots` : '')),
+          h('small', {}, state.cluster ? plural(shard.slotCount, 'slot') : '')),
       h('td', {'data-name': 'Operations'}, load && h('div', {class: 'meter'},
           h('span', {style: {width: `${100 * load.operationsPerSecond / most}%`, background: shardColor(i, shard)}})),
       load ? `${number(load.operationsPerSecond)}/s` : '–'),

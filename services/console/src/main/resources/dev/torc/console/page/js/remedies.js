@@ -2,7 +2,7 @@
 
 import {balance, canBalance} from './actions.js';
 import {command, get, sessionFor} from './api.js';
-import {attempt, confirm, h, isBinary, percent, text, toast} from './dom.js';
+import {attempt, confirm, h, isBinary, percent, plural, text, toast} from './dom.js';
 
 const PROXY_BYTES_MAX = 16 << 10;
 const COPY_BYTES_MAX = 64 << 10;
@@ -53,7 +53,7 @@ function nearCache() {
 function replicas({shard}) {
   const count = shard?.nodes.filter(node => node.role === 'replica').length;
   return count > 0 && remedy('Read from replicas', 'a setting of the client',
-      [`Up to ${count + 1} nodes share the reads: `, code('readFromReplicas'), ' in Torc’s Java client, ',
+      [`Up to ${plural(count + 1, 'node')} share the reads: `, code('readFromReplicas'), ' in Torc’s Java client, ',
         code('READONLY'), ' in the protocol.'],
       'a client may not see its own last write.');
 }
@@ -64,7 +64,7 @@ function copies({key, state, session, length, hasCopies}) {
         h('option', {value: hours * 3600, selected: hours === 24}, `for ${name}`)));
   const spread = seconds => attempt(async () => {
     const count = await command('TORC', 'SPREAD', key, 'FOR', seconds);
-    toast(count ? `${text(key)} has ${count} copies now, ${time.selectedOptions[0].text}` : 'The copies end within 2 seconds');
+    toast(count ? `${text(key)} has ${plural(count, 'copy', 'copies')} now, ${time.selectedOptions[0].text}` : 'The copies end within 2 seconds');
   });
   const may = session.may('TORC');
   return state.cluster && !(length > COPY_BYTES_MAX) && remedy('Make copies on all shards', 'a change of code',

@@ -9,7 +9,7 @@ function arc(first, last, radius) {
     const angle = 2 * Math.PI * slot / SLOTS - Math.PI / 2;
     return `${(100 + radius * Math.cos(angle)).toFixed(2)} ${(100 + radius * Math.sin(angle)).toFixed(2)}`;
   };
-  const end = Math.min(last + 1, first + SLOTS - 0.01);
+  const end = Math.min(last + 1, first + SLOTS - 2); // an arc that ends where it begins is not drawn
   return `M ${at(first)} A ${radius} ${radius} 0 ${end - first > SLOTS / 2 ? 1 : 0} 1 ${at(end)}`;
 }
 

@@ -1,7 +1,7 @@
 // SQL over the keys.
 
 import {post} from './api.js';
-import {duration, h, keyLink, number, show} from './dom.js';
+import {duration, h, keyLink, plural, show} from './dom.js';
 
 const CELL_LENGTH_MAX = 500;
 
@@ -59,7 +59,7 @@ function workspace() {
     try {
       const result = await post('v1/sql', {query: before + editor.value, replicas: replicas.checked}, withDigits);
       const count = result.rows.length;
-      status.textContent = `${number(count)} row${count === 1 ? '' : 's'} in ${duration((performance.now() - start) / 1000)}`;
+      status.textContent = `${plural(count, 'row')} in ${duration((performance.now() - start) / 1000)}`;
       show(output,
           result.truncated && h('p', {class: 'notice warm'}, 'The result has more rows than are shown.'),
           before ? h('pre', {}, result.rows[0][0]) : table(result));

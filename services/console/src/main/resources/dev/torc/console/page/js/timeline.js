@@ -1,8 +1,8 @@
 // The last hour: six charts, and what has happened in words.
 
 import {get} from './api.js';
-import {UNITS, clock} from './axis.js';
-import {bytes, duration, h, number, percent, redraw, show} from './dom.js';
+import {UNITS} from './axis.js';
+import {bytes, clock, duration, h, percent, plural, redraw, show} from './dom.js';
 import {plot} from './plot.js';
 
 const RANGES = [[5, '5 min'], [15, '15 min'], [60, '1 hour']];
@@ -24,7 +24,7 @@ const KINDS = {
 
 /** The charts. The first line of each is its figure; `detail` gets the newest point. */
 const CHARTS = [
-  {name: 'Operations', unit: UNITS.rate, detail: now => `${number(now.clients)} connections`,
+  {name: 'Operations', unit: UNITS.rate, detail: now => plural(now.clients, 'connection'),
     lines: [{field: 'operationsPerSecond', name: 'Operations'}], isByShard: true},
   {name: 'Hit ratio', unit: UNITS.share, detail: () => 'reads that find their key', empty: 'No reads',
     lines: [{field: 'hitRatio', name: 'Hit ratio'}]},

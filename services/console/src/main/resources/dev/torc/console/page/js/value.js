@@ -1,7 +1,7 @@
 // One key: its value of any type, time to live and tags, and how to change them.
 
 import {get, keyPath, remove, sessionFor} from './api.js';
-import {attempt, bytes, confirm, duration, h, isBinary, number, show, text, toast} from './dom.js';
+import {attempt, bytes, confirm, duration, h, isBinary, plural, show, text, toast} from './dom.js';
 import {editor, formattedJson, isJson} from './editor.js';
 import {addNew, counted, removeElement, setElement, setField, setScore, setString, setTtl} from './edits.js';
 import {jsonTree} from './json.js';
@@ -32,10 +32,10 @@ export async function value(parent, key) {
 
   const about = [
     h('span', {class: 'badge'}, data.type),
-    data.length !== undefined && data.type !== 'string' && `${number(data.length)} elements`,
+    data.length !== undefined && data.type !== 'string' && plural(data.length, 'element'),
     data.bytes !== undefined && `${bytes(data.bytes)} of memory`,
     !may('PEXPIRE') && (data.ttl === undefined ? 'never expires' : `expires in ${duration(data.ttl)}`),
-    data.tags > 0 && `${data.tags} tag${data.tags === 1 ? '' : 's'}`,
+    data.tags > 0 && plural(data.tags, 'tag'),
   ].filter(Boolean);
   const seconds = data.ttl === undefined ? '' : String(Math.ceil(data.ttl));
   const ttl = h('input', {
@@ -91,7 +91,7 @@ function moreButton(parent, data, key, isWritable, change) {
 const VIEWS = {
   string(data, key, isWritable, change) {
     if (isBinary(data.value)) {
-      return [h('p', {class: 'muted'}, `${number(data.length)} bytes that are no text. `,
+      return [h('p', {class: 'muted'}, `${plural(data.length, 'byte that is', 'bytes that are')} no text. `,
           h('a', {href: `${keyPath(key)}?raw`}, 'Download them')), h('pre', {class: 'hex'}, hex(data.value))];
     }
     const pretty = formattedJson(data.value);
