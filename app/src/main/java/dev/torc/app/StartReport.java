@@ -1,5 +1,6 @@
 package dev.torc.app;
 
+import dev.torc.persistence.RedisFiles;
 import dev.torc.server.MachineMemory;
 import dev.torc.settings.MemoryNeed;
 import dev.torc.settings.MemorySettings;
@@ -8,11 +9,13 @@ import dev.torc.settings.SaveSetting;
 import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
 import dev.torc.terminal.Quantity;
+import dev.torc.text.Plural;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /** Logs at the start what happens when memory is full, and where data is stored. */
@@ -89,35 +92,32 @@ record StartReport(Settings settings, Logger log) {
     /** Returns a warning if there are append-only files that this start does not load, or nothing. */
     String unreadJournal() throws IOException {
         PersistenceSettings persistence = settings.persistence;
-        if (persistence.appendOnly.isOn()) {
-            return "";
-        }
         Path directory = FileNames.path(persistence.directory.value());
         Path journal = directory.resolve(FileNames.path(persistence.journalDirectory.value()));
-        if (has(journal, "base-*.rdb")) {
-            return "The journal in " + journal
-                    + " is not loaded, since appendonly is no. If the data that you expect is"
-                    + " missing, start with appendonly yes";
+        if (has(journal, name -> name.matches("base-.*\\.rdb"))) {
+            return persistence.appendOnly.isOn()
+                    ? ""
+                    : "The journal in " + journal
+                            + " is not loaded, since appendonly is no. If the data that you expect is"
+                            + " missing, start with appendonly yes";
         }
-        boolean isOfRedis = has(journal, "*.aof.manifest") || has(directory, "appendonly.aof");
-        return isOfRedis
-                ? "Redis's append-only file in " + (has(directory, "appendonly.aof") ? directory : journal)
-                        + " is not loaded, and may be newer than its dump. Let Redis SAVE before you start Torc with"
-                        + " the dump, or copy the data with 'torc sync'"
+        boolean isBesideDump = has(directory, name -> name.endsWith(".aof"));
+        return isBesideDump || has(journal, RedisFiles::isAppendOnly)
+                ? "Redis's append-only file in " + (isBesideDump ? directory : journal) + " is not loaded. It "
+                        + RedisFiles.ADVICE
                 : "";
     }
 
-    private static boolean has(Path directory, String pattern) throws IOException {
+    private static boolean has(Path directory, Predicate<String> name) throws IOException {
         if (!Files.isReadable(directory) || !Files.isDirectory(directory)) {
             return false;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, pattern)) {
-            return files.iterator().hasNext();
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> String.valueOf(file.getFileName())).anyMatch(name);
         }
     }
 
     private static String text(SaveSetting.Point point) {
-        return "after " + point.seconds() + " s with " + point.changes()
-                + (point.changes() == 1 ? " change" : " changes");
+        return "after " + point.seconds() + " s with " + Plural.of(point.changes(), "change");
     }
 }

@@ -69,7 +69,9 @@ final class TorcCommand extends CommandGroup {
         // The trial runs a server as this module does, so the follower's module cannot name it.
         Objects.requireNonNull(line.getSubcommands().get("follow")).addSubcommand(new FollowTryCommand());
         addHelp(line);
-        return WrongArguments.explainedBy(line).setExpandAtFiles(false);
+        return WrongArguments.explainedBy(line)
+                .setExecutionExceptionHandler(new InternalFailure())
+                .setExpandAtFiles(false);
     }
 
     private static void addHelp(CommandLine command) {

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -171,7 +172,7 @@ class CheckCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(CUTS);
         assertThat(run.out())
-                .contains("from position 0, TORN: ", "2 changes in 1 groups")
+                .contains("from position 0, TORN: ", "2 changes in 1 group of")
                 .containsPattern(
                         "cuts off the torn end of " + journal.getFileName() + ": \\d+ bytes from offset \\d+ on");
         assertThat(keysAfterStart(true)).isEqualTo(":4");
@@ -242,6 +243,63 @@ class CheckCommandTest {
         assertThat(keysAfterStart(true)).isEqualTo(":5");
     }
 
+    /** The files of Redis 7 with {@code appendonly yes} and {@code save ""}. */
+    private Path filesOfRedis() throws IOException {
+        Path journal = Files.createDirectories(directory.resolve("appendonlydir"));
+        Files.writeString(journal.resolve("appendonly.aof.1.base.rdb"), "REDIS0010");
+        Files.writeString(journal.resolve("appendonly.aof.1.incr.aof"), "*1\r\n$5\r\nMULTI\r\n");
+        return Files.writeString(journal.resolve("appendonly.aof.manifest"), "file appendonly.aof.1.incr.aof\n");
+    }
+
+    @Test
+    void appendOnlyFilesOfRedisMayBeTheOnlyCopy() throws IOException {
+        Path manifest = filesOfRedis();
+
+        CommandRunner run = check();
+
+        assertThat(run.exitCode()).isEqualTo(REFUSES);
+        assertThat(run.out().lines().filter(line -> line.startsWith("  appendonly.aof.")))
+                .hasSize(3)
+                .allMatch(line -> line.endsWith("Redis's append-only file, which Torc cannot load"));
+        assertThat(run.out())
+                .contains("may be the only copy", "SAVE", "torc sync")
+                .doesNotContain("not needed");
+
+        Files.delete(manifest);
+        assertThat(check().out()).contains("yes, a start is empty", "may be the only copy");
+        assertThat(keysAfterStart(true)).isEqualTo(":0");
+        assertThat(check().out()).contains("yes, a start loads base-", "may be the only copy");
+    }
+
+    @Test
+    void theAppendOnlyFileOfRedis6IsRefusedAsAStartDoes() throws IOException {
+        Files.writeString(directory.resolve("appendonly.aof"), "*1\r\n$5\r\nMULTI\r\n");
+
+        CommandRunner run = check();
+
+        assertThat(run.exitCode()).isEqualTo(REFUSES);
+        assertThat(run.out())
+                .containsPattern("  appendonly.aof +15 bytes  Redis's append-only file")
+                .contains("yes, a start refuses the folder", "may be the only copy");
+        assertThatThrownBy(() -> start(true)).hasMessageContaining("appendonly.aof");
+    }
+
+    @Test
+    void filesThatNoStartLoadsAreNamedForWhatTheyAre() throws IOException {
+        twoKeysAndTwoGroups();
+        Files.move(directory.resolve("dump.rdb"), directory.resolve("dump-6379.rdb"));
+        for (String name : List.of("base.tmp", "journal-0000000000000000000-000.log.damaged", "copy.tar")) {
+            Files.createFile(directory.resolve("appendonlydir").resolve(name));
+        }
+
+        assertThat(check().out())
+                .containsPattern("dump-6379.rdb .* not loaded, since dbfilename is dump.rdb")
+                .containsPattern("base.tmp .* an unfinished base")
+                .containsPattern("log.damaged .* set aside after damage")
+                .containsPattern("copy.tar .* unknown to Torc")
+                .doesNotContain("not needed", "only copy");
+    }
+
     @Test
     void aDirectoryInUseIsRefusedInOneLine() throws IOException {
         try (TorcServer server = start(true)) {
@@ -273,7 +331,7 @@ class CheckCommandTest {
             ask(server, "select 9", "set a 1", "save");
         }
 
-        assertThat(check("--dbfilename", "other.rdb").out()).contains("no, a start loads other.rdb (1 keys)");
+        assertThat(check("--dbfilename", "other.rdb").out()).contains("no, a start loads other.rdb (1 key)");
         CommandRunner few = check("--dbfilename", "other.rdb", "--databases", "4");
         assertThat(few.exitCode()).isEqualTo(REFUSES);
         assertThat(few.out()).contains("see the setting databases");

@@ -36,6 +36,20 @@ class StartReportTest {
         assertThat(warning("yes")).isEmpty();
     }
 
+    @Test
+    void filesOfRedisAreNamedUnderAnyNameUntilThereIsABase() throws IOException {
+        Path renamed = Files.createFile(directory.resolve("cache.aof"));
+        assertThat(warning("no")).contains("Redis's append-only file in " + directory, "only copy");
+        assertThat(warning("yes")).contains("Redis's append-only file in " + directory);
+        Files.delete(renamed);
+
+        Path journal = Files.createDirectories(directory.resolve("appendonlydir"));
+        Files.createFile(journal.resolve("cache.1.incr.aof"));
+        assertThat(warning("yes")).contains("Redis's append-only file in " + journal);
+        Files.createFile(journal.resolve("base-0000000000000000000.rdb"));
+        assertThat(warning("yes")).isEmpty();
+    }
+
     private StartReport report(String lines) {
         Settings settings = new Settings(directory.toString());
         settings.load(lines, _ -> "", _ -> true);

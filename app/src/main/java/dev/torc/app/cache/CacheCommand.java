@@ -6,6 +6,7 @@ import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -115,7 +116,7 @@ public final class CacheCommand extends CommandGroup {
                     policies.set(cache, after);
                 }
                 return Map.of(cache, after);
-            } catch (IllegalArgumentException e) {
+            } catch (UsageException e) {
                 throw terminal.wrongOption(cache + ": " + e.getMessage());
             }
         }
@@ -133,7 +134,7 @@ public final class CacheCommand extends CommandGroup {
             for (Map.Entry<String, String> one : policies.all().entrySet()) {
                 try {
                     shown.put(one.getKey(), Policy.parse(one.getValue()));
-                } catch (IllegalArgumentException e) {
+                } catch (UsageException e) {
                     terminal.fail(one.getKey() + ": " + e.getMessage());
                 }
             }

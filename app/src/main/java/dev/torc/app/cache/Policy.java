@@ -1,6 +1,7 @@
 package dev.torc.app.cache;
 
 import dev.torc.terminal.Json;
+import dev.torc.terminal.UsageException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,19 +27,19 @@ record Policy(
     private static final Map<String, Long> MILLIS =
             Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
-    /** @throws IllegalArgumentException if a field is invalid */
+    /** @throws UsageException if a field is invalid */
     Policy {
         long expireMs = expire == null ? Long.MAX_VALUE : millis(expire);
         if (refresh != null && millis(refresh) >= expireMs) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "a value is loaded again after " + refresh + " and gone after " + expire + " (expected: less)");
         }
         if (near != null && near < 0) {
-            throw new IllegalArgumentException(near + " values in each process (expected: 0 or more)");
+            throw new UsageException(near + " values in each process (expected: 0 or more)");
         }
     }
 
-    /** @throws IllegalArgumentException if the text is not a policy */
+    /** @throws UsageException if the text is not a policy */
     static Policy parse(String text) {
         Map<String, String> fields = new TreeMap<>();
         for (String field : text.toLowerCase(Locale.ROOT).strip().split("\\s+", -1)) {
@@ -51,7 +52,7 @@ record Policy(
         Policy policy = new Policy(
                 fields.remove("expire"), fields.remove("refresh"), near == null ? null : Integer.valueOf(near));
         if (!fields.isEmpty()) {
-            throw new IllegalArgumentException("'" + text + "' (expected: expire=10m refresh=8m near=10000)");
+            throw new UsageException("'" + text + "' (expected: expire=10m refresh=8m near=10000)");
         }
         return policy;
     }
@@ -59,17 +60,17 @@ record Policy(
     /**
      * Returns a time such as {@code 10m} in milliseconds.
      *
-     * @throws IllegalArgumentException if the text is not a time
+     * @throws UsageException if the text is not a time
      */
     static long millis(String time) {
         Matcher parts = TIME.matcher(time);
         if (!parts.matches() || Long.parseLong(parts.group(1)) == 0) {
-            throw new IllegalArgumentException("'" + time + "' is no time (expected: 500ms, 30s, 10m, 8h or 7d)");
+            throw new UsageException("'" + time + "' is no time (expected: 500ms, 30s, 10m, 8h or 7d)");
         }
         try {
             return Math.multiplyExact(Long.parseLong(parts.group(1)), MILLIS.getOrDefault(parts.group(2), 1L));
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("'" + time + "' is too long (expected: below 2^63 ms)", e);
+            throw new UsageException("'" + time + "' is too long (expected: below 2^63 ms)", e);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.torc.backup.Sources;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.objects.FolderStore;
+import dev.torc.text.Plural;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,8 +36,7 @@ final class BackupCommand extends ClusterCommand.Looking {
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
         Backup backup = new Backup(access.nodes(), new FolderStore(directory), dumps);
         Backup.Result result = backup.take(access.cluster(), () -> sources(observer.look()), terminal.progress());
-        terminal.println(
-                ClusterText.count(result.shards(), "shard") + ", " + result.bytes() + " bytes, in " + directory);
+        terminal.println(Plural.grouped(result.shards(), "shard") + ", " + result.bytes() + " bytes, in " + directory);
         result.omissions().forEach(terminal::println);
         return ExitCode.OK;
     }

@@ -3,6 +3,7 @@ package dev.torc.app.cluster;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.store.SlotSet;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
@@ -80,13 +81,9 @@ final class ClusterText {
     static String duration(long nanos) {
         long seconds = Math.round(nanos / 1e9);
         return seconds < 120
-                ? count(seconds, "second")
+                ? Plural.grouped(seconds, "second")
                 : seconds < 7_200
-                        ? count(Math.round(seconds / 60.0), "minute")
-                        : count(Math.round(seconds / 3600.0), "hour");
-    }
-
-    static String count(long number, String what) {
-        return String.format(Locale.ROOT, "%,d %s%s", number, what, number == 1 ? "" : "s");
+                        ? Plural.grouped(Math.round(seconds / 60.0), "minute")
+                        : Plural.grouped(Math.round(seconds / 3600.0), "hour");
     }
 }

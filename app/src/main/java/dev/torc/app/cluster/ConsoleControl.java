@@ -7,8 +7,8 @@ import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
-import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
 import dev.torc.topology.Request.Kind;
@@ -123,7 +123,7 @@ public final class ConsoleControl implements ClusterControl {
             if (shard.primary().equals(node.id())) {
                 lines.add(node.address() + " is primary: a replica takes over first. No write is lost.");
             }
-            boolean hasSpare = report.spares().stream().anyMatch(spare -> report.state(spare) == NodeState.SPARE);
+            boolean hasSpare = !report.idleSpares().isEmpty();
             lines.add(
                     hasSpare
                             ? "A spare takes its place in " + shard.id() + "."
@@ -175,7 +175,7 @@ public final class ConsoleControl implements ClusterControl {
         Topology next = observer.change(now -> wanted(action, now));
         balance = null;
         int slots = new SlotsToMove(next).count();
-        return slots == 0 ? "No slot moves." : ClusterText.count(slots, "slot") + " move now.";
+        return slots == 0 ? "No slot moves." : Plural.grouped(slots, "slot") + " move now.";
     }
 
     private Growth wanted(Action action, ClusterReport report) throws IOException {

@@ -8,6 +8,7 @@ import dev.torc.nodes.LoadMeter.Source;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
+import dev.torc.text.Plural;
 import dev.torc.topology.Topology;
 import dev.torc.topology.load.LoadPlacement;
 import dev.torc.topology.load.LoadPlacement.Reason;
@@ -87,7 +88,7 @@ final class LoadBalance {
         for (int i = 0; i < sources.size(); i++) {
             table.row(id(i), rounded(result.before()[i]), rounded(result.after()[i]));
         }
-        lines.add("Measured for " + ClusterText.count(seconds, "second") + ":");
+        lines.add("Measured for " + Plural.grouped(seconds, "second") + ":");
         lines.addAll(table.lines());
         if (isQuiet()) {
             lines.add("That is too little to say which shard has too much to do.");
@@ -121,7 +122,7 @@ final class LoadBalance {
                 key == null
                         ? "  Many keys of the slot are used. If they share a hash tag, such as {shop}, give them several."
                         : "  Its busiest key is '" + key.name() + "', with about "
-                                + ClusterText.count(key.perSecond(), "use") + " a second.");
+                                + Plural.grouped(key.perSecond(), "use") + " a second.");
         lines.add("  What helps: a near cache in the clients (CLIENT TRACKING), or reads from replicas (READONLY).");
         return lines;
     }

@@ -1,6 +1,7 @@
 package dev.torc.app.cluster;
 
 import dev.torc.terminal.ProgressLine;
+import dev.torc.text.Plural;
 import dev.torc.topology.Move;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,8 @@ final class MoveProgress {
         done = Math.clamp(Math.max(done, slots / all), 0, 1);
         String rest = done < 0.01 ? "" : ", about " + duration((long) (elapsedNanos * (1 - done) / done)) + " left";
         return ProgressLine.bar(done)
-                + String.format(Locale.ROOT, "  %,d of %,d slots moved%s", Math.max(0, all - left), all, rest);
+                + String.format(
+                        Locale.ROOT, "  %,d of %s moved%s", Math.max(0, all - left), Plural.grouped(all, "slot"), rest);
     }
 
     private static String duration(long nanos) {

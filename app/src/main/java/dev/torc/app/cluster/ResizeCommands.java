@@ -4,6 +4,7 @@ import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
@@ -98,8 +99,7 @@ final class ResizeCommands {
                 out.println("Done: "
                         + after.topology().shards().stream()
                                 .map(shard -> shard.id() + " has "
-                                        + ClusterText.count(
-                                                ClusterText.slotCount(after.topology(), shard.id()), "slot"))
+                                        + Plural.grouped(ClusterText.slotCount(after.topology(), shard.id()), "slot"))
                                 .collect(Collectors.joining(", "))
                         + ".");
             }

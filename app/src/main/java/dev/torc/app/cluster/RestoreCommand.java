@@ -6,6 +6,7 @@ import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.Cluster;
 import dev.torc.objects.FolderStore;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class RestoreCommand extends ClusterCommand.Looking {
                 .map(shard -> report.members(shard).getFirst())
                 .toList();
         Restore.Result result = restore.into(Cluster.of(access.nodes(), primaries), options);
-        terminal.println(ClusterText.count(result.keys(), "key") + " written, of " + restore.title()
+        terminal.println(Plural.grouped(result.keys(), "key") + " written, of " + restore.title()
                 + (result.expired() == 0 ? "" : "; " + result.expired() + " had expired"));
         result.remarks().forEach(terminal::println);
         return result.isWhole() ? ExitCode.OK : ExitCode.SOFTWARE;

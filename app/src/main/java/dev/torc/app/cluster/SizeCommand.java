@@ -5,6 +5,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.LoadMeter;
 import dev.torc.nodes.LoadMeter.Reading;
 import dev.torc.terminal.Quantity;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Place;
@@ -140,7 +141,7 @@ final class SizeCommand extends ClusterCommand.Looking {
                 .max()
                 .orElse(0);
         if (size.replicas() < acks) {
-            throw new IOException(ClusterText.count(size.replicas(), "replica") + " (expected: at least " + acks
+            throw new IOException(Plural.grouped(size.replicas(), "replica") + " (expected: at least " + acks
                     + ", as writes wait for so many). Lower min-replicas-to-ack first. Nothing was changed");
         }
     }
@@ -166,7 +167,7 @@ final class SizeCommand extends ClusterCommand.Looking {
                 .toList();
         ShardLoad full = Room.lacking(loads, leaving).orElse(null);
         if (full != null) {
-            throw new IOException("the data does not fit into " + ClusterText.count(size.shards(), "shard") + ": "
+            throw new IOException("the data does not fit into " + Plural.grouped(size.shards(), "shard") + ": "
                     + full.shard() + " would hold " + Quantity.written(full.usedBytes()) + " (expected: up to "
                     + Math.round(100 * Room.USABLE) + " % of its maxmemory, " + Quantity.written(full.maxBytes())
                     + "). Nothing was changed. Give the nodes more memory first, or let them evict keys: --evict");

@@ -2,6 +2,7 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Size;
@@ -23,7 +24,7 @@ final class SizeText {
     }
 
     static String of(Size size) {
-        return ClusterText.count(size.shards(), "shard") + " with " + ClusterText.count(size.replicas(), "replica");
+        return Plural.grouped(size.shards(), "shard") + " with " + Plural.grouped(size.replicas(), "replica");
     }
 
     /** Returns one line with the work that is left. */
@@ -68,7 +69,7 @@ final class SizeText {
 
     private static void add(List<String> parts, long count, String what, String work) {
         if (count > 0) {
-            parts.add(ClusterText.count(count, what) + " " + work);
+            parts.add(Plural.grouped(count, what) + " " + work);
         }
     }
 }

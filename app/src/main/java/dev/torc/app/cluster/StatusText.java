@@ -4,6 +4,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.manager.ClusterReport.ShardState;
 import dev.torc.terminal.TextTable;
+import dev.torc.text.Plural;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
@@ -25,7 +26,7 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
         List<String> lines = new ArrayList<>();
         if (!report.topology().isFormed()) {
             lines.add("Cluster " + cluster + " is not formed yet: "
-                    + ClusterText.count(report.topology().nodes().size(), "node") + " so far."
+                    + Plural.grouped(report.topology().nodes().size(), "node") + " so far."
                     + " Start more: torc server --cluster-managers ... --cluster-name " + cluster);
             for (Node node : report.topology().nodes()) {
                 if (report.state(node) == NodeState.DOWN) {
@@ -38,11 +39,9 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                 .filter(shard -> !report.state(shard).hasPrimary())
                 .count();
         lines.add("Cluster " + cluster + ": "
-                + ClusterText.count(report.topology().shards().size(), "shard") + ", "
-                + ClusterText.count(report.topology().nodes().size(), "node") + ". "
-                + (waiting == 0
-                        ? "All slots are served."
-                        : ClusterText.count(waiting, "shard") + " without a primary."));
+                + Plural.grouped(report.topology().shards().size(), "shard") + ", "
+                + Plural.grouped(report.topology().nodes().size(), "node") + ". "
+                + (waiting == 0 ? "All slots are served." : Plural.grouped(waiting, "shard") + " without a primary."));
         TextTable table = TextTable.ofWords()
                 .row("shard", "state", "slots", "primary", "replicas in sync", "epoch", "ops/s", "memory");
         for (Shard shard : report.topology().shards()) {
@@ -70,8 +69,8 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
         int toMove = new SlotsToMove(report.topology()).count();
         if (toMove > 0) {
             lines.add("");
-            lines.add(ClusterText.count(toMove, "slot")
-                    + " still to be moved. torc cluster rebalance shows how far it is.");
+            lines.add(
+                    Plural.grouped(toMove, "slot") + " still to be moved. torc cluster rebalance shows how far it is.");
         }
         Size size = report.size();
         if (size != null && size.isWanted()) {
@@ -147,7 +146,7 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                         + "          goes on with the newest data that is there. "
                         + (lost == 0
                                 ? "The last second of changes may be lost."
-                                : "At least " + ClusterText.count(lost, "byte") + " of changes are lost."));
+                                : "At least " + Plural.grouped(lost, "byte") + " of changes are lost."));
                 lines.add(
                         "  torc cluster continue " + shard.id() + " --empty  goes on without data. All of it is lost.");
             }

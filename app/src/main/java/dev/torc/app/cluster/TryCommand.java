@@ -6,6 +6,7 @@ import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.terminal.Screen;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ final class TryCommand extends TerminalCommand {
         TryPlan plan = TryPlan.of(shards, replicas, spares, port, used.toAbsolutePath());
 
         Logging.toFile(used.resolve("torc.log"));
-        terminal.println("Starting " + TryPlan.MANAGERS + " managers and " + ClusterText.count(plan.nodes(), "node")
+        terminal.println("Starting " + TryPlan.MANAGERS + " managers and " + Plural.grouped(plan.nodes(), "node")
                 + ". Data and logs: " + used);
         try (TryCluster cluster = TryCluster.start(plan, processes, news::add);
                 ClusterObserver observer = ManagerAccess.observe(plan)) {

@@ -2,6 +2,7 @@ package dev.torc.app.kubernetes;
 
 import dev.torc.console.http.JsonReader;
 import dev.torc.terminal.Json;
+import dev.torc.terminal.UsageException;
 import dev.torc.text.TextFile;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
@@ -35,8 +36,7 @@ final class ApiServer implements AutoCloseable {
     /** Refuses an address to which the token would travel in the clear. */
     static void requireHttps(String option, URI address) {
         if (!"https".equals(address.getScheme()) || address.getHost() == null) {
-            throw new IllegalArgumentException(
-                    option + " " + address + " (expected: an address that begins with https://)");
+            throw new UsageException(option + " " + address + " (expected: an address that begins with https://)");
         }
     }
 

@@ -10,6 +10,7 @@ import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,10 +95,15 @@ public final class ProxyCommand extends TerminalCommand {
             throw terminal.wrongOption("--config " + config + " and " + file + " (expected: one file)");
         }
         Path config = file == null ? this.config : file;
-        options = ProxyFile.read(config, arguments());
-        ProxySettings settings = options.settings();
-        backends = options.backends();
-        try (ProxyServer proxy = new ProxyServer(Version.current(), settings, options.source(settings))) {
+        options = UsageException.checking("", () -> ProxyFile.read(config, arguments()));
+        ProxySettings settings = UsageException.checking("", options::settings);
+        requirePort("--port", settings.port());
+        requirePort("--tls-port", settings.tlsPort());
+        requirePort("--memcached-port", settings.memcachedPort());
+        Function<Consumer<Placement>, TopologySource> source =
+                UsageException.checking("", () -> options.source(settings));
+        backends = UsageException.checking("", options::backends);
+        try (ProxyServer proxy = new ProxyServer(Version.current(), settings, source)) {
             Signals.on("HUP", () -> reload(proxy, config));
             LOG.info(
                     "The proxy accepts connections on port {}, pid {}",
@@ -111,6 +117,11 @@ public final class ProxyCommand extends TerminalCommand {
             proxy.drain(DRAIN_MS);
         }
         return ExitCode.OK;
+    }
+
+    /** Lets a negative port pass, which stands for any free one. */
+    private void requirePort(String option, int port) {
+        requireWithin(option, Math.max(0, port), 0, 65_535);
     }
 
     /** Reads the configuration file and each {@code @FILE} again. If one has an error, nothing changes. */

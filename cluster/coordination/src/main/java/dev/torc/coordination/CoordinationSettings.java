@@ -39,6 +39,7 @@ public record CoordinationSettings(
         if (timeoutMillis <= 0) {
             throw new IllegalArgumentException("timeout " + timeoutMillis + " ms (expected: more than 0)");
         }
+        ServerList.parse(servers.split("/", 2)[0]);
     }
 
     /** Returns settings without a password and TLS, for tests on one machine. */

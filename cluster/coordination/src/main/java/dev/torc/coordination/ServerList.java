@@ -20,11 +20,23 @@ final class ServerList {
 
     /** @throws IllegalArgumentException if the text is not a list of servers */
     ServerList(String addresses) {
-        servers = new ConnectStringParser(addresses).getServerAddresses();
-        if (servers.isEmpty()) {
-            throw new IllegalArgumentException("no ZooKeeper server is named (expected: host1:2181,host2:2181)");
-        }
+        servers = parse(addresses);
         next = ThreadLocalRandom.current().nextInt(servers.size()); // a random start spreads clients over the servers
+    }
+
+    /** @throws IllegalArgumentException if the text names no server, or is no list of addresses */
+    static List<InetSocketAddress> parse(String addresses) {
+        String expected = " (expected: host1:2181,host2:2181)";
+        List<InetSocketAddress> servers;
+        try {
+            servers = new ConnectStringParser(addresses).getServerAddresses();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("servers '" + addresses + "'" + expected, e);
+        }
+        if (servers.isEmpty()) {
+            throw new IllegalArgumentException("no ZooKeeper server is named" + expected);
+        }
+        return servers;
     }
 
     /** Returns whether any server accepts connections. Blocks for at most a second per server. */

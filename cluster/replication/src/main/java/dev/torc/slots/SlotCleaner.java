@@ -4,6 +4,7 @@ import dev.torc.persistence.LoopLog;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SlotSet;
 import dev.torc.store.WholeDatabases;
+import dev.torc.text.Plural;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
@@ -96,7 +97,7 @@ final class SlotCleaner implements AutoCloseable {
             }
             if (deleted > 0) {
                 steps.accept("source-cleaned");
-                logger.info("{} keys of slots that are another shard's are gone", deleted);
+                logger.info("Deleted {} of slots that are another shard's", Plural.of(deleted, "key"));
             }
             clean = clean.with(due).without(SlotSet.ALL.without(foreign));
         } catch (CancellationException _) {

@@ -195,7 +195,10 @@ public final class Misfits implements Replay.Applier {
                 .map(each -> shown(each.getKey()) + ": " + each.getValue())
                 .sorted()
                 .limit(SHOWN_MAX)
-                .collect(Collectors.joining("; ", "changes do not fit " + damaged.size() + " keys: ", ""));
+                .collect(Collectors.joining(
+                        "; ",
+                        "changes do not fit " + damaged.size() + (damaged.size() == 1 ? " key: " : " keys: "),
+                        ""));
     }
 
     private static String shown(Name name) {

@@ -87,7 +87,9 @@ public final class SnapshotLoader {
         long twice = result.loaded() - (keys() - keysBefore);
         if (twice != 0) {
             throw new RdbFormatException(
-                    twice + " keys stand in the file or the keyspace twice, in a file that ends", result.bytes());
+                    twice + (twice == 1 ? " key stands" : " keys stand")
+                            + " in the file or the keyspace twice, in a file that ends",
+                    result.bytes());
         }
         return result;
     }

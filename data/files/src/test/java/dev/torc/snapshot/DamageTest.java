@@ -120,7 +120,7 @@ class DamageTest {
         try (Data data = new Data(6)) {
             data.set(0, "key:1", "already here", Record.NEVER);
             assertThatThrownBy(() -> data.load(golden()))
-                    .hasMessageStartingWith("1 keys stand in the file or the keyspace twice");
+                    .hasMessageStartingWith("1 key stands in the file or the keyspace twice");
         }
     }
 }

@@ -15,14 +15,18 @@ import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
 import dev.torc.store.Keyspace;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +38,7 @@ public final class DirectoryCheck {
         void reached(String what, long bytes, long bytesTotal);
     }
 
-    private static final String NOT_NEEDED = "not needed";
+    private static final String OF_REDIS = "Redis's append-only file, which Torc cannot load";
     private static final int PARTITIONS = 64;
 
     /** What a start does after it has loaded a snapshot. */
@@ -72,21 +76,31 @@ public final class DirectoryCheck {
      */
     public DirectoryReport run() throws IOException {
         Start snapshot = snapshot();
-        Start withJournal = journal == null ? begun(snapshot) : journal(journal, snapshot);
-        List<Found> inJournal = journal == null ? List.of() : found(journal);
-        return new DirectoryReport(
-                found(snapshots).stream()
-                        .filter(file -> file.name().equals(snapshotName))
-                        .toList(),
-                inJournal,
-                withJournal,
-                snapshot);
+        Start withJournal =
+                journal == null ? begun(RedisFiles.refusal(null, snapshots), snapshot) : journal(journal, snapshot);
+        List<Found> inJournal = journal == null ? List.of() : found(journal, _ -> true, JournalDirectory::describe);
+        List<Found> besideIt =
+                found(snapshots, this::mayHaveData, _ -> "not loaded, since dbfilename is " + snapshotName);
+        return new DirectoryReport(besideIt, inJournal, withJournal, snapshot);
     }
 
-    private List<Found> found(Storage storage) throws IOException {
+    /** Tells snapshots and append-only files from the other files in a server's directory. */
+    private boolean mayHaveData(String name) {
+        return name.equals(snapshotName)
+                || name.endsWith(".rdb")
+                || name.startsWith(snapshotName + ".kept-")
+                || name.endsWith(".aof");
+    }
+
+    /** @param unloaded says what a file is that no start loads */
+    private List<Found> found(Storage storage, Predicate<String> isListed, UnaryOperator<String> unloaded)
+            throws IOException {
         List<Found> files = new ArrayList<>();
         for (String name : storage.list()) {
-            files.add(new Found(name, storage.size(name), contents.getOrDefault(name, NOT_NEEDED)));
+            if (isListed.test(name)) {
+                String otherwise = RedisFiles.isAppendOnly(name) ? OF_REDIS : unloaded.apply(name);
+                files.add(new Found(name, storage.size(name), contents.getOrDefault(name, otherwise)));
+            }
         }
         return files;
     }
@@ -121,18 +135,19 @@ public final class DirectoryCheck {
             }
             contents.put(
                     name,
-                    label + keys + " keys, " + expiring + " with an expiry, checksum "
+                    label + Plural.of(keys, "key") + ", " + expiring + " with an expiry, checksum "
                             + (result.hasChecksum() ? "good" : "not taken"));
             long unsupported = result.unsupported().count();
             if (unsupported > 0) {
-                String names = unsupported + " keys whose values Torc cannot store: " + result.unsupported();
+                String names = Plural.of(unsupported, "key whose value", "keys whose values") + " Torc cannot store: "
+                        + result.unsupported();
                 contents.merge(name, names, (known, more) -> known + ", " + more);
                 return new Start(
                         Outcome.REFUSES,
                         "refuses " + name + ": it has " + names
                                 + " (snapshot-skip-unsupported yes starts without them)");
             }
-            return next.after(keyspace, result, "loads " + name + " (" + keys + " keys)");
+            return next.after(keyspace, result, "loads " + name + " (" + Plural.of(keys, "key") + ")");
         } catch (RdbFormatException e) {
             contents.put(name, label + "DAMAGED or not for this version: " + e.getMessage());
             return new Start(Outcome.REFUSES, "refuses " + name + ": " + e.getMessage());
@@ -141,8 +156,11 @@ public final class DirectoryCheck {
         }
     }
 
-    /** Reports a journal that begins with the snapshot's data. */
-    private static Start begun(Start snapshot) {
+    /** Reports a journal that begins with the snapshot's data, unless a file of another program prevents that. */
+    private static Start begun(Optional<String> refusal, Start snapshot) {
+        if (refusal.isPresent()) {
+            return new Start(Outcome.REFUSES, "refuses the folder: " + refusal.get());
+        }
         return snapshot.outcome() == Outcome.LOADS
                 ? new Start(Outcome.LOADS, snapshot.text() + " and begins a journal")
                 : snapshot;
@@ -167,8 +185,7 @@ public final class DirectoryCheck {
                         Outcome.REFUSES,
                         "refuses " + files.getFirst().name() + ": there is no base-*.rdb to go on from");
             }
-            String foreign = directory.foreign(snapshots).orElse("");
-            return foreign.isEmpty() ? begun(snapshot) : new Start(Outcome.REFUSES, "refuses the folder: " + foreign);
+            return begun(directory.foreign(snapshots), snapshot);
         }
         long position = base.getAsLong();
         for (LogSegment file : files) {
@@ -204,15 +221,17 @@ public final class DirectoryCheck {
                         "refuses the journal: " + damage + " (journal-load-damaged yes starts without these keys)");
             }
             int excused = load.misfits().excused();
-            String loads = base + " and " + check.effects() + " changes in " + check.frames()
-                    + " groups of the journal, up to position " + Math.max(check.endPosition(), position)
-                    + (excused == 0
-                            ? ""
-                            : ", and skips changes of " + excused + " invalidated keys that the base lacks");
+            String loads =
+                    base + " and " + Plural.of(check.effects(), "change") + " in " + Plural.of(check.frames(), "group")
+                            + " of the journal, up to position " + Math.max(check.endPosition(), position)
+                            + (excused == 0
+                                    ? ""
+                                    : ", and skips changes of " + Plural.of(excused, "invalidated key")
+                                            + " that the base lacks");
             if (!check.isTorn()) {
                 return new Start(Outcome.LOADS, loads);
             }
-            String torn = check.tornBytes() + " bytes from offset " + check.tornOffset() + " on";
+            String torn = Plural.of(check.tornBytes(), "byte") + " from offset " + check.tornOffset() + " on";
             contents.merge(
                     check.tornFile(),
                     "TORN: " + torn + ", " + check.tornReason(),
@@ -224,8 +243,8 @@ public final class DirectoryCheck {
             contents.merge(e.file(), "DAMAGED at offset " + e.offset(), (known, more) -> known + ", " + more);
             return new Start(
                     Outcome.REFUSES,
-                    "refuses " + e.getMessage() + " (journal-load-damaged yes starts with the " + read[1]
-                            + " groups before it)");
+                    "refuses " + e.getMessage() + " (journal-load-damaged yes starts with the "
+                            + Plural.of(read[1], "group") + " before it)");
         }
     }
 }

@@ -1,11 +1,12 @@
 package dev.torc.persistence;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What {@link DirectoryCheck} found.
  *
- * @param snapshots the snapshot's file, if it exists
+ * @param snapshots the snapshot's file, and other dumps and append-only files beside it
  * @param journal all files of the journal's directory
  * @param withJournal what a start with {@code appendonly yes} does
  * @param withoutJournal what a start with {@code appendonly no} does
@@ -34,6 +35,13 @@ public record DirectoryReport(List<Found> snapshots, List<Found> journal, Start 
      * @param content what it is, or what is wrong with it
      */
     public record Found(String name, long bytes, String content) {}
+
+    /** Returns whether there are append-only files of Redis, which no start loads. */
+    public boolean hasFilesOfRedis() {
+        return Stream.concat(snapshots.stream(), journal.stream())
+                .map(Found::name)
+                .anyMatch(RedisFiles::isAppendOnly);
+    }
 
     /** Returns the worse of the two outcomes. */
     public Outcome worst() {

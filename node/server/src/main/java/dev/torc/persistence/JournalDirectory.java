@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,9 +27,6 @@ import java.util.regex.Pattern;
  */
 final class JournalDirectory {
     static final String TEMPORARY = "base.tmp";
-
-    private static final String MANIFEST = ".manifest";
-    private static final String APPEND_ONLY_FILE = "appendonly.aof";
 
     private static final Pattern BASE = Pattern.compile("base-(\\d{19})\\.rdb");
     private static final Pattern BASE_IN_OTHER_DIGITS = Pattern.compile("base-\\P{ASCII}+\\.rdb");
@@ -114,21 +110,29 @@ final class JournalDirectory {
         if (newestBase().isPresent()) {
             return Optional.empty();
         }
-        Optional<String> misnamed = path(storage, BASE_IN_OTHER_DIGITS.asMatchPredicate());
+        Optional<String> misnamed = storage.list().stream()
+                .filter(BASE_IN_OTHER_DIGITS.asMatchPredicate())
+                .findFirst();
         if (misnamed.isPresent()) {
             return misnamed.map(
-                    file -> "journal file '" + file
+                    file -> "journal file '" + storage.location() + "/" + file
                             + "' is named with the digits of another locale (rename all files there with the digits 0 to 9, or move them away)");
         }
-        Optional<String> manifest = path(storage, name -> name.endsWith(MANIFEST));
-        Optional<String> ofRedis = manifest.isPresent() ? manifest : path(snapshots, APPEND_ONLY_FILE::equals);
-        return ofRedis.map(
-                file -> "append-only file '" + file
-                        + "' is Redis's, which this version cannot load (have Redis SAVE, move the file away, and start with the dump)");
+        return RedisFiles.refusal(storage, snapshots);
     }
 
-    private static Optional<String> path(Storage in, Predicate<String> name) throws IOException {
-        return in.list().stream().filter(name).findFirst().map(found -> in.location() + "/" + found);
+    /** Says what a file of this directory is that no start loads. */
+    static String describe(String name) {
+        if (name.equals(TEMPORARY)) {
+            return "an unfinished base, not loaded";
+        }
+        if (BASE.matcher(name).matches()) {
+            return "an older base, which a start with appendonly yes deletes";
+        }
+        if (BEGIN.matcher(name).matches()) {
+            return "says where a journal was begun; keep it";
+        }
+        return name.endsWith(JournalFiles.ASIDE) ? "set aside after damage, not loaded" : "unknown to Torc, not loaded";
     }
 
     /** Returns a position behind all that the files have. */

@@ -13,6 +13,7 @@ import dev.torc.storage.Storage;
 import dev.torc.storage.StorageFile;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
@@ -83,9 +84,9 @@ final class Recovery {
     private boolean tellOfMisfits(Misfits misfits, Storage storage) throws IOException {
         if (misfits.excused() > 0) {
             log.warn(
-                    "An earlier version left {} keys out of the base, as their tags were invalidated while it wrote."
-                            + " The journal's changes of their old values are skipped",
-                    misfits.excused());
+                    "An earlier version left {} out of the base, as tags were invalidated while it wrote."
+                            + " The journal's changes of the old values are skipped",
+                    Plural.of(misfits.excused(), "key"));
         }
         String damage = misfits.damage();
         if (damage.isEmpty()) {
@@ -115,9 +116,9 @@ final class Recovery {
                 tellOfTorn(check);
             }
             log.info(
-                    "Journal replayed: {} changes in {} groups, {} ms",
-                    check.effects(),
-                    check.frames(),
+                    "Journal replayed: {} in {}, {} ms",
+                    Plural.of(check.effects(), "change"),
+                    Plural.of(check.frames(), "group"),
                     (System.nanoTime() - startNs) / 1_000_000);
             return check;
         } catch (UnknownDatabaseException e) {
@@ -138,8 +139,9 @@ final class Recovery {
     }
 
     private void tellOfTorn(JournalCheck check) throws IOException {
-        String what = "journal file '" + check.tornFile() + "' ends in the middle of a group: " + check.tornBytes()
-                + " bytes from offset " + check.tornOffset() + " on, " + check.tornReason();
+        String what = "journal file '" + check.tornFile() + "' ends in the middle of a group: "
+                + Plural.of(check.tornBytes(), "byte") + " from offset " + check.tornOffset() + " on, "
+                + check.tornReason();
         if (!settings.loadTruncated.isOn()) {
             throw new IOException(what + " (aof-load-truncated yes cuts them off)");
         }
@@ -170,9 +172,9 @@ final class Recovery {
             requireAll(result, name, storage);
             loading.loaded(result.loaded(), result.expired());
             log.info(
-                    "{} loaded: {} keys, {} expired, {} bytes in {} ms",
+                    "{} loaded: {}, {} expired, {} bytes in {} ms",
                     name,
-                    result.loaded(),
+                    Plural.of(result.loaded(), "key"),
                     result.expired(),
                     size,
                     (System.nanoTime() - startNs) / 1_000_000);
@@ -187,8 +189,9 @@ final class Recovery {
         if (unsupported.count() == 0) {
             return;
         }
-        String what = "snapshot '" + name + "' in " + storage.location() + " has " + unsupported.count()
-                + " keys whose values Torc cannot store: " + unsupported;
+        String what = "snapshot '" + name + "' in " + storage.location() + " has "
+                + Plural.of(unsupported.count(), "key whose value", "keys whose values") + " Torc cannot store: "
+                + unsupported;
         if (!settings.loadPartly.isOn()) {
             throw new IOException(what + " (snapshot-skip-unsupported yes starts without them)");
         }

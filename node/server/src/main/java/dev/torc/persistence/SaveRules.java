@@ -2,6 +2,7 @@ package dev.torc.persistence;
 
 import dev.torc.settings.PersistenceSettings;
 import dev.torc.settings.SaveSetting;
+import dev.torc.text.Plural;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -65,7 +66,10 @@ final class SaveRules {
         long seconds = (long) ((nowMs - maker.lastSaveMs()) / 1000.0 / patience());
         for (SaveSetting.Point point : settings.save.value()) {
             if (changes >= point.changes() && changes > 0 && seconds > point.seconds()) {
-                log.info("Taking a snapshot after {} changes in {} seconds", point.changes(), point.seconds());
+                log.info(
+                        "Taking a snapshot after {} in {}",
+                        Plural.of(point.changes(), "change"),
+                        Plural.of(point.seconds(), "second"));
                 return true;
             }
         }

@@ -27,7 +27,7 @@ public final class SettingsException extends RuntimeException {
     /** @param problems each a line as it was given, and below it what is wrong with it */
     static SettingsException ofLines(List<String> problems) {
         List<String> shown = problems.subList(0, Math.min(problems.size(), SHOWN_MAX));
-        String more = problems.size() > SHOWN_MAX ? "\nand " + (problems.size() - SHOWN_MAX) + " more lines" : "";
+        String more = problems.size() > SHOWN_MAX ? "\nand " + (problems.size() - SHOWN_MAX) + " more" : "";
         String last = problems.getLast();
         return new SettingsException(
                 TITLE + String.join("\n", shown) + more, last.substring(last.lastIndexOf('\n') + 1));

@@ -2,6 +2,7 @@ package dev.torc.follow;
 
 import dev.torc.follow.debezium.DebeziumSource;
 import dev.torc.relay.KafkaAccess;
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,17 +47,17 @@ final class KafkaOptions {
         return brokers != null;
     }
 
-    /** @throws IllegalArgumentException if an option is missing or wrong */
+    /** @throws UsageException if an option is missing or wrong */
     DebeziumSource.Options options(DatabaseOptions names) throws IOException {
         if (prefix == null) {
-            throw new IllegalArgumentException("--topic-prefix is missing (expected: the connector's topic.prefix)");
+            throw new UsageException("--topic-prefix is missing (expected: the connector's topic.prefix)");
         }
         if (!prefix.matches("[A-Za-z0-9._-]*[A-Za-z0-9_-]")) {
-            throw new IllegalArgumentException("--topic-prefix '" + prefix
+            throw new UsageException("--topic-prefix '" + prefix
                     + "' (expected: letters, digits, dots, hyphens and underscores, without a dot at the end)");
         }
         if (settleMs < 0 || settleMs > SETTLE_MS_MAX) {
-            throw new IllegalArgumentException("--settle " + settleMs + " (expected: 0 to " + SETTLE_MS_MAX + ")");
+            throw new UsageException("--settle " + settleMs + " (expected: 0 to " + SETTLE_MS_MAX + ")");
         }
         KafkaAccess kafka = KafkaAccess.of(Objects.requireNonNull(brokers), config);
         return new DebeziumSource.Options(kafka, prefix, names.name(prefix), Duration.ofMillis(settleMs));

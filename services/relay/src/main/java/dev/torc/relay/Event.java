@@ -4,6 +4,7 @@ import dev.torc.store.Invalidations;
 import dev.torc.store.Marks;
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
+import dev.torc.text.Plural;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -329,7 +330,7 @@ sealed interface Event {
             List<String> words = List.of(text.split(" ", -1));
             int first = words.size() < 3 ? -1 : slot(words.get(1));
             if (first < 0 || first + words.size() - 2 > Slots.COUNT) {
-                throw new NumberFormatException(words.size() + " words");
+                throw new NumberFormatException(Plural.of(words.size(), "word"));
             }
             int rounds = Math.clamp(Integer.parseInt(words.get(0)), 0, ROUNDS);
             Scope scope = key == null ? Scope.RELEASED : key.equals("history") ? Scope.HISTORY : Scope.KEYS;

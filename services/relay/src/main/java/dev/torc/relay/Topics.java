@@ -2,6 +2,7 @@ package dev.torc.relay;
 
 import dev.torc.store.SlotSet;
 import dev.torc.store.Slots;
+import dev.torc.terminal.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -24,11 +25,11 @@ record Topics(String prefix, String region) {
 
     Topics {
         if (!PREFIX.matcher(prefix).matches() || prefix.contains(EVENTS) || prefix.contains(POSITIONS)) {
-            throw new IllegalArgumentException("prefix '" + prefix + "' (expected: at most 100 letters, digits, dots,"
+            throw new UsageException("prefix '" + prefix + "' (expected: at most 100 letters, digits, dots,"
                     + " hyphens and underscores, without " + EVENTS + " and " + POSITIONS + ")");
         }
         if (!NAME.matcher(region).matches()) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "region '" + region + "' (expected: at most 63 lower-case letters, digits and hyphens)");
         }
     }

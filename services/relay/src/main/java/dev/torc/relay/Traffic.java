@@ -1,5 +1,6 @@
 package dev.torc.relay;
 
+import dev.torc.text.Plural;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -52,6 +53,6 @@ final class Traffic {
     String line() {
         String problems = (refused.sum() == 0 ? "" : ", " + refused.sum() + " refused by the cluster")
                 + (tooLarge.sum() == 0 ? "" : ", " + tooLarge.sum() + " too large and invalidated");
-        return told.sum() + " events sent, " + merged.sum() + " received" + problems;
+        return Plural.of(told.sum(), "event") + " sent, " + merged.sum() + " received" + problems;
     }
 }

@@ -9,6 +9,7 @@ import dev.torc.sql.process.SqlProcess;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.text.Plural;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.util.List;
@@ -96,7 +97,7 @@ public final class SqlCommand extends TerminalCommand {
                 Result result = run(process, sql, shards, limits);
                 printer.print(result, terminal.out());
                 if (result.isTruncated()) {
-                    terminal.fail("only the first " + result.rows().size() + " rows are shown: "
+                    terminal.fail("only the first " + Plural.of(result.rows().size(), "row is", "rows are") + " shown: "
                             + (result.rows().size() == rows
                                     ? "raise --rows, or add a LIMIT"
                                     : "the result is too large"));

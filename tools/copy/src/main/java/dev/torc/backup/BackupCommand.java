@@ -7,6 +7,8 @@ import dev.torc.terminal.Age;
 import dev.torc.terminal.Problem;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.terminal.UsageException;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +60,7 @@ public final class BackupCommand extends TerminalCommand {
 
     @Override
     protected int work() throws IOException {
-        try (ObjectStore place = ObjectStore.open(to)) {
+        try (ObjectStore place = UsageException.checking("--to ", () -> ObjectStore.open(to))) {
             Cluster source = server.cluster();
             BackupSeries series = new BackupSeries(place);
             if (every == null) {
@@ -67,8 +69,6 @@ public final class BackupCommand extends TerminalCommand {
                 repeat(every, series, source);
             }
             return ExitCode.OK;
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption("--to " + e.getMessage());
         }
     }
 
@@ -81,9 +81,9 @@ public final class BackupCommand extends TerminalCommand {
         terminal.out()
                 .printf(
                         Locale.ROOT,
-                        "%s: %,d keys, %s%s%n",
+                        "%s: %s, %s%s%n",
                         folder.location(),
-                        result.keys(),
+                        Plural.grouped(result.keys(), "key"),
                         Quantity.written(result.bytes()),
                         expired.isEmpty() ? "" : "; deleted " + String.join(", ", expired));
         result.omissions().forEach(terminal::println);
@@ -104,7 +104,7 @@ public final class BackupCommand extends TerminalCommand {
                     continue;
                 }
             } catch (IOException e) {
-                terminal.fail(Problem.of(e) + ". The next try is in " + retry.toSeconds() + " seconds");
+                terminal.fail(Problem.of(e) + ". The next try is in " + Plural.of(retry.toSeconds(), "second"));
                 wait = retry;
             }
             try {

@@ -23,6 +23,7 @@ import dev.torc.store.Marks;
 import dev.torc.store.SlotSet;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.VisibleText;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
@@ -78,9 +79,9 @@ public final class Restore {
         if (there > 0) {
             throw new IOException(String.format(
                     Locale.ROOT,
-                    "%s has %,d keys (expected: none, or --replace to overwrite those of the backup)",
+                    "%s has %s (expected: none, or --replace to overwrite those of the backup)",
                     target,
-                    there));
+                    Plural.grouped(there, "key")));
         }
         List<ShardNotes> notes = manifest.readAll(folder, progress, "checking", (file, passed) -> {
             LaterChanges changes = later.computeIfAbsent(

@@ -5,6 +5,8 @@ import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
+import dev.torc.terminal.UsageException;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -43,10 +45,8 @@ public final class RestoreCommand extends TerminalCommand {
 
     @Override
     protected int work() throws IOException {
-        try (ObjectStore place = ObjectStore.open(from)) {
+        try (ObjectStore place = UsageException.checking("--from ", () -> ObjectStore.open(from))) {
             return lists ? list(new BackupSeries(place)) : restore(backup(place));
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption("--from " + e.getMessage());
         }
     }
 
@@ -75,8 +75,8 @@ public final class RestoreCommand extends TerminalCommand {
         terminal.out()
                 .printf(
                         Locale.ROOT,
-                        "%,d keys written, from %s%s%n",
-                        result.keys(),
+                        "%s written, from %s%s%n",
+                        Plural.grouped(result.keys(), "key"),
                         folder.location(),
                         result.expired() == 0 ? "" : "; " + result.expired() + " had expired");
         result.remarks().forEach(terminal::println);

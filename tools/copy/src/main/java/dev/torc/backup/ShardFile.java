@@ -1,5 +1,6 @@
 package dev.torc.backup;
 
+import dev.torc.copy.DatabaseKey;
 import dev.torc.journal.EntryPieces;
 import dev.torc.memory.PageHeap;
 import dev.torc.objects.ObjectStore;
@@ -18,6 +19,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * A shard's file of a backup: a file of entries, or a dump. Each method reads all of it, and throws an IOException if
@@ -46,7 +48,15 @@ record ShardFile(ObjectStore folder, Manifest.Entry entry) {
      * @param effects gets those of a file of entries
      */
     ShardNotes check(Consumer<Change> effects, LongConsumer passed) throws IOException {
-        ShardNotes notes = new ShardNotes();
+        return check(effects, _ -> true, passed);
+    }
+
+    /**
+     * Checks the file like {@link #check(Consumer, LongConsumer)}, and counts only those keys of a dump that are its
+     * own.
+     */
+    ShardNotes check(Consumer<Change> effects, Predicate<DatabaseKey> isOwn, LongConsumer passed) throws IOException {
+        ShardNotes notes = new ShardNotes(isOwn);
         if (entry.isDump()) {
             readDump(notes, passed);
         } else {

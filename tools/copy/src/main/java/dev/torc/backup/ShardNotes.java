@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,8 +32,14 @@ final class ShardNotes implements RdbWalk.Visitor {
     private final Set<Notes.Note> notes = new LinkedHashSet<>();
     private final Map<String, Long> past = new TreeMap<>();
     private final SparedNotes patterns = new SparedNotes();
+    private final Predicate<DatabaseKey> isOwn;
     private int lastDatabase;
     private long dumpedKeys;
+
+    /** @param isOwn tells the keys of the file's slots. A dump also has those that are moving */
+    ShardNotes(Predicate<DatabaseKey> isOwn) {
+        this.isOwn = isOwn;
+    }
 
     void add(Change effect) {
         switch (effect.effect()) {
@@ -57,7 +64,9 @@ final class ShardNotes implements RdbWalk.Visitor {
 
     @Override
     public void entry(RdbReader reader) {
-        dumpedKeys++;
+        if (isOwn.test(DatabaseKey.of(reader.db(), reader.key().toArray()))) {
+            dumpedKeys++;
+        }
         lastDatabase = Math.max(lastDatabase, reader.db());
     }
 
@@ -136,7 +145,7 @@ final class ShardNotes implements RdbWalk.Visitor {
         return lines;
     }
 
-    /** Returns the number of a dump's keys, or 0 for a file of entries. */
+    /** Returns the number of a dump's own keys, or 0 for a file of entries. */
     long dumpedKeys() {
         return dumpedKeys;
     }

@@ -112,6 +112,14 @@ public final class Copier implements AutoCloseable {
         }
     }
 
+    /**
+     * Runs an action once the target has taken the value of a key, and never if the key is left out or deleted. Call it
+     * before the value is handed in.
+     */
+    public void whenWritten(DatabaseKey key, Runnable action) throws IOException {
+        values.whenWritten(key, action);
+    }
+
     /** Counts a key that cannot be carried. */
     public void leaveOut(DatabaseKey key, Loss reason, String why) throws IOException {
         values.leaveOut(key, reason, why);

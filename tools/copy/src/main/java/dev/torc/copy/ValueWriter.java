@@ -14,6 +14,7 @@ import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.StreamType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,9 @@ final class ValueWriter implements AutoCloseable {
     private @Nullable DatabaseKey open;
 
     private long openBytes;
+    /** Keys whose values wait for the target's answer, each with what runs if the target takes it. */
+    private final Map<DatabaseKey, Runnable> awaited = new HashMap<>();
+
     private long written;
     private long kept;
 
@@ -92,6 +96,11 @@ final class ValueWriter implements AutoCloseable {
 
     long kept() {
         return kept;
+    }
+
+    void whenWritten(DatabaseKey key, Runnable action) throws IOException {
+        writeOpen(); // it may be an older value of this key
+        awaited.put(key, action);
     }
 
     boolean isOpen(DatabaseKey key) {
@@ -209,6 +218,7 @@ final class ValueWriter implements AutoCloseable {
     }
 
     private void loseKey(DatabaseKey key, Loss reason, String why) {
+        awaited.remove(key);
         losses.forget(key);
         losses.add(reason, key, why);
         if (follows) {
@@ -217,6 +227,7 @@ final class ValueWriter implements AutoCloseable {
     }
 
     private void delete(DatabaseKey key) {
+        awaited.remove(key);
         if (replaces) {
             add(key, false, "DEL", key.bytes());
         }
@@ -265,8 +276,12 @@ final class ValueWriter implements AutoCloseable {
 
     /** @param error the target's reply to a value, or an empty text if it took the value */
     private void answered(DatabaseKey key, String error) {
+        Runnable action = awaited.remove(key);
         if (error.isEmpty()) {
             written++;
+            if (action != null) {
+                action.run();
+            }
             return;
         }
         Matcher unknown = UNKNOWN.matcher(error);

@@ -7,9 +7,9 @@ import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.VisibleText;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -51,7 +51,7 @@ final class CheckCommand extends TerminalCommand {
                 filter,
                 Set.of(),
                 new Losses(),
-                count -> line.showIfDue(() -> String.format(Locale.ROOT, "%,d keys compared", count)))) {
+                count -> line.showIfDue(() -> Plural.grouped(count, "key") + " compared"))) {
             comparison.compareAll(true);
             comparison.confirm();
             List<String> libraries = comparison.compareFunctions();
@@ -59,7 +59,8 @@ final class CheckCommand extends TerminalCommand {
             line.end();
             libraries.forEach(library -> terminal.println(VisibleText.of(library)));
             comparison.lines(Math.max(0, shown)).forEach(terminal::println);
-            terminal.out().printf(Locale.ROOT, "%,d keys compared, %,d differ%n", comparison.keys(), count);
+            terminal.println(Plural.grouped(comparison.keys(), "key") + " compared, "
+                    + Plural.grouped(count, "differs", "differ"));
             return count == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
         } finally {
             line.end();

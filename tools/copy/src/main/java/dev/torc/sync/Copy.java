@@ -112,6 +112,11 @@ final class Copy implements AutoCloseable {
         progress.reached(index, phase, stale.isEmpty() ? behindBytes : Math.max(1, behindBytes));
     }
 
+    /** Called before the copier gets the value of a key. The key counts as copied when the target has taken it. */
+    void announce(DatabaseKey key) throws IOException {
+        copier.whenWritten(key, progress::copied);
+    }
+
     /** Counts the bytes of a value, and sleeps if the rate limit is exceeded. A stop or a switch lifts the limit. */
     void pace(long bytes) throws IOException {
         job.rate().take(bytes, () -> progress.isStopped() || progress.isEnding());
@@ -179,7 +184,7 @@ final class Copy implements AutoCloseable {
     /**
      * Copies the stale keys, and waits until the target has all that was taken, as far as that is possible now.
      *
-     * @param fetched gets each value after the copier
+     * @param fetched gets each value before the copier
      */
     void settle(NodeClient source, KeyFetch fetch, KeyFetch.Taker fetched) throws IOException {
         copier.finish();
@@ -187,8 +192,8 @@ final class Copy implements AutoCloseable {
         stale.clear();
         try {
             stale.addAll(fetch.fetch(source, keys, value -> {
-                value.writeTo(copier);
                 fetched.take(value);
+                value.writeTo(copier);
                 pace(value.bytes());
             }));
             copier.finish();

@@ -111,9 +111,16 @@ final class FeedSource implements FeedListener {
     @Override
     public void entry(Change piece) throws IOException {
         progress.checkStopped();
+        boolean isFirst = piece.effect() == Change.Effect.SET && piece.db() != Keyspace.HIDDEN;
+        if (isFirst) {
+            DatabaseKey key = DatabaseKey.of(piece.db(), piece.keyToArray());
+            if (copy.job().filter().has(key)) {
+                copy.announce(key);
+            }
+        }
         if (take(piece)) {
             long bytes = (long) piece.keyLength() + piece.valueLength();
-            progress.copied(piece.effect() == Change.Effect.SET ? 1 : 0, bytes);
+            progress.read(isFirst ? 1 : 0, bytes);
             copy.pace(bytes);
         }
     }

@@ -9,6 +9,7 @@ import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -90,13 +91,19 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "from %s (%s, %s): %,d keys, %s of memory",
+                "from %s (%s, %s): %s, %s of memory",
                 from,
                 version,
                 servers(from),
-                sourceKeys,
+                Plural.grouped(sourceKeys, "key"),
                 Quantity.written(sourceBytes)));
-        lines.add(String.format(Locale.ROOT, "to   %s (%s, %s): %,d keys", to, targetVersion, servers(to), targetKeys));
+        lines.add(String.format(
+                Locale.ROOT,
+                "to   %s (%s, %s): %s",
+                to,
+                targetVersion,
+                servers(to),
+                Plural.grouped(targetKeys, "key")));
         if (!used.isEmpty()) {
             lines.add("The target lacks commands that the source's clients used: " + String.join(", ", used));
         }

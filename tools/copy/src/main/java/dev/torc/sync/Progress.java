@@ -4,6 +4,7 @@ import dev.torc.copy.FatalException;
 import dev.torc.copy.Losses;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
+import dev.torc.text.Plural;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +33,7 @@ final class Progress {
 
     static final String STOPPED = "stopped before everything was copied: the target has a part of the keys";
 
+    private final AtomicLong keysRead = new AtomicLong();
     private final AtomicLong keys = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong commands = new AtomicLong();
@@ -69,9 +71,20 @@ final class Progress {
         return losses;
     }
 
+    /** Counts what has come from the source. The target may yet refuse it. */
+    void read(int count, long size) {
+        keysRead.addAndGet(count);
+        bytes.addAndGet(size);
+    }
+
     void copied(int count, long size) {
         keys.addAndGet(count);
-        bytes.addAndGet(size);
+        read(count, size);
+    }
+
+    /** Counts a key that the target has taken. */
+    void copied() {
+        keys.incrementAndGet();
     }
 
     void followed(long size) {
@@ -191,26 +204,26 @@ final class Progress {
 
     /** Estimates the remaining seconds of the first copy from its speed so far. Returns -1 if unknown. */
     private double secondsLeft() {
-        long copied = keys.get();
-        if (phase() != Phase.COPIES || copied == 0 || copied > expectedKeys) {
+        long read = keysRead.get();
+        if (phase() != Phase.COPIES || read == 0 || read > expectedKeys) {
             return -1;
         }
-        return (System.nanoTime() - startNanos) / 1e9 / copied * (expectedKeys - copied);
+        return (System.nanoTime() - startNanos) / 1e9 / read * (expectedKeys - read);
     }
 
     String line() {
         double left = secondsLeft();
         return String.format(
                 Locale.ROOT,
-                "%s  %,d keys copied%s, %,d commands followed, %s (%s/s), lag %.1f s (%,d commands, %s)%s",
+                "%s  %s copied%s, %s followed, %s (%s/s), lag %.1f s (%s, %s)%s",
                 phase().label().replace('_', ' '),
-                keys.get(),
+                Plural.grouped(keys.get(), "key"),
                 left < 0 ? "" : String.format(Locale.ROOT, " of %,d, %.0f s left", expectedKeys, left),
-                commands.get(),
+                Plural.grouped(commands.get(), "command"),
                 Quantity.written(bytes.get()),
                 Quantity.written((long) rate()),
                 behindSeconds(),
-                behindCommands(),
+                Plural.grouped(behindCommands(), "command"),
                 Quantity.written(behindBytes()),
                 losses.note());
     }

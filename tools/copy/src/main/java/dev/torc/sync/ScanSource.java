@@ -111,8 +111,13 @@ final class ScanSource {
     private void settle() throws IOException {
         copy.settle(source, fetch, value -> {
             known.remove(value.key());
-            progress.copied(value.payload() == null ? 0 : 1, value.bytes());
+            announce(value);
         });
+    }
+
+    private void announce(KeyFetch.Fetched value) throws IOException {
+        copy.announce(value.key());
+        progress.read(value.payload() == null ? 0 : 1, value.bytes());
     }
 
     private void take(KeyFetch.Fetched value) throws IOException {
@@ -124,8 +129,8 @@ final class ScanSource {
             known.put(value.key(), state);
         }
         if (payload == null || last == null || last != state) {
+            announce(value);
             value.writeTo(copy.copier());
-            progress.copied(payload == null ? 0 : 1, value.bytes());
         }
         copy.pace(value.bytes());
     }

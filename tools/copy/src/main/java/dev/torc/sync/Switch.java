@@ -5,6 +5,7 @@ import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.FatalException;
 import dev.torc.copy.Loss;
 import dev.torc.nodes.NodeClient;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.List;
@@ -128,9 +129,10 @@ final class Switch {
         if (comparison.count() > 0) {
             throw new IOException(String.format(
                     Locale.ROOT,
-                    "%,d of %,d keys differ (torc sync check names all):%n%s",
+                    "%,d of %s %s (torc sync check names all):%n%s",
                     comparison.count(),
-                    comparison.keys(),
+                    Plural.grouped(comparison.keys(), "key"),
+                    comparison.count() == 1 ? "differs" : "differ",
                     String.join("\n", comparison.lines(NAMED_MAX))));
         }
         if (!audit.sourceProcesses().equals(pausedProcesses)) {

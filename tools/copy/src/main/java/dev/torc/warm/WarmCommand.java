@@ -19,6 +19,7 @@ import dev.torc.terminal.Problem;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.VisibleText;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -196,9 +197,14 @@ public final class WarmCommand extends TerminalCommand {
             }
             progress.end();
             PrintWriter out = terminal.out();
-            out.printf(Locale.ROOT, "%,d keys copied. %,d were there already", copier.written(), copier.kept());
-            out.print(replaces ? "" : " and stayed as they were");
-            out.printf(Locale.ROOT, ", %,d had ended meanwhile. %,d bytes were read.%n", gone, bytes);
+            out.print(Plural.grouped(copier.written(), "key") + " copied. "
+                    + Plural.grouped(copier.kept(), "was", "were") + " there already");
+            out.print(replaces ? "" : copier.kept() == 1 ? " and stayed as it was" : " and stayed as they were");
+            out.printf(
+                    Locale.ROOT,
+                    ", %,d had ended meanwhile. %s read.%n",
+                    gone,
+                    Plural.grouped(bytes, "byte was", "bytes were"));
             losses.lines().forEach(line -> out.println(VisibleText.of(line)));
             out.flush();
         }

@@ -69,7 +69,7 @@ class BackupCommandTest {
         }
         assertThat(CommandRunner.run(new RestoreCommand(), "--from", place, "--to", address(fresh))
                         .err())
-                .contains("has 1 keys (expected: none, or --replace");
+                .contains("has 1 key (expected: none, or --replace");
     }
 
     @Test

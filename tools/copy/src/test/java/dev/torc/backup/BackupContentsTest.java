@@ -174,10 +174,10 @@ class BackupContentsTest {
                 Files.createDirectory(directory.resolve("redis")), "--repl-diskless-sync-delay", "0")) {
             source = ACCESS.node("127.0.0.1", redis.port());
             run(source, "RPUSH list a b");
-            assertThat(backUp().out()).contains(": 1 keys", "Not saved: users");
+            assertThat(backUp().out()).contains(": 1 key,", "Not saved: users");
         }
         assertThat(manifest()).startsWith("torc-backup 1\n").contains("file shard-1.rdb ");
-        assertThat(restore().out()).startsWith("1 keys written");
+        assertThat(restore().out()).startsWith("1 key written");
         assertThat(ask(target, "LLEN", "list")).isEqualTo("2");
     }
 
@@ -189,7 +189,7 @@ class BackupContentsTest {
             target = ACCESS.node("127.0.0.1", redis.port());
             CommandRunner restore = restore();
             assertThat(restore.exitCode()).isZero();
-            assertThat(restore.out()).startsWith("2 keys written").contains("without their tags", "'page'");
+            assertThat(restore.out()).startsWith("2 keys written").contains("1 key without its tags", "'page'");
             assertThat(ask(target, "EXISTS", "page", "list")).isEqualTo("2");
         }
     }
@@ -201,7 +201,7 @@ class BackupContentsTest {
         run(target, "ACL SETUSER default -acl");
         CommandRunner withoutUser = restore();
         assertThat(withoutUser.exitCode()).isZero();
-        assertThat(withoutUser.out()).contains("Not copied: 1 users: ann");
+        assertThat(withoutUser.out()).contains("Not copied: 1 user: ann");
 
         target = servers.start();
         run(target, "ACL SETUSER default resetkeys");
@@ -212,7 +212,7 @@ class BackupContentsTest {
     void aUserWithFewRightsLearnsWhatTheBackupLacks() throws IOException {
         run(source, "SET a 1; ACL SETUSER narrow on >secret ~* +@all -acl");
         login = "redis://narrow:secret@";
-        assertThat(backUp().out()).contains(": 1 keys", "Not saved: users, because this user may not run ACL LIST");
+        assertThat(backUp().out()).contains(": 1 key,", "Not saved: users, because this user may not run ACL LIST");
     }
 
     @Test
@@ -241,7 +241,7 @@ class BackupContentsTest {
         target = source;
         Node other = servers.start("regions eu=1 us=2", "region us", "region-replicate *");
         run(source, "SET k good");
-        assertThat(backUp().out()).contains(": 1 keys");
+        assertThat(backUp().out()).contains(": 1 key,");
         run(source, "SET k wrong");
         tell(other);
         assertThat(ask(other, "GET", "k")).isEqualTo("wrong");

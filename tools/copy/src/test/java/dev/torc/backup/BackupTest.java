@@ -98,6 +98,21 @@ class BackupTest {
     }
 
     @Test
+    void aKeyInTheDumpsOfTwoShardsCountsOnce() throws IOException {
+        Node first = servers.start();
+        Node second = servers.start();
+        ask(first, "SET", "foo", "left behind by a move");
+        ask(second, "SET", "foo", "moved");
+        ObjectStore saved = new FolderStore(directory.resolve("saved"));
+
+        Backup.Result result = new Backup(ACCESS, saved, true).take("test", halves(first, second), NO_PROGRESS);
+
+        assertThat(result.keys())
+                .isEqualTo(1)
+                .isEqualTo(restore(saved, servers.start()).keys());
+    }
+
+    @Test
     void aBackupInABucketComesBack() throws IOException {
         AwsBasicCredentials key = AwsBasicCredentials.create(S3Server.KEY, S3Server.SECRET);
         try (S3Server bucket = S3Server.start(Files.createDirectory(directory.resolve("s3")));

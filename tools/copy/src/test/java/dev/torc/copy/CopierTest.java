@@ -143,7 +143,7 @@ class CopierTest {
         redis.command("ACL", "SETUSER", "default", "-rename");
         redis.command("SET", "key", "mine");
         restore(target("redis"), dump(), 0, true);
-        assertThat(losses.line(Loss.REFUSED)).contains("1 keys", "'key' (NOPERM");
+        assertThat(losses.line(Loss.REFUSED)).contains("1 key that", "'key' (NOPERM");
         assertThat(redis.command("DBSIZE")).isEqualTo(1L);
         assertThat(redis.text("GET", "key")).isEqualTo("mine");
     }

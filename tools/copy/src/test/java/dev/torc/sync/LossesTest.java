@@ -100,7 +100,7 @@ class LossesTest {
 
         assertThat(run(source, target, "--switch=600", "--accept-loss=idempotent-ids"))
                 .startsWith("0 ")
-                .contains("streams without their idempotent ids: 's'")
+                .contains("1 stream without its idempotent ids: 's'")
                 .doesNotContain("cannot store", "everything");
         assertThat(ask(target, "XLEN", "s")).isEqualTo("1");
     }
@@ -115,6 +115,35 @@ class LossesTest {
         source.command("RENAME", "b", "a");
         soon().until(() -> target.text("DBSIZE").equals("0"));
         soon().until(() -> lab.json().contains("\"types\":1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"torc", "+psync", "-psync"})
+    void aKeyThatTheTargetRefusesIsNotCountedAsCopied(String kind) throws IOException {
+        int source = lab.port(kind.equals("torc") ? "torc" : "redis7");
+        if (!kind.equals("torc")) {
+            ask(source, "ACL", "SETUSER", "default", kind);
+        }
+        int target = lab.port("redis7");
+        ask(source, "MSET", "taken", "1", "refused:1", "1", "refused:2", "1");
+        ask(target, "ACL", "SETUSER", "default", "resetkeys", "~taken");
+
+        assertThat(run(source, target, "--once", "--accept-loss=refused"))
+                .startsWith("0 ")
+                .containsPattern("Stopped: .*  1 key copied.*, 2 not copied");
+    }
+
+    @Test
+    void aKeyOfAnUnknownTypeIsNotCountedAsCopied() throws IOException {
+        RedisServer source = lab.start("redis8");
+        source.command("ARSET", "array", "0", "v");
+        source.command("SET", "plain", "v");
+
+        assertThat(run(source.port(), lab.port("torc"), "--once", "--json", "--accept-loss=types")
+                        .lines()
+                        .toList()
+                        .getLast())
+                .contains("\"keys\":1,", "\"not_copied\":1,");
     }
 
     @Test
@@ -137,7 +166,7 @@ class LossesTest {
                 .doesNotContain("copied again");
         assertThat(run(source.port(), target, "--switch=600", state, "--accept-loss=types"))
                 .startsWith("0 ")
-                .contains("Not copied: 1 keys whose values the target cannot store: 'array'")
+                .contains("Not copied: 1 key whose value the target cannot store: 'array'")
                 .doesNotContain("everything");
     }
 
@@ -261,7 +290,7 @@ class LossesTest {
         int target = lab.port("torc");
         assertThat(run(source.port(), target, "--switch=60"))
                 .startsWith("0 ")
-                .contains("Now: ", "1 users: ann (--users copies it)", "1 cached scripts")
+                .contains("Now: ", "1 user: ann (--users copies it)", "1 cached script,")
                 .doesNotContain("everything");
         assertThat(ask(target, "AUTH", "ann", "secret")).startsWith("WRONGPASS");
 

@@ -113,8 +113,8 @@ class ProductsTest {
                 .startsWith("1 ")
                 .contains(
                         "types that the target may lack: array",
-                        "1 keys whose values the target cannot store",
-                        "1 hashes whose fields do not expire",
+                        "1 key whose value the target cannot store",
+                        "1 hash whose fields do not expire",
                         "'h'",
                         "'a'",
                         "no switch");

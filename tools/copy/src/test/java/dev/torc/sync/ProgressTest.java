@@ -14,7 +14,8 @@ class ProgressTest {
     @Test
     void metricsShowTheProgress() throws IOException {
         Progress progress = new Progress(1, 40);
-        progress.copied(1, 1_000);
+        progress.read(1, 1_000);
+        progress.copied();
         progress.followed(24);
         progress.losses().add(Loss.USERS, "ann");
         assertThat(progress.line()).endsWith(", 1 not copied");
@@ -42,7 +43,8 @@ class ProgressTest {
         Progress progress = new Progress(1, 1_000);
         assertThat(progress.line()).startsWith("copies  0 keys copied, 0 commands followed, 0 B");
         for (int i = 0; i < 1_000; i++) {
-            progress.copied(1, 2_000);
+            progress.read(1, 2_000);
+            progress.copied();
         }
         assertThat(progress.line()).contains("1,000 keys copied of 1,000, 0 s left, ");
         progress.reached(0, Progress.Phase.FOLLOWS, 0);
@@ -53,7 +55,8 @@ class ProgressTest {
     @Test
     void anUnknownNumberOfKeysGivesNoEstimate() {
         Progress progress = new Progress(1, 0);
-        progress.copied(1, 10);
-        assertThat(progress.line()).startsWith("copies  1 keys copied, ");
+        progress.read(1, 10);
+        progress.copied();
+        assertThat(progress.line()).startsWith("copies  1 key copied, ");
     }
 }

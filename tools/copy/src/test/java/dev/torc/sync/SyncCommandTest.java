@@ -431,7 +431,7 @@ class SyncCommandTest {
             assertThat(execute("--from", url(source.port()), "--to", url(target.port()), "--dry-run"))
                     .as(errors.toString())
                     .isZero();
-            assertThat(out.toString()).contains("1 keys").contains("a single server");
+            assertThat(out.toString()).contains("1 key,").contains("a single server");
             assertThat(LocalServers.ask(target, "DBSIZE")).isEqualTo("0");
         }
     }

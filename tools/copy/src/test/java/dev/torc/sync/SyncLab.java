@@ -132,7 +132,7 @@ final class SyncLab implements AutoCloseable {
     }
 
     private void hear(String message) {
-        if (!message.contains("cached scripts")) { // a random writer runs some
+        if (!message.contains("cached script")) { // a random writer runs some
             messages.add(message);
         }
     }

@@ -75,7 +75,7 @@ class WarmCommandTest {
         Node to = servers.start();
         fill(from);
         ask(to, "SET", "user:7", "newer");
-        assertThat(warm(from, to)).contains("3,001 keys copied. 1 were there already");
+        assertThat(warm(from, to)).contains("3,001 keys copied. 1 was there already");
         assertThat(ACCESS.keys(List.of(to))).isEqualTo(KEYS + 2);
         assertThat(ask(to, "STRLEN", "user:7")).isEqualTo("5");
         assertThat(Long.parseLong(ask(to, "TTL", "session"))).isBetween(900L, 1_000L);
@@ -114,7 +114,7 @@ class WarmCommandTest {
                 .as(errors.toString())
                 .isZero();
         assertThat(ask(to, "GET", "a")).isEqualTo("1");
-        assertThat(out.toString()).contains("1 users", "ann").doesNotContain("secret");
+        assertThat(out.toString()).contains("1 user:", "ann").doesNotContain("secret");
     }
 
     @Test
@@ -127,8 +127,8 @@ class WarmCommandTest {
             client.call("SET", "b", "2");
             client.call("SET", "c", "3");
         }
-        assertThat(warm(from, to, "--db", "3", "--match", "b")).contains("1 keys copied.");
-        assertThat(warm(from, to)).contains("2 keys copied. 1 were there already");
+        assertThat(warm(from, to, "--db", "3", "--match", "b")).contains("1 key copied.");
+        assertThat(warm(from, to)).contains("2 keys copied. 1 was there already");
         assertThat(ask(to, "DBSIZE")).isEqualTo("1");
         try (NodeClient client = ACCESS.connect(to)) {
             client.select(3);

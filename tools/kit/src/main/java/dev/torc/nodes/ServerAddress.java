@@ -2,6 +2,7 @@ package dev.torc.nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.terminal.UsageException;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ public record ServerAddress(
         }
     }
 
-    /** @throws IllegalArgumentException if the text is no address; the message follows the name of an option */
+    /** @throws UsageException if the text is no address; the message follows the name of an option */
     public static ServerAddress parse(String text) {
         return parse(text, DEFAULT_PORT);
     }
@@ -120,8 +121,8 @@ public record ServerAddress(
         return part.isEmpty() ? null : URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
     }
 
-    private static IllegalArgumentException wrong(String what, String expected) {
-        return new IllegalArgumentException(what + " (expected: " + expected + ")");
+    private static UsageException wrong(String what, String expected) {
+        return new UsageException(what + " (expected: " + expected + ")");
     }
 
     /** Joins the addresses of two nodes of one cluster. */

@@ -6,8 +6,8 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 
 /**
- * A command with a {@link Terminal}. If an {@link IOException} ends it, it prints the reason and exits with 1. An
- * {@link IllegalArgumentException} counts as a wrong option.
+ * A command with a {@link Terminal}. If an {@link IOException} ends it, it prints the reason and exits with 1. A
+ * {@link UsageException} is reported as a wrong option.
  */
 public abstract class TerminalCommand implements Callable<Integer> {
     @Mixin
@@ -22,7 +22,7 @@ public abstract class TerminalCommand implements Callable<Integer> {
         } catch (IOException e) {
             terminal.fail(e);
             return ExitCode.SOFTWARE;
-        } catch (IllegalArgumentException e) {
+        } catch (UsageException e) {
             throw terminal.wrongOption(String.valueOf(e.getMessage()));
         }
     }

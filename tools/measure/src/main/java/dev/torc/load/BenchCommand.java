@@ -9,6 +9,7 @@ import dev.torc.load.wire.EndpointOptions;
 import dev.torc.load.wire.Protocol;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,15 +170,15 @@ public final class BenchCommand extends TerminalCommand {
             check("requests", requests, 1, Long.MAX_VALUE);
         }
         if (rate < 0 || rate > 1e8 || warmUpSeconds < 0 || (durationSeconds != null && durationSeconds <= 0)) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "--rate, --warm-up or --duration out of range (expected: above 0; --rate at most 100 million)");
         }
         if (poisson && rate == 0) {
-            throw new IllegalArgumentException("--poisson (expected: --rate with it)");
+            throw new UsageException("--poisson (expected: --rate with it)");
         }
         Endpoint endpoint = target.endpoint();
         if (cluster && (endpoint.protocol() == Protocol.MEMCACHED || endpoint.socket() != null)) {
-            throw new IllegalArgumentException("--cluster (expected: --server and RESP with it)");
+            throw new UsageException("--cluster (expected: --server and RESP with it)");
         }
         KeySpace keySpace = new KeySpace(keyPattern, keys, KeyDistribution.parse(distribution));
         CommandMix.Ingredients ingredients =
@@ -200,8 +201,7 @@ public final class BenchCommand extends TerminalCommand {
 
     private static void check(String name, long value, long least, long most) {
         if (value < least || value > most) {
-            throw new IllegalArgumentException(
-                    "--" + name + " " + value + " (expected: " + least + " to " + most + ")");
+            throw new UsageException("--" + name + " " + value + " (expected: " + least + " to " + most + ")");
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.torc.load.traffic.Routes;
 import dev.torc.load.wire.ClusterSlots;
 import dev.torc.load.wire.ReplyCounter;
 import dev.torc.protocol.client.RespType;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -265,8 +266,8 @@ final class LoadLoop {
 
     private void checkStall() throws IOException {
         if (outstanding > 0 && System.nanoTime() - waitingSinceNanos > stallNanos) {
-            throw new SocketTimeoutException(
-                    "no reply for " + stallNanos / 1_000_000_000 + " s, " + outstanding + " requests unanswered");
+            throw new SocketTimeoutException("no reply for " + stallNanos / 1_000_000_000 + " s, "
+                    + Plural.of(outstanding, "request") + " unanswered");
         }
     }
 

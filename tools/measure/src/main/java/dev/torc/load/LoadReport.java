@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import dev.torc.load.report.Latency;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
+import dev.torc.text.Plural;
 import java.util.Locale;
 
 /** Formats a run's result for people and as JSON. */
@@ -30,8 +31,8 @@ record LoadReport(LoadPlan plan, LoadResult result) {
         if (result.unsent() > 0) {
             line(
                     out,
-                    "the server did not keep up: %,d requests that were due were never sent, and no latency here is theirs",
-                    result.unsent());
+                    "the server did not keep up: %s never sent, and no latency here is theirs",
+                    Plural.grouped(result.unsent(), "request that was due was", "requests that were due were"));
         }
         out.append(tally.errorTexts().text());
         return out.toString();
@@ -48,12 +49,11 @@ record LoadReport(LoadPlan plan, LoadResult result) {
                         plan.pipeline());
         return String.format(
                 Locale.ROOT,
-                "%,d connections, %d thread%s, %s, %,d keys, seed %d",
-                plan.connections(),
-                plan.threads(),
-                plan.threads() == 1 ? "" : "s",
+                "%s, %s, %s, %s, seed %d",
+                Plural.grouped(plan.connections(), "connection"),
+                Plural.of(plan.threads(), "thread"),
                 pace,
-                plan.keys().keys(),
+                Plural.grouped(plan.keys().keys(), "key"),
                 plan.seed());
     }
 

@@ -7,6 +7,7 @@ import dev.torc.load.traffic.Routes;
 import dev.torc.load.wire.ClusterSlots;
 import dev.torc.load.wire.Endpoint;
 import dev.torc.terminal.ProgressLine;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.time.Duration;
@@ -192,10 +193,10 @@ final class LoadRun implements AutoCloseable {
             double byTime = (double) (now - startNanos) / limits.durationNanos();
             progress.show(String.format(
                     Locale.ROOT,
-                    "%-7s %s  %,d requests  %,.0f/s",
+                    "%-7s %s  %s  %,.0f/s",
                     name,
                     ProgressLine.bar(Math.max(byRequests, byTime)),
-                    answered,
+                    Plural.grouped(answered, "request"),
                     (answered - last) * 1e9 / (now - lastNanos)));
             last = answered;
             lastNanos = now;

@@ -1,5 +1,6 @@
 package dev.torc.plan;
 
+import dev.torc.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -135,9 +136,9 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
         } else if (machines <= demand.replicas()) {
             warnings.add(String.format(
                     Locale.ROOT,
-                    "%d machines cannot keep %d copies of each key apart. Use %d at least.",
-                    machines,
-                    1 + demand.replicas(),
+                    "%s cannot keep %s of each key apart. Use %d at least.",
+                    Plural.of(machines, "machine"),
+                    Plural.of(1 + demand.replicas(), "copy", "copies"),
                     1 + demand.replicas()));
         } else if (afterLoss() > 1) {
             warnings.add(String.format(
@@ -149,8 +150,8 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
         if (reserve() < 0.999) {
             warnings.add(String.format(
                     Locale.ROOT,
-                    "%d machines are too few: they serve %.0f %% of this. The limit is the %s.",
-                    machines,
+                    "%s %.0f %% of this. The limit is the %s.",
+                    Plural.of(machines, "machine is too few: it serves", "machines are too few: they serve"),
                     100 * reserve(),
                     limit().title()));
         }

@@ -5,6 +5,7 @@ import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
+import dev.torc.text.Plural;
 import java.io.PrintWriter;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -194,34 +195,36 @@ public final class PlanCommand extends TerminalCommand {
         }
     }
 
+    private static String rounded(double count, String noun) {
+        return Plural.grouped(Math.round(count), noun);
+    }
+
     private static void print(ClusterPlan plan, PrintWriter out) {
         Demand demand = plan.demand();
         Machine machine = plan.machine();
         out.printf(
                 Locale.ROOT,
-                "%,.0f reads and %,.0f writes a second; %,.0f keys with values of %,d bytes (%s); %d %s of each.%n%n",
-                demand.reads(),
-                demand.writes(),
-                demand.keys(),
-                demand.valueBytes(),
+                "%s and %s a second; %s with values of %s (%s); %s of each.%n%n",
+                rounded(demand.reads(), "read"),
+                rounded(demand.writes(), "write"),
+                rounded(demand.keys(), "key"),
+                Plural.grouped(demand.valueBytes(), "byte"),
                 bytes(demand.dataBytes()),
-                demand.replicas(),
-                demand.replicas() == 1 ? "replica" : "replicas");
+                Plural.of(demand.replicas(), "replica"));
         out.printf(
                 Locale.ROOT,
-                "%,d %s of %.0f cores, %s and %s/s%n",
-                plan.machines(),
-                plan.machines() == 1 ? "machine" : "machines",
-                machine.cores(),
+                "%s of %s, %s and %s/s%n",
+                Plural.grouped(plan.machines(), "machine"),
+                rounded(machine.cores(), "core"),
                 bytes(machine.memoryBytes())
                         + (machine.ssd().isOn() ? ", " + bytes(machine.ssd().bytes()) + " of SSD" : ""),
                 bits(machine.bitsPerSecond()));
         out.printf(
                 Locale.ROOT,
-                "%,d shards: on each machine %d primary and %d replica nodes, each with maxmemory %s%n%n",
-                plan.shards(),
+                "%s: on each machine %d primary and %s, each with maxmemory %s%n%n",
+                Plural.grouped(plan.shards(), "shard"),
                 plan.primaries(),
-                plan.nodesEach() - plan.primaries(),
+                Plural.of(plan.nodesEach() - plan.primaries(), "replica node"),
                 bytes(Math.max(0, plan.maxMemory()))
                         + (machine.ssd().isOn() ? " and ssd-size " + bytes(plan.ssdSize()) : ""));
         TextTable table = TextTable.ofWords().row("", "in all", "on each", "machines for it", "");
@@ -237,10 +240,10 @@ public final class PlanCommand extends TerminalCommand {
         Demand most = demand.times(plan.reserve());
         out.printf(
                 Locale.ROOT,
-                "%nThe most that these machines serve of such a load: %,.0f reads and %,.0f writes a second, and %,.0f keys.%n",
-                most.reads(),
-                most.writes(),
-                most.keys());
+                "%nThe most that these machines serve of such a load: %s and %s a second, and %s.%n",
+                rounded(most.reads(), "read"),
+                rounded(most.writes(), "write"),
+                rounded(most.keys(), "key"));
         if (plan.demand().replicas() > 0 && plan.afterLoss() * plan.reserve() > 1) {
             out.println("With that much to do they could not bear the loss of one of them.");
         }

@@ -11,6 +11,7 @@ import dev.torc.replay.workload.Workload;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -136,7 +137,10 @@ public final class ReplayCommand extends TerminalCommand {
                     if (progress.due()) {
                         double fraction = Math.max(workload.fraction(), (double) played / plan.limit());
                         progress.show(String.format(
-                                Locale.ROOT, "predict %s  %,d requests", ProgressLine.bar(fraction), played));
+                                Locale.ROOT,
+                                "predict %s  %s",
+                                ProgressLine.bar(fraction),
+                                Plural.grouped(played, "request")));
                     }
                 }
             } finally {

@@ -3,6 +3,7 @@ package dev.torc.replay;
 import dev.torc.load.report.Latency;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
+import dev.torc.text.Plural;
 import java.util.Locale;
 
 /**
@@ -36,8 +37,8 @@ record ReplayReport(ReplayPlan plan, String workload, ReplayResult result, Serve
         if (before.keys() > 0 && !plan.flush()) {
             out.append(String.format(
                     Locale.ROOT,
-                    "the server held %,d keys at the start: not a cold cache (see --flush)%n",
-                    before.keys()));
+                    "the server held %s at the start: not a cold cache (see --flush)%n",
+                    Plural.grouped(before.keys(), "key")));
         }
         out.append(result.errors().text());
         return out.toString();
@@ -46,11 +47,10 @@ record ReplayReport(ReplayPlan plan, String workload, ReplayResult result, Serve
     private String head() {
         return String.format(
                 Locale.ROOT,
-                "%s: %s, %d connection%s, batches of up to %d, %s",
+                "%s: %s, %s, batches of up to %d, %s",
                 plan.endpoint().name(),
                 workload,
-                plan.connections(),
-                plan.connections() == 1 ? "" : "s",
+                Plural.of(plan.connections(), "connection"),
                 plan.batch(),
                 plan.paced() ? String.format(Locale.ROOT, "%,.0f requests/s", plan.ratePerSecond()) : "flat out");
     }

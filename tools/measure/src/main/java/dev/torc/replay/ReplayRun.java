@@ -5,6 +5,7 @@ import dev.torc.replay.workload.Operation;
 import dev.torc.replay.workload.TraceRequest;
 import dev.torc.replay.workload.Workload;
 import dev.torc.terminal.ProgressLine;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -226,9 +227,9 @@ final class ReplayRun implements AutoCloseable {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         progress.show(String.format(
                 Locale.ROOT,
-                "replay %s  %,d requests  %,.0f/s  hit ratio %.2f %%",
+                "replay %s  %s  %,.0f/s  hit ratio %.2f %%",
                 ProgressLine.bar(fraction),
-                begun,
+                Plural.grouped(begun, "request"),
                 begun / seconds,
                 100 * result.hitRatio()));
     }

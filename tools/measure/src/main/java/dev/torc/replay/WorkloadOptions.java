@@ -10,6 +10,7 @@ import dev.torc.replay.workload.GeneratedWorkload;
 import dev.torc.replay.workload.KeyTraits;
 import dev.torc.replay.workload.TtlRange;
 import dev.torc.replay.workload.Workload;
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,7 +103,7 @@ final class WorkloadOptions {
     /**
      * Returns the sizes and times to live for requests that do not specify them.
      *
-     * @throws IllegalArgumentException if an option is wrong; the message names it and the rule
+     * @throws UsageException if an option is wrong; the message names it and the rule
      */
     KeyTraits traits() {
         String sizes = valueSize == null && generated() ? "32-128:60,128-512:30,512-4k:10" : valueSize;
@@ -114,13 +115,13 @@ final class WorkloadOptions {
     /**
      * Opens the trace or creates the generated workload.
      *
-     * @throws IllegalArgumentException if an option is wrong; the message names it and the rule
+     * @throws UsageException if an option is wrong; the message names it and the rule
      * @throws IOException if the trace cannot be read; the message names it
      */
     Workload open() throws IOException {
         for (String option : generated() ? FOR_TRACES : FOR_GENERATED) {
             if (command.commandLine().getParseResult().hasMatchedOption(option)) {
-                throw new IllegalArgumentException(
+                throw new UsageException(
                         option + (generated() ? " (expected: a TRACE with it)" : " (expected: no TRACE with it)"));
             }
         }
@@ -136,11 +137,10 @@ final class WorkloadOptions {
         return new GeneratedWorkload(KeyDistribution.parse(distribution), keys, driftPercent, scanPercent, seed);
     }
 
-    /** @throws IllegalArgumentException if an option's value is out of its range */
+    /** @throws UsageException if an option's value is out of its range */
     static void check(String name, double value, double least, double most) {
         if (!(value >= least && value <= most)) {
-            throw new IllegalArgumentException(
-                    "--" + name + " " + value + " (expected: " + least + " to " + most + ")");
+            throw new UsageException("--" + name + " " + value + " (expected: " + least + " to " + most + ")");
         }
     }
 }

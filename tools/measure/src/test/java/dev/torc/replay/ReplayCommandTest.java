@@ -234,7 +234,7 @@ class ReplayCommandTest {
         try (FakeServer server = new FakeServer()) {
             Path path = trace(List.of("a 5 0"));
             assertThat(replay(server.port(), path).out()).doesNotContain("cold");
-            assertThat(replay(server.port(), path).out()).contains("held 1 keys at the start: not a cold cache");
+            assertThat(replay(server.port(), path).out()).contains("held 1 key at the start: not a cold cache");
         }
     }
 

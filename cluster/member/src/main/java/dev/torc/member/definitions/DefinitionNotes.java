@@ -8,6 +8,7 @@ import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.User;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
+import dev.torc.text.Plural;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -106,8 +107,8 @@ final class DefinitionNotes {
         missing.removeIf(text -> keyspace.note(0, text, 1));
         if (!missing.isEmpty() && isWantedNew) {
             log.error(
-                    "Snapshots and backups of this shard lack {} libraries of functions (expected: at most 1,000 and 4 MB)",
-                    missing.size());
+                    "Snapshots and backups of this shard lack {} of functions (expected: at most 1,000 and 4 MB)",
+                    Plural.of(missing.size(), "library", "libraries"));
         }
     }
 

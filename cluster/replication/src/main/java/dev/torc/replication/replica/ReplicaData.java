@@ -14,6 +14,7 @@ import dev.torc.persistence.ReplicationJournal;
 import dev.torc.storage.FileNames;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Notes;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
@@ -216,7 +217,7 @@ final class ReplicaData {
                 saveDiverged(journal, common);
             }
         }
-        server.log().info("Copying {} keys from primary {}", start.keys(), primary);
+        server.log().info("Copying {} from primary {}", Plural.of(start.keys(), "key"), primary);
         log.beginCopy();
         appender = null;
         enter(State.PARTIAL);
@@ -229,9 +230,13 @@ final class ReplicaData {
         Path folder = FileNames.path(server.settings().persistence.directory.value());
         DivergedWrites.Saved saved = DivergedWrites.save(keyspace, journal, from, folder, server.wallMs());
         String message = saved.hasAllKeys()
-                ? "Too many changes to list were only here, as this server was primary before; all {} keys are in {} now"
-                : "{} changes were only here, as this server was primary before; they are in {} now";
-        server.log().warn(message, saved.count(), saved.file());
+                ? "Too many changes to list were only here, as this server was primary before; all keys ({}) are in {} now"
+                : "{} only here, as this server was primary before; see {}";
+        server.log()
+                .warn(
+                        message,
+                        saved.hasAllKeys() ? saved.count() : Plural.of(saved.count(), "change was", "changes were"),
+                        saved.file());
         divergedWrites.addAndGet(saved.count());
         for (Path deleted : DivergedWrites.deleteOldest(saved.file())) {
             server.log().warn("Deleted {}: only the newest {} such files are kept", deleted, DivergedWrites.FILES_MAX);
@@ -275,8 +280,8 @@ final class ReplicaData {
         endBulk();
         server.log()
                 .info(
-                        "Copied {} keys; following primary {} from position {}",
-                        partial.target.keys(),
+                        "Copied {}; following primary {} from position {}",
+                        Plural.of(partial.target.keys(), "key"),
                         primary,
                         partial.position);
         follow(next);

@@ -4,6 +4,7 @@ import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Move;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Plural;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
@@ -54,8 +55,8 @@ final class Balancer {
                 Shard shard = draft.topology().shard(id);
                 if (!draft.isFull() && shard != null && shard.state() == Shard.State.REVIEW) {
                     draft.add(
-                            "the move of " + move.size() + " slots from " + move.from() + " to " + move.to()
-                                    + " is withdrawn, as " + id + " has no primary",
+                            "the move of " + Plural.of(move.size(), "slot") + " from " + move.from() + " to "
+                                    + move.to() + " is withdrawn, as " + id + " has no primary",
                             draft.topology().without(move));
                     break;
                 }
@@ -86,7 +87,8 @@ final class Balancer {
                 String id = draft.nextEpoch() + "." + from;
                 Move move = new Move(id, slots(topology, from, to, slot), source.id(), target.id(), topology.maxRate());
                 draft.add(
-                        move.size() + " slots begin to move from " + source.id() + " to " + target.id(),
+                        Plural.of(move.size(), "slot") + (move.size() == 1 ? " begins" : " begin") + " to move from "
+                                + source.id() + " to " + target.id(),
                         topology.with(move));
                 return;
             }

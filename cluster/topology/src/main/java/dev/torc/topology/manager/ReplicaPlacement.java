@@ -6,6 +6,7 @@ import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Place;
+import dev.torc.topology.Plural;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Timing;
@@ -131,7 +132,7 @@ final class ReplicaPlacement {
         Arrays.fill(nobody, SlotPlacement.NOBODY);
         int[] owners = SlotPlacement.place(shards.stream().map(Shard::id).toList(), weights, nobody);
         draft.add(
-                "the cluster is formed of " + shards.size() + " shards",
+                "the cluster is formed of " + Plural.of(shards.size(), "shard"),
                 draft.topology().with(shards, owners),
                 leases.toArray(Change[]::new));
     }

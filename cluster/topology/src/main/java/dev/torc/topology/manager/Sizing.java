@@ -3,6 +3,7 @@ package dev.torc.topology.manager;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Plural;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
@@ -75,7 +76,7 @@ final class Sizing {
                         timing,
                         size.maxRate());
                 draft.add(
-                        "the cluster grows to " + size.shards() + " shards",
+                        "the cluster grows to " + Plural.of(size.shards(), "shard"),
                         growth.topology(),
                         growth.shards().stream().map(NewShard::grant).toArray(Change[]::new));
             }

@@ -3,6 +3,7 @@ package dev.torc.topology.operator;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
+import dev.torc.topology.Plural;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
@@ -124,8 +125,8 @@ public final class Resizing {
             long maxRate) {
         int needed = shards * (1 + replicas);
         if (spares.size() < needed) {
-            throw new IllegalArgumentException("this needs " + count(needed, "spare node") + " ("
-                    + count(shards, "shard") + " with " + count(replicas, "replica") + "), and there "
+            throw new IllegalArgumentException("this needs " + Plural.of(needed, "spare node") + " ("
+                    + Plural.of(shards, "shard") + " with " + Plural.of(replicas, "replica") + "), and there "
                     + (spares.size() == 1 ? "is 1" : "are " + spares.size())
                     + ". Start more: torc server --cluster-managers ..." + drained(topology));
         }
@@ -151,10 +152,6 @@ public final class Resizing {
                 .sorted()
                 .collect(Collectors.joining(", "));
         return nodes.isEmpty() ? "" : ", or use drained ones again by torc cluster drain --undo: " + nodes;
-    }
-
-    private static String count(int number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
     }
 
     private static String freeName(Topology topology) {

@@ -2,6 +2,7 @@ package dev.torc.topology.placement;
 
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
+import dev.torc.topology.Plural;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,8 +24,8 @@ public final class MemberPlacement {
      */
     public static List<List<Node>> form(Collection<Node> nodes, int shards, int replicas, Places places) {
         if (nodes.size() < shards) {
-            throw new IllegalArgumentException(
-                    nodes.size() + " nodes (expected: one for each of " + shards + " shards)");
+            throw new IllegalArgumentException(Plural.of(nodes.size(), "node") + " (expected: one for each of "
+                    + Plural.of(shards, "shard") + ")");
         }
         List<Node> free = new ArrayList<>(nodes);
         free.sort(Comparator.comparing(Node::id));

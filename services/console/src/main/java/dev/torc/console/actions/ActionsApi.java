@@ -10,6 +10,7 @@ import dev.torc.nodes.Work;
 import dev.torc.objects.ObjectStore;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -116,9 +117,8 @@ public final class ActionsApi {
                     .take("console", Sources.of(user.commands().cluster()), progress);
             String summary = String.format(
                     Locale.ROOT,
-                    "%,d key%s, %s, in %s",
-                    result.keys(),
-                    result.keys() == 1 ? "" : "s",
+                    "%s, %s, in %s",
+                    Plural.grouped(result.keys(), "key"),
                     Quantity.written(result.bytes()),
                     folder.location());
             return Stream.concat(Stream.of(summary), result.omissions().stream())

@@ -2,6 +2,7 @@ package dev.torc.console.live;
 
 import dev.torc.console.live.Members.Member;
 import dev.torc.store.Slots;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -61,9 +62,8 @@ final class Events {
             String words = kind == Kind.SLOTS
                     ? String.format(
                             Locale.ROOT,
-                            "%,d slot%s moved from %s to %s.",
-                            slots,
-                            slots == 1 ? "" : "s",
+                            "%s moved from %s to %s.",
+                            Plural.grouped(slots, "slot"),
                             from.name(),
                             shard.name())
                     : text;

@@ -4,6 +4,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.terminal.Problem;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,7 +81,7 @@ final class MissingShards {
 
     /** Says for people why shards are missing. */
     String problem() {
-        return "only at " + reasons.size() + (reasons.size() == 1 ? " shard" : " shards") + ", while the others go on: "
+        return "only at " + Plural.of(reasons.size(), "shard") + ", while the others go on: "
                 + Problem.of(reasons.values().iterator().next());
     }
 

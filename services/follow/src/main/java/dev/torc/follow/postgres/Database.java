@@ -1,5 +1,6 @@
 package dev.torc.follow.postgres;
 
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -44,12 +45,12 @@ public final class Database {
 
     /**
      * @param password wins over one in the address
-     * @throws IllegalArgumentException if the address has another form. The message does not repeat it
+     * @throws UsageException if the address has another form. The message does not repeat it
      */
     public static Database at(String url, @Nullable String password) {
         Matcher parts = URL.matcher(url);
         if (!parts.matches() || Driver.parseURL(new Database(parts, password).jdbcUrl(), null) == null) {
-            throw new IllegalArgumentException("a database's address (expected: postgresql://USER@HOST:PORT/DATABASE)");
+            throw new UsageException("a database's address (expected: postgresql://USER@HOST:PORT/DATABASE)");
         }
         return new Database(parts, password);
     }
@@ -64,7 +65,7 @@ public final class Database {
         try {
             return text == null ? null : URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException _) {
-            throw new IllegalArgumentException("the login in a database's address (expected: %25 for a %)");
+            throw new UsageException("the login in a database's address (expected: %25 for a %)");
         }
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.rules.Row;
 import dev.torc.follow.rules.Rule;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -178,7 +179,8 @@ final class PgOutput {
     private @Nullable Object[] values(ByteBuffer message, Layout layout) throws IOException {
         @Nullable Object[] values = new Object[Short.toUnsignedInt(message.getShort())];
         if (values.length != layout.types.length) {
-            throw new IOException("a row has " + values.length + " columns (expected: " + layout.types.length + ")");
+            throw new IOException(
+                    "a row has " + Plural.of(values.length, "column") + " (expected: " + layout.types.length + ")");
         }
         for (int place = 0; place < values.length; place++) {
             byte kind = message.get();

@@ -5,6 +5,7 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespClient;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -83,7 +84,9 @@ public final class AskedNodes implements TopologySource {
                     placement = now;
                 }
                 if (changed) {
-                    LOG.info("The topology has changed: {} shards", now.shards().size());
+                    LOG.info(
+                            "The topology has changed: {}",
+                            Plural.of(now.shards().size(), "shard"));
                     listener.accept(now);
                 }
                 Thread.sleep(PAUSE_MS);

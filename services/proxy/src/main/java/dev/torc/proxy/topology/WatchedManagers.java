@@ -2,6 +2,7 @@ package dev.torc.proxy.topology;
 
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.ZooKeeperCoordination;
+import dev.torc.text.Plural;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Node;
@@ -65,7 +66,7 @@ public final class WatchedManagers implements TopologySource {
         try {
             Placement now = placement(TopologyFormat.decode(value.value()));
             if (!now.equals(placement) && !now.shards().isEmpty()) {
-                LOG.info("The topology has changed: {} shards", now.shards().size());
+                LOG.info("The topology has changed: {}", Plural.of(now.shards().size(), "shard"));
                 placement = now;
                 found.countDown();
                 listener.accept(now);

@@ -3,6 +3,7 @@ package dev.torc.load.traffic;
 import dev.torc.load.wire.Protocol;
 import dev.torc.protocol.text.QuotedWords;
 import dev.torc.terminal.Quantity;
+import dev.torc.terminal.UsageException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,14 +41,14 @@ public final class CommandMix {
      * of which may begin with its weight: {@code "20 HGET …"}. Without a weight it is 1.
      *
      * @param named may be empty if there are templates
-     * @throws IllegalArgumentException with the text and the rule it breaks
+     * @throws UsageException with the text and the rule it breaks
      */
     public static CommandMix parse(String named, List<String> commands, Ingredients ingredients) {
         List<Request> requests = new ArrayList<>();
         for (String item : named.isEmpty() ? new String[0] : named.split(",", -1)) {
             String[] parts = item.strip().toLowerCase(Locale.ROOT).split(":", -1);
             if (parts.length > 2) {
-                throw new IllegalArgumentException("mix '" + named + "': '" + item + "' (expected: NAME[:WEIGHT])");
+                throw new UsageException("mix '" + named + "': '" + item + "' (expected: NAME[:WEIGHT])");
             }
             int weight = parts.length == 1 ? 1 : weight(named, parts[1]);
             String wire =
@@ -58,28 +59,26 @@ public final class CommandMix {
             requests.add(command(command, ingredients, requests));
         }
         if (requests.isEmpty() || requests.size() > MAX_REQUESTS) {
-            throw new IllegalArgumentException(
-                    "mix of " + requests.size() + " requests (expected: 1 to " + MAX_REQUESTS + ")");
+            throw new UsageException("mix of " + requests.size() + " requests (expected: 1 to " + MAX_REQUESTS + ")");
         }
         return new CommandMix(requests);
     }
 
     private static Request command(String command, Ingredients ingredients, List<Request> earlier) {
         if (ingredients.protocol == Protocol.MEMCACHED) {
-            throw new IllegalArgumentException(
-                    "command '" + command + "' (expected: a request of --mix with memcached)");
+            throw new UsageException("command '" + command + "' (expected: a request of --mix with memcached)");
         }
         // From here on, each character of the line is one byte, as QuotedWords expects.
         String line = new String(command.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         List<String> words = QuotedWords.split(line);
         if (words == null) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "command '" + command + "' (expected: a closing quote for each opening one, and a blank after it)");
         }
         boolean weighted = !words.isEmpty() && words.get(0).matches("[0-9]+");
         int weight = weighted ? weight(command, words.removeFirst()) : 1;
         if (words.isEmpty()) {
-            throw new IllegalArgumentException("command '" + command + "' (expected: [WEIGHT] COMMAND [ARGUMENT…])");
+            throw new UsageException("command '" + command + "' (expected: [WEIGHT] COMMAND [ARGUMENT…])");
         }
         String name = words.getFirst().toLowerCase(Locale.ROOT);
         long same = earlier.stream()
@@ -96,7 +95,7 @@ public final class CommandMix {
     private static int weight(String text, String part) {
         int weight = Quantity.positive(part, MAX_WEIGHT);
         if (weight == 0) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "'" + text + "': weight '" + part + "' (expected: a whole number from 1 to " + MAX_WEIGHT + ")");
         }
         return weight;

@@ -1,5 +1,6 @@
 package dev.torc.load.traffic;
 
+import dev.torc.terminal.UsageException;
 import java.util.SplittableRandom;
 
 /** Says how often each key is requested. */
@@ -22,7 +23,7 @@ public sealed interface KeyDistribution {
      * Reads {@code uniform}, {@code sequential}, {@code zipf[:theta]} (0.99 unless given) or
      * {@code hotspot[:keys%:requests%]} (1:90).
      *
-     * @throws IllegalArgumentException with the text and the rule it breaks
+     * @throws UsageException with the text and the rule it breaks
      */
     static KeyDistribution parse(String text) {
         String[] parts = text.split(":", -1);
@@ -35,8 +36,7 @@ public sealed interface KeyDistribution {
             }
             case "hotspot" -> {
                 if (parts.length == 2) {
-                    throw new IllegalArgumentException(
-                            "distribution '" + text + "' (expected: hotspot:KEYS%:REQUESTS%)");
+                    throw new UsageException("distribution '" + text + "' (expected: hotspot:KEYS%:REQUESTS%)");
                 }
                 yield only(
                         text,
@@ -47,7 +47,7 @@ public sealed interface KeyDistribution {
                                 : new Hotspot(number(text, parts[1], 0.0001, 100), number(text, parts[2], 0, 100)));
             }
             default ->
-                throw new IllegalArgumentException("distribution '" + text
+                throw new UsageException("distribution '" + text
                         + "' (expected: uniform, zipf:THETA, sequential or hotspot:KEYS%:REQUESTS%)");
         };
     }
@@ -78,8 +78,7 @@ public sealed interface KeyDistribution {
 
     private static KeyDistribution only(String text, String[] parts, int most, KeyDistribution distribution) {
         if (parts.length > most) {
-            throw new IllegalArgumentException(
-                    "distribution '" + text + "' (expected: at most " + (most - 1) + " parameters)");
+            throw new UsageException("distribution '" + text + "' (expected: at most " + (most - 1) + " parameters)");
         }
         return distribution;
     }
@@ -93,7 +92,7 @@ public sealed interface KeyDistribution {
         } catch (NumberFormatException e) {
             // The check below also reports text that is no number.
         }
-        throw new IllegalArgumentException(
+        throw new UsageException(
                 "distribution '" + text + "': '" + part + "' (expected: a number from " + least + " to " + most + ")");
     }
 }

@@ -1,5 +1,6 @@
 package dev.torc.load.traffic;
 
+import dev.torc.terminal.UsageException;
 import java.nio.ByteBuffer;
 
 /**
@@ -21,10 +22,10 @@ public final class KeySpace {
     private final long keys;
     private final KeyDistribution distribution;
 
-    /** @throws IllegalArgumentException with the value and the rule it breaks */
+    /** @throws UsageException with the value and the rule it breaks */
     public KeySpace(String pattern, long keys, KeyDistribution distribution) {
         if (keys < 1 || keys > MAX_KEYS) {
-            throw new IllegalArgumentException("keys " + keys + " (expected: 1 to " + MAX_KEYS + ")");
+            throw new UsageException("keys " + keys + " (expected: 1 to " + MAX_KEYS + ")");
         }
         int first = pattern.indexOf('#');
         int last = pattern.lastIndexOf('#');
@@ -32,7 +33,7 @@ public final class KeySpace {
         boolean oneRun =
                 digits > 0 && pattern.substring(first, last + 1).chars().allMatch(c -> c == '#');
         if (!oneRun || digits > MAX_DIGITS || String.valueOf(keys - 1).length() > digits) {
-            throw new IllegalArgumentException("key pattern '" + pattern + "' (expected: one run of 1 to " + MAX_DIGITS
+            throw new UsageException("key pattern '" + pattern + "' (expected: one run of 1 to " + MAX_DIGITS
                     + " '#', wide enough for " + (keys - 1) + ")");
         }
         before = pattern.substring(0, first);

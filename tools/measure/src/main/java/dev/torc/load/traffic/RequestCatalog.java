@@ -2,6 +2,7 @@ package dev.torc.load.traffic;
 
 import dev.torc.load.wire.Protocol;
 import dev.torc.protocol.text.QuotedWords;
+import dev.torc.terminal.UsageException;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -40,7 +41,7 @@ final class RequestCatalog {
                 continue;
             }
             if (word.contains(RequestTemplate.VALUE) || word.contains(RequestTemplate.LENGTH)) {
-                throw new IllegalArgumentException("word '" + word + "' (expected: __value__ as a word of its own)");
+                throw new UsageException("word '" + word + "' (expected: __value__ as a word of its own)");
             }
             String argument = word.replace(TTL, Integer.toString(ttlSeconds));
             int holes = argument.split(RequestTemplate.KEY, -1).length - 1;
@@ -93,7 +94,7 @@ final class RequestCatalog {
         };
     }
 
-    private static IllegalArgumentException unknown(String name, String expected) {
-        return new IllegalArgumentException("request '" + name + "' (expected: " + expected + ")");
+    private static UsageException unknown(String name, String expected) {
+        return new UsageException("request '" + name + "' (expected: " + expected + ")");
     }
 }

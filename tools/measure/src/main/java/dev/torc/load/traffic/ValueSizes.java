@@ -1,6 +1,7 @@
 package dev.torc.load.traffic;
 
 import dev.torc.terminal.Quantity;
+import dev.torc.terminal.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -23,7 +24,7 @@ public final class ValueSizes {
         totalWeight = items.stream().mapToInt(Item::weight).sum();
     }
 
-    /** @throws IllegalArgumentException with the text and the rule it breaks */
+    /** @throws UsageException with the text and the rule it breaks */
     public static ValueSizes parse(String text) {
         List<Item> items = new ArrayList<>();
         for (String item : text.split(",", -1)) {
@@ -77,14 +78,13 @@ public final class ValueSizes {
     private static int weight(String text, String part) {
         int weight = Quantity.positive(part, 1_000_000);
         if (weight == 0) {
-            throw new IllegalArgumentException(
-                    "value sizes '" + text + "': weight '" + part + "' (expected: 1 to 1000000)");
+            throw new UsageException("value sizes '" + text + "': weight '" + part + "' (expected: 1 to 1000000)");
         }
         return weight;
     }
 
-    private static IllegalArgumentException wrong(String text, String part) {
-        return new IllegalArgumentException(
+    private static UsageException wrong(String text, String part) {
+        return new UsageException(
                 "value sizes '" + text + "': '" + part + "' (expected: SIZE[-SIZE][:WEIGHT],…, each size 0 to 512m)");
     }
 }

@@ -4,6 +4,7 @@ import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.ServerAddress;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Problem;
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,21 +59,21 @@ public final class EndpointOptions {
     /**
      * Returns the server. Of several nodes, that is the first one that answers.
      *
-     * @throws IllegalArgumentException if the options contradict each other
+     * @throws UsageException if the options contradict each other
      * @throws IOException if the password file cannot be read, or none of several nodes answers
      */
     public Endpoint endpoint() throws IOException {
         Protocol spoken = resp3 ? Protocol.RESP3 : protocol;
         ServerAddress address = server.address(spoken.defaultPort());
         if (server.isGiven() && (host != null || port != null || socket != null)) {
-            throw new IllegalArgumentException("more than one server is named (expected: --server alone)");
+            throw new UsageException("more than one server is named (expected: --server alone)");
         }
         if (spoken == Protocol.MEMCACHED && address.database() != null && address.database() != 0) {
-            throw new IllegalArgumentException("--server names a database (expected: none, for memcached's protocol)");
+            throw new UsageException("--server names a database (expected: none, for memcached's protocol)");
         }
         SSLContext tls = server.tls(address);
         if (tls != null && socket != null) {
-            throw new IllegalArgumentException("--socket with TLS (expected: --server, or no TLS)");
+            throw new UsageException("--socket with TLS (expected: --server, or no TLS)");
         }
         NodeAccess access = server.access(address);
         String secret = password != null ? password : access.passwordToSend();

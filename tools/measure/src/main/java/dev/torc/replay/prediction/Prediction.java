@@ -6,6 +6,7 @@ import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.TextTable;
+import dev.torc.text.Plural;
 import dev.torc.tier.ValueLog;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -64,9 +65,9 @@ public final class Prediction implements AutoCloseable {
         row(table, "with " + Quantity.written((double) ssdBytes) + " of SSD", with);
         StringBuilder out = new StringBuilder(String.format(
                 Locale.ROOT,
-                "prediction: %s, %,d requests at %,.0f/s, maxmemory %s, %s%n%n%s",
+                "prediction: %s, %s at %,.0f/s, maxmemory %s, %s%n%n%s",
                 workload,
-                played,
+                Plural.grouped(played, "request"),
                 ratePerSecond,
                 Quantity.written((double) memoryBytes),
                 policy.configName(),

@@ -2,6 +2,7 @@ package dev.torc.replay.prediction;
 
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.terminal.Quantity;
+import dev.torc.terminal.UsageException;
 import dev.torc.tier.ValueLog;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -40,25 +41,25 @@ public final class PredictionOptions {
      * Begins the prediction.
      *
      * @param ratePerSecond 0 if none is given
-     * @throws IllegalArgumentException if an option is wrong; the message names it and the rule
+     * @throws UsageException if an option is wrong; the message names it and the rule
      */
     public Prediction open(double ratePerSecond) {
         if (ssd == null) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     (memory != null ? "--maxmemory" : "--maxmemory-policy") + " (expected: --ssd with it)");
         }
         if (ssd < ValueLog.BYTES_MIN) {
-            throw new IllegalArgumentException("--ssd " + Quantity.written(ssd) + " (expected: at least "
+            throw new UsageException("--ssd " + Quantity.written(ssd) + " (expected: at least "
                     + Quantity.written(ValueLog.BYTES_MIN) + ")");
         }
         double memoryBytes = memory == null ? ssd / 10 : memory;
         if (memoryBytes < ssd / SSD_PER_MEMORY_MAX) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "--maxmemory " + Quantity.written(memoryBytes) + " (expected: at least a thousandth of --ssd)");
         }
         EvictionPolicy chosen = policy == null ? EvictionPolicy.ALLKEYS_TINYLFU : EvictionPolicy.byConfigName(policy);
         if (chosen == null || !chosen.evicts()) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "--maxmemory-policy " + policy + " (expected: a policy that evicts, such as allkeys-lru)");
         }
         return new Prediction((long) memoryBytes, ssd.longValue(), chosen, ratePerSecond);

@@ -1,5 +1,6 @@
 package dev.torc.replay.trace;
 
+import dev.torc.terminal.UsageException;
 import java.util.List;
 import java.util.Locale;
 
@@ -57,7 +58,7 @@ public record CsvColumns(int key, int size, int ttl) {
     /**
      * Parses {@code key=2,size=3,ttl=5}. Only the key is required.
      *
-     * @throws IllegalArgumentException if the text is wrong; the message has it and the rule
+     * @throws UsageException if the text is wrong; the message has it and the rule
      */
     public static CsvColumns parse(String text) {
         int key = 0;
@@ -82,8 +83,8 @@ public record CsvColumns(int key, int size, int ttl) {
         return new CsvColumns(key, size, ttl);
     }
 
-    private static IllegalArgumentException wrong(String text) {
-        return new IllegalArgumentException(
+    private static UsageException wrong(String text) {
+        return new UsageException(
                 "columns '" + text + "' (expected: key=N[,size=N][,ttl=N], each from 1 to " + MAX_COLUMN + ")");
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.replay.trace;
 
 import dev.torc.replay.workload.TraceRequest;
+import dev.torc.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -119,8 +120,8 @@ final class CsvLines implements LineParser {
 
     private static String field(List<String> fields, String name, int column) {
         if (column > fields.size()) {
-            throw new IllegalArgumentException(
-                    fields.size() + " columns (expected: " + name + " in column " + column + "; see --columns)");
+            throw new IllegalArgumentException(Plural.of(fields.size(), "column") + " (expected: " + name
+                    + " in column " + column + "; see --columns)");
         }
         return fields.get(column - 1);
     }

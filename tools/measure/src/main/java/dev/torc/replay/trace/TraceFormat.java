@@ -1,6 +1,8 @@
 package dev.torc.replay.trace;
 
 import dev.torc.replay.workload.TraceRequest;
+import dev.torc.terminal.UsageException;
+import dev.torc.text.Plural;
 import org.jspecify.annotations.Nullable;
 
 /** The formats of traces that can be read. */
@@ -22,14 +24,14 @@ public enum TraceFormat {
 
     private static final int BLOCK_BYTES = 512;
 
-    /** @throws IllegalArgumentException if the name is unknown; the message lists the known ones */
+    /** @throws UsageException if the name is unknown; the message lists the known ones */
     public static TraceFormat parse(String name) {
         for (TraceFormat format : values()) {
             if (format.name().equalsIgnoreCase(name)) {
                 return format;
             }
         }
-        throw new IllegalArgumentException("format '" + name + "' (expected: plain, twitter, csv or arc)");
+        throw new UsageException("format '" + name + "' (expected: plain, twitter, csv or arc)");
     }
 
     /** Detects the format by a trace's first line. Returns {@link #PLAIN} if the line looks like no other. */
@@ -63,7 +65,7 @@ public enum TraceFormat {
     private static TraceRequest plain(String line) {
         String[] words = words(line);
         if (words.length != 3) {
-            throw new IllegalArgumentException(words.length + " words (expected: 3: key, size, ttl)");
+            throw new IllegalArgumentException(Plural.of(words.length, "word") + " (expected: 3: key, size, ttl)");
         }
         return TraceRequest.fetch(Fields.key(words[0]), Fields.size(words[1]), Fields.ttlSeconds(words[2]));
     }
@@ -71,8 +73,8 @@ public enum TraceFormat {
     private static TraceRequest arc(String line) {
         String[] words = words(line);
         if (words.length != 4) {
-            throw new IllegalArgumentException(words.length
-                    + " words (expected: 4: first block, number of blocks, an ignored one, request number)");
+            throw new IllegalArgumentException(Plural.of(words.length, "word")
+                    + " (expected: 4: first block, number of blocks, an ignored one, request number)");
         }
         Fields.number("first block", words[0], Long.MAX_VALUE);
         long blocks = Fields.number("number of blocks", words[1], TraceRequest.MAX_SIZE / BLOCK_BYTES);

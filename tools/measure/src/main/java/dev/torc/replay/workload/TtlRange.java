@@ -1,5 +1,6 @@
 package dev.torc.replay.workload;
 
+import dev.torc.terminal.UsageException;
 import java.util.SplittableRandom;
 
 /** A range of times to live in seconds. All of them are equally likely. 0 stands for none. */
@@ -10,7 +11,7 @@ public record TtlRange(long leastSeconds, long mostSeconds) {
     /**
      * Parses {@code 60} or {@code 60-3600}.
      *
-     * @throws IllegalArgumentException if the text is wrong; the message has it and the rule
+     * @throws UsageException if the text is wrong; the message has it and the rule
      */
     public static TtlRange parse(String text) {
         String[] bounds = text.split("-", -1);
@@ -23,7 +24,7 @@ public record TtlRange(long leastSeconds, long mostSeconds) {
         } catch (NumberFormatException e) {
             // The check below also reports text that is no number.
         }
-        throw new IllegalArgumentException(
+        throw new UsageException(
                 "ttl '" + text + "' (expected: SECONDS or SECONDS-SECONDS, each 0 to " + MAX_SECONDS + ")");
     }
 

@@ -98,7 +98,7 @@ class TraceFileTest {
             quoteCharacter = '"',
             value = {
                 "1 100      | 2 words",
-                "1          | 1 words",
+                "1          | 1 word (",
                 "1 x 0      | size 'x'",
                 "1 -1 0     | size '-1'",
                 "1 1e3 0    | size '1e3'",

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.store.TagFigures;
+import dev.torc.text.Plural;
 
 /** Says in the log that values were refused because of their tags, or that wrong numbers came. One thread. */
 public final class TagLosses {
@@ -26,9 +27,12 @@ public final class TagLosses {
         if (now.replacedNumbers() != replacedNumbers) {
             server.log()
                     .warn(
-                            "{} numbers of invalidations lay in the future and were replaced. They came with RESTORE,"
+                            "{} replaced. Such numbers come with RESTORE,"
                                     + " a file or another server. If this goes on, check the clocks",
-                            now.replacedNumbers() - replacedNumbers);
+                            Plural.of(
+                                    now.replacedNumbers() - replacedNumbers,
+                                    "number of an invalidation lay in the future and was",
+                                    "numbers of invalidations lay in the future and were"));
             replacedNumbers = now.replacedNumbers();
             quietUntilMs = nowMs + PAUSE_MS;
         }
