@@ -6,7 +6,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.topology.Node;

@@ -4,7 +4,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.server.ServerCluster;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.List;
 
 /** A cluster whose only node has all slots. With it a stage checks the slots of keys, as a real node does. */

@@ -14,7 +14,7 @@ import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.peers.FreePort;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.torc.member;
 
 import dev.torc.slots.LeavingSlots;
 import dev.torc.slots.MovingSlots;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Move;
 import dev.torc.topology.SlotTransfers;
 import dev.torc.topology.Topology.SlotRange;

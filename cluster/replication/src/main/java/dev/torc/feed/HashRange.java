@@ -3,7 +3,7 @@ package dev.torc.feed;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

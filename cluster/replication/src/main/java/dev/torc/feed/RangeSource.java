@@ -5,14 +5,14 @@ import dev.torc.journal.EntryPieces;
 import dev.torc.links.Buffer;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
-import dev.torc.store.SlotSet;
 import dev.torc.store.SsdTier;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.notes.Notes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -174,7 +174,7 @@ public final class RangeSource implements AutoCloseable {
         partition.lock();
         try {
             walk(range, (db, hash, record) -> {
-                if (Record.isAway(record)) {
+                if (Record.isOffloaded(record)) {
                     places.add(SsdTier.place(db, hash, record));
                 }
             });

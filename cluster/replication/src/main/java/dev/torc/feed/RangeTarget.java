@@ -6,9 +6,9 @@ import dev.torc.journal.FrameCheck;
 import dev.torc.memory.MemoryRange;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
-import dev.torc.store.Hasher;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Key;
 
 /**
  * The target of a copy, see {@link RangeSource}. By the source's hash it knows which keys it has received. It applies

@@ -2,7 +2,7 @@ package dev.torc.links;
 
 import static dev.torc.links.FollowRequest.number;
 
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

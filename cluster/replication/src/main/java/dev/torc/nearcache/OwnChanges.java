@@ -10,7 +10,7 @@ import dev.torc.journal.EpochTable;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.server.TaskThread;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import dev.torc.journal.Effects;
 import dev.torc.journal.EpochTable;
 import dev.torc.store.Change;
 import dev.torc.store.InvalidatedTags;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

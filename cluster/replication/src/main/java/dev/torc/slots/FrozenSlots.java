@@ -3,7 +3,7 @@ package dev.torc.slots;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.server.TaskThread;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

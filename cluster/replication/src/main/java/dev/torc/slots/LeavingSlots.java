@@ -16,7 +16,7 @@ import dev.torc.links.Outbox;
 import dev.torc.replication.ClusterRole;
 import dev.torc.server.TorcServer;
 import dev.torc.store.FormatLevel;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

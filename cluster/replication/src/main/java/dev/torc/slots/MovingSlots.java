@@ -13,7 +13,7 @@ import dev.torc.replication.ClusterRole;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.store.FormatLevel;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
 
 /**

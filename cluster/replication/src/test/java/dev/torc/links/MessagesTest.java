@@ -7,7 +7,7 @@ import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;

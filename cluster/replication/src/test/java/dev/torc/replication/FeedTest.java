@@ -7,7 +7,7 @@ import dev.torc.feed.HashRange;
 import dev.torc.feed.RangeTarget;
 import dev.torc.journal.Journal;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;

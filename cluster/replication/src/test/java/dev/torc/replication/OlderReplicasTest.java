@@ -11,7 +11,7 @@ import dev.torc.links.MessageType;
 import dev.torc.peers.RespConnection;
 import dev.torc.store.Change;
 import dev.torc.store.FormatLevel;
-import dev.torc.store.TagHash;
+import dev.torc.store.hashing.TagHash;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;

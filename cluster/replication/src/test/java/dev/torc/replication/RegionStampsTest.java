@@ -4,7 +4,7 @@ import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.server.TestClient;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.server.TestClient;
-import dev.torc.store.SlotSet;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.WholeDatabases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.peers.FreePort;
 import dev.torc.server.TestClient;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

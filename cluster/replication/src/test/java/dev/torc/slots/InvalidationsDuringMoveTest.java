@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.server.TestClient;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

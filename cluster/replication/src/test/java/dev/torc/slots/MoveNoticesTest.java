@@ -5,7 +5,7 @@ import static dev.torc.server.Notices.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.server.TestClient;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

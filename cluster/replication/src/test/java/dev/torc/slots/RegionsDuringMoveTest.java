@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -6,7 +6,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.server.RunningServer;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package dev.torc.journal;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
-import dev.torc.store.History;
 import dev.torc.store.Keyspace;
 import dev.torc.store.ReadAhead;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
 
@@ -30,7 +30,7 @@ import dev.torc.values.Operations;
  * 24   k  key; INVALIDATE: {@link Change#details}
  *      v  value
  *      x  extension
- *      h  {@link History}
+ *      h  {@link AccessHistory}
  * </pre>
  */
 public final class Effects {
@@ -84,7 +84,7 @@ public final class Effects {
     }
 
     private static int historyLength(Change change) {
-        return change.effect() == Change.Effect.SET && change.history() != History.NONE ? Integer.BYTES : 0;
+        return change.effect() == Change.Effect.SET && change.history() != AccessHistory.NONE ? Integer.BYTES : 0;
     }
 
     /** Writes the effect of a change, which takes {@link #size} bytes. */

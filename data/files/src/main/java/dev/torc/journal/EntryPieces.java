@@ -10,7 +10,7 @@ import dev.torc.store.FrozenCollection;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.values.BufferSpace;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;

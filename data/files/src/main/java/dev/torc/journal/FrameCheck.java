@@ -3,9 +3,9 @@ package dev.torc.journal;
 import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.notes.Notes;
 
 /**
  * Checks frames and effects from a network, which an attacker may have made. Files of this server need fewer checks.

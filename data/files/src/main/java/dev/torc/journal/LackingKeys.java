@@ -3,7 +3,7 @@ package dev.torc.journal;
 import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
-import dev.torc.store.TagHash;
+import dev.torc.store.hashing.TagHash;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.torc.journal;
 
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.ReadAhead;
+import dev.torc.store.hashing.Key;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 

@@ -4,10 +4,10 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /**
  * Applies changes to a keyspace that keeps of each string only its length, in four bytes. That is enough to find

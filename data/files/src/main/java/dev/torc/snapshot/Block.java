@@ -21,7 +21,7 @@ final class Block {
      */
     Cut.@Nullable Large large;
 
-    /** The {@link dev.torc.store.History} of {@link #large}. */
+    /** The {@link dev.torc.store.AccessHistory} of {@link #large}. */
     int largeHistory;
 
     Block(long address) {

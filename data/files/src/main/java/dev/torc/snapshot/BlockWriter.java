@@ -3,12 +3,12 @@ package dev.torc.snapshot;
 import dev.torc.journal.Effects;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.RdbWriter;
-import dev.torc.store.AwayStrings;
+import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
-import dev.torc.store.History;
 import dev.torc.store.Keyspace;
+import dev.torc.store.OffloadedStringReader;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
@@ -31,12 +31,13 @@ final class BlockWriter {
     private @Nullable Block block;
     private int blockDb;
     private long saved;
-    private final @Nullable AwayStrings away;
+    private final @Nullable OffloadedStringReader ssdReader;
 
-    /** @param away reads values that are on the SSD only; null if there is none */
-    BlockWriter(PageHeap pages, BlockQueue blocks, Snapshot.Options options, @Nullable AwayStrings away) {
+    /** @param ssdReader reads values that are on the SSD only; null if there is none */
+    BlockWriter(
+            PageHeap pages, BlockQueue blocks, Snapshot.Options options, @Nullable OffloadedStringReader ssdReader) {
         this.blocks = blocks;
-        this.away = away;
+        this.ssdReader = ssdReader;
         this.rdb = new RdbWriter(options.compress());
         this.asEntries = options.asEntries();
         this.packed = new PackedValue(pages);
@@ -55,8 +56,8 @@ final class BlockWriter {
     boolean serialise(Copies from) {
         for (Change copy = from.next(asEntries); copy != null; copy = from.next(asEntries)) {
             SsdTier.Place place = from.place();
-            if (place != null && away != null) {
-                long value = away.read(place, from::nextPlaces);
+            if (place != null && ssdReader != null) {
+                long value = ssdReader.read(place, from::nextPlaces);
                 if (value == 0) {
                     from.pass(); // the key has gone since the snapshot began
                     continue;
@@ -145,18 +146,18 @@ final class BlockWriter {
         } else if (expireAtMs != Record.NEVER) {
             rdb.expireAt(expireAtMs);
         }
-        if (History.idleSeconds(history) >= 0) {
-            rdb.idle(History.idleSeconds(history));
-        } else if (History.frequency(history) >= 0) {
-            rdb.frequency(History.frequency(history));
+        if (AccessHistory.idleSeconds(history) >= 0) {
+            rdb.idle(AccessHistory.idleSeconds(history));
+        } else if (AccessHistory.frequency(history) >= 0) {
+            rdb.frequency(AccessHistory.frequency(history));
         }
     }
 
     /** Frees the memory, and ends the use of the SSD. */
     void close() {
         packed.close();
-        if (away != null) {
-            away.close();
+        if (ssdReader != null) {
+            ssdReader.close();
         }
     }
 

@@ -1,14 +1,14 @@
 package dev.torc.snapshot;
 
 import dev.torc.memory.Memory;
+import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
-import dev.torc.store.History;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
 import dev.torc.store.SsdTier;
+import dev.torc.store.hashing.Slots;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class Copies implements Cut.Saver {
     private static final int HEAD_BYTES = 32;
 
     /** Bit of {@link #FORM}: the value is on the SSD only. */
-    private static final int AWAY = 1 << 8;
+    private static final int OFFLOADED = 1 << 8;
 
     private static final int PLACE_BYTES = 20;
 
@@ -61,8 +61,8 @@ final class Copies implements Cut.Saver {
     public boolean save(Partition partition, int db, long record, int evictionState) {
         long layout = Record.layout(record);
         int keyLength = Record.keyLength(layout);
-        boolean isAway = Record.isAway(record);
-        int valueLength = isAway ? PLACE_BYTES : Record.valueLength(layout);
+        boolean isOffloaded = Record.isOffloaded(record);
+        int valueLength = isOffloaded ? PLACE_BYTES : Record.valueLength(layout);
         long extension = Record.extension(record, layout);
         int extensionLength = Extension.length(extension);
         if (end + HEAD_BYTES + keyLength + valueLength + extensionLength > start + Block.BYTES) {
@@ -72,12 +72,12 @@ final class Copies implements Cut.Saver {
         Memory.putInt(copy + DB, db);
         Memory.putInt(copy + KEY_LENGTH, keyLength);
         Memory.putInt(copy + VALUE_LENGTH, valueLength);
-        Memory.putInt(copy + HISTORY, History.of(partition, evictionState, cutMs));
-        Memory.putInt(copy + FORM, Record.type(record) | Record.encoding(record) << 4 | (isAway ? AWAY : 0));
+        Memory.putInt(copy + HISTORY, AccessHistory.of(partition, evictionState, cutMs));
+        Memory.putInt(copy + FORM, Record.type(record) | Record.encoding(record) << 4 | (isOffloaded ? OFFLOADED : 0));
         Memory.putInt(copy + EXTENSION_LENGTH, extensionLength);
         Memory.putLong(copy + EXPIRE_AT, Record.expireAtMs(record, layout));
         Memory.copy(Record.keyAddress(record, layout), copy + HEAD_BYTES, keyLength);
-        if (isAway) {
+        if (isOffloaded) {
             putPlace(copy + HEAD_BYTES + keyLength, SsdTier.place(partition, db, record));
         } else {
             Memory.copy(Record.valueAddress(record, layout), copy + HEAD_BYTES + keyLength, valueLength);
@@ -101,7 +101,7 @@ final class Copies implements Cut.Saver {
 
     private static SsdTier.@Nullable Place place(long copy) {
         long at = value(copy);
-        return (Memory.getInt(copy + FORM) & AWAY) == 0
+        return (Memory.getInt(copy + FORM) & OFFLOADED) == 0
                 ? null
                 : new SsdTier.Place(db(copy), Memory.getLong(at + 8), Memory.getLong(at), Memory.getInt(at + 16));
     }
@@ -127,7 +127,7 @@ final class Copies implements Cut.Saver {
     /** Adds a large record, which stays where it lies. The caller holds its partition's lock. */
     void append(Cut.Large record) {
         large = record;
-        largeHistory = History.of(record.partition(), record.evictionState(), cutMs);
+        largeHistory = AccessHistory.of(record.partition(), record.evictionState(), cutMs);
     }
 
     /** Returns the size of all copies in bytes. */
@@ -168,7 +168,7 @@ final class Copies implements Cut.Saver {
         return large;
     }
 
-    /** Returns the {@link History} of {@link #large}. */
+    /** Returns the {@link AccessHistory} of {@link #large}. */
     int largeHistory() {
         return largeHistory;
     }

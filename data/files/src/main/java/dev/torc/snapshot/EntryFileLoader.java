@@ -3,9 +3,9 @@ package dev.torc.snapshot;
 import dev.torc.journal.Replay;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.MisfitException;
+import dev.torc.store.hashing.Key;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 

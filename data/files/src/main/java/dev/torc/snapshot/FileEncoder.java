@@ -63,8 +63,8 @@ final class FileEncoder implements Encoder {
         if (type == Record.STRING) {
             rdb.entryHead(type, Record.keyLength(layout));
             key(large);
-            if (Record.isAway(large.record())) {
-                away(large);
+            if (Record.isOffloaded(large.record())) {
+                offloaded(large);
             } else {
                 value(Record.valueAddress(large.record(), layout), Record.valueLength(layout));
             }
@@ -105,7 +105,7 @@ final class FileEncoder implements Encoder {
     }
 
     /** Writes a string that is on the SSD only. */
-    private void away(Cut.Large large) throws IOException {
+    private void offloaded(Cut.Large large) throws IOException {
         try (PackedValue value = new PackedValue(pages)) {
             value.of(large.partition(), large.record());
             if (value.isLost() && tier != null) {

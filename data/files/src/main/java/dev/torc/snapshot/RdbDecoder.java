@@ -9,14 +9,14 @@ import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbReader.Item;
+import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
 import dev.torc.store.CollectionBuffer;
-import dev.torc.store.History;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.Slots;
 import dev.torc.values.Collection;
 
 /**
@@ -60,7 +60,7 @@ final class RdbDecoder implements AutoCloseable {
                         set.expireAtMs(),
                         set.extension(),
                         atMs);
-                History.restore(partition, db, key, set.history(), atMs);
+                AccessHistory.restore(partition, db, key, set.history(), atMs);
             } finally {
                 partition.unlock();
             }
@@ -152,12 +152,14 @@ final class RdbDecoder implements AutoCloseable {
         }
     }
 
-    /** Returns the entry's {@link History}. No server writes both a frequency and an idle time. */
+    /** Returns the entry's {@link AccessHistory}. No server writes both a frequency and an idle time. */
     private int history() {
         if (reader.frequency() != RdbReader.NONE) {
-            return History.ofFrequency(reader.frequency());
+            return AccessHistory.ofFrequency(reader.frequency());
         }
-        return reader.idleSeconds() != RdbReader.NONE ? History.ofIdleSeconds(reader.idleSeconds()) : History.NONE;
+        return reader.idleSeconds() != RdbReader.NONE
+                ? AccessHistory.ofIdleSeconds(reader.idleSeconds())
+                : AccessHistory.NONE;
     }
 
     private void string() {
@@ -213,7 +215,7 @@ final class RdbDecoder implements AutoCloseable {
         partition.lock();
         try {
             buffer.store(db, key, partition, set.expireAtMs(), set.extension(), load.nowMs);
-            History.restore(partition, db, key, set.history(), load.nowMs);
+            AccessHistory.restore(partition, db, key, set.history(), load.nowMs);
         } finally {
             partition.unlock();
         }

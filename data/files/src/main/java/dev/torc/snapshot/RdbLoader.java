@@ -9,7 +9,7 @@ import dev.torc.snapshot.rdb.RdbReader.Item;
 import dev.torc.snapshot.rdb.RdbString;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

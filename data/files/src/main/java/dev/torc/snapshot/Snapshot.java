@@ -2,12 +2,12 @@ package dev.torc.snapshot;
 
 import dev.torc.memory.MemoryRange;
 import dev.torc.snapshot.rdb.RdbWriter;
-import dev.torc.store.AwayStrings;
 import dev.torc.store.Cut;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.OffloadedStringReader;
 import dev.torc.store.Partition;
 import dev.torc.store.SsdTier;
+import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -340,7 +340,7 @@ public final class Snapshot {
                 return false;
             }
             from = copied.pop();
-            writer = idle.isEmpty() ? new BlockWriter(keyspace.pages(), blocks, options, away()) : idle.pop();
+            writer = idle.isEmpty() ? new BlockWriter(keyspace.pages(), blocks, options, ssdReader()) : idle.pop();
             serialising++;
         }
         boolean all = false;
@@ -356,8 +356,8 @@ public final class Snapshot {
         return any;
     }
 
-    private @Nullable AwayStrings away() {
-        return tier == null ? null : new AwayStrings(tier);
+    private @Nullable OffloadedStringReader ssdReader() {
+        return tier == null ? null : new OffloadedStringReader(tier);
     }
 
     /** Returns whether copies wait for {@link #serialise}. */

@@ -3,7 +3,7 @@ package dev.torc.journal;
 import dev.torc.memory.Memory;
 import dev.torc.store.Change;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.lang.foreign.Arena;
 import java.util.Arrays;
 import java.util.Random;

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.journal.Effects;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
-import dev.torc.store.History;
-import dev.torc.store.Key;
-import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.notes.Notes;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.io.ByteArrayInputStream;
@@ -159,10 +159,10 @@ class EntryFileTest {
                     set.add(data.value("m" + i), 6);
                 }
             });
-            int given = policy.countsFrequency() ? History.ofFrequency(40) : History.ofIdleSeconds(500);
+            int given = policy.countsFrequency() ? AccessHistory.ofFrequency(40) : AccessHistory.ofIdleSeconds(500);
             List<String> names = List.of("short", "long", "large");
             for (String name : names) {
-                data.withKey(0, name, Data.NOW, (p, key, _) -> History.restore(p, 0, key, given, Data.NOW));
+                data.withKey(0, name, Data.NOW, (p, key, _) -> AccessHistory.restore(p, 0, key, given, Data.NOW));
             }
             loaded.loadAll(data.save(Data.ENTRIES));
             assertThat(histories(loaded, names))
@@ -182,7 +182,7 @@ class EntryFileTest {
                 Key key = new Key().set(bytes.address(), name.length(), of.keyspace.hasher());
                 Partition partition = of.keyspace.partitionOf(key);
                 partition.lock();
-                found.add(History.of(partition, partition.evictionState(0, key), Data.NOW));
+                found.add(AccessHistory.of(partition, partition.evictionState(0, key), Data.NOW));
                 partition.unlock();
             }
         }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.snapshot.Data.Entry;
 import dev.torc.snapshot.rdb.Strings;
-import dev.torc.store.Notes;
 import dev.torc.store.Record;
+import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -2,6 +2,9 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.notes.Notes;
 
 /**
  * One effect on the data, as {@link ChangeSink} receives it. Each partition reuses its own object. To replay effects,
@@ -97,7 +100,7 @@ public final class Change {
         this.db = db;
         isLoad = false;
         detailsLength = 0;
-        history = History.NONE;
+        history = AccessHistory.NONE;
         sizeBefore = UNKNOWN;
         hash = (long) slot << (64 - Slots.BITS);
         return key(0, 0).value(0, 0, 0, 0).expireAtMs(Record.NEVER).offset(0).extension(0);
@@ -135,7 +138,7 @@ public final class Change {
         return this;
     }
 
-    /** Returns the {@link History} that a {@code SET} gives the key. Only those of a journal's base have one. */
+    /** Returns the {@link AccessHistory} that a {@code SET} gives the key. Only those of a journal's base have one. */
     public int history() {
         return history;
     }

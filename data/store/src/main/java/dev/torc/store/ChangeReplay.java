@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -152,7 +153,7 @@ public final class ChangeReplay {
                         change.expireAtMs(),
                         extension,
                         nowMs);
-                History.restore(partition, db, key, change.history(), nowMs);
+                AccessHistory.restore(partition, db, key, change.history(), nowMs);
             }
             case DELETE -> {
                 partition.sampled.removed(db, key.hash(), 0, change.cause()); // only the origin knows the cause

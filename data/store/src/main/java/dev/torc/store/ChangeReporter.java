@@ -4,6 +4,7 @@ import dev.torc.memory.CheckedMode;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Change.Effect;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionCursor;
 import dev.torc.values.Operations;

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.BufferSpace;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionBuilder;

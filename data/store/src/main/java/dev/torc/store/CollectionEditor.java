@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.EncodingLimits;
 import dev.torc.values.Kind;

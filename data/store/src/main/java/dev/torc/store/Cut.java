@@ -51,7 +51,7 @@ public final class Cut {
 
     /** Returns the size in bytes of a record and of a value that is on the SSD only. */
     static long size(long record) {
-        return Record.size(Record.layout(record)) + (Record.isAway(record) ? Record.stringLength(record) : 0);
+        return Record.size(Record.layout(record)) + (Record.isOffloaded(record) ? Record.stringLength(record) : 0);
     }
 
     /** Returns whether a record must be saved without the partition's lock. */

@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.store.hashing.TagHash;
 import java.util.Arrays;
 
 /**

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.NativeBuffer;
+import dev.torc.store.hashing.Key;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,11 +8,11 @@ public interface Fetcher {
     /**
      * Begins to bring a value back. If it cannot be read, the key is missing afterwards.
      *
-     * @param mayPass see {@link SsdTier#mayPass}
+     * @param mayOffloadSoon see {@link SsdTier#mayOffloadSoon}
      * @param whenDone called on any thread
      */
-    void fetch(SsdTier.Place from, boolean mayPass, Runnable whenDone);
+    void fetch(SsdTier.Place from, boolean mayOffloadSoon, Runnable whenDone);
 
     /** Begins to bring back a value that nobody waits for yet, unless the SSD is busy. */
-    void prefetch(SsdTier.Place from, boolean mayPass);
+    void prefetch(SsdTier.Place from, boolean mayOffloadSoon);
 }

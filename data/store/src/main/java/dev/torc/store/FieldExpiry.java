@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 

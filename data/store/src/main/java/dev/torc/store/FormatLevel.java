@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import dev.torc.store.notes.Notes;
+
 /**
  * Format levels say what a version of Torc can hold. Each level has everything of the levels below it, so two servers
  * agree on the lower one. docs/format/versions.md lists them.

@@ -4,6 +4,7 @@ import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.hashing.Hasher;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -275,7 +276,7 @@ final class Index {
 
     /** Returns the hash of a record's key. */
     long hashOf(long record) {
-        return hasher.hashOf(record);
+        return Record.hash(record, hasher);
     }
 
     /** Returns the directory's entry for this hash. */

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.TagHash;
 
 /**
  * The tags of an {@code INVALIDATE} effect.

@@ -2,6 +2,9 @@ package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
 import dev.torc.store.KeyspaceMemory.KeyFilter;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.TagHash;
+import dev.torc.store.notes.Notes;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
@@ -18,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #saw} learns numbers from elsewhere. So invalidations need not be saved or copied: dead entries are left out
  * of every copy, and live ones get higher numbers than all invalidations before.
  *
- * <p><b>A wrong number</b> is negative, or beyond the {@link Horizon}. Earlier versions have learnt and stored such
- * numbers. It is never learnt here, and its replacement errs towards a miss: an entry counts as older than all
+ * <p><b>A wrong number</b> is negative, or beyond the {@link ClockSkewLimit}. Earlier versions have learnt and stored
+ * such numbers. It is never learnt here, and its replacement errs towards a miss: an entry counts as older than all
  * invalidations, and an invalidation as later than all entries.
  *
  * <p><b>Three tables</b> lie outside the Java heap and count as data. None has a ceiling at which entries end.
@@ -47,13 +50,13 @@ public final class Invalidations {
     public record Replicated(KeyFilter keys, LongSupplier lateMs) {}
 
     private final Keyspace keyspace;
-    private final Horizon horizon;
+    private final ClockSkewLimit skewLimit;
     private final TagMemory memory;
     private final UsedTags used;
     private final RecentTags recent;
     private final TagSweeps sweeps;
     private final Invalidator invalidator;
-    private final HeardTags heard;
+    private final RemoteInvalidations remote;
     private final AtomicLong last = new AtomicLong();
     private final AtomicLong voidedLeases = new AtomicLong();
     private final AtomicLong refusedValues = new AtomicLong();
@@ -69,15 +72,15 @@ public final class Invalidations {
     /** Whether a restart or a failover may have lost invalidations that other regions have heard. */
     private volatile boolean mayBeBehind = true;
 
-    Invalidations(Keyspace keyspace, Horizon horizon) {
-        this.horizon = horizon;
+    Invalidations(Keyspace keyspace, ClockSkewLimit skewLimit) {
+        this.skewLimit = skewLimit;
         this.keyspace = keyspace;
         this.memory = new TagMemory(keyspace.pages(), keyspace.memory());
         this.used = new UsedTags(memory);
         this.recent = new RecentTags(memory, keyspace.memory());
         this.sweeps = new TagSweeps(keyspace, used);
         this.invalidator = new Invalidator(keyspace, this);
-        this.heard = new HeardTags(this, invalidator);
+        this.remote = new RemoteInvalidations(this, invalidator);
     }
 
     TagMemory memory() {
@@ -137,7 +140,7 @@ public final class Invalidations {
     }
 
     private boolean isWrong(long number) {
-        return number < 0 || number > last.get() && horizon.isBefore(number >>> COUNT_BITS);
+        return number < 0 || number > last.get() && skewLimit.isExceededBy(number >>> COUNT_BITS);
     }
 
     /** Returns the number with which another server's invalidation is applied. */
@@ -148,10 +151,10 @@ public final class Invalidations {
     /** Returns the number that a note gets. One that tells of an invalidation gets the present for a wrong time. */
     long checkedNote(String text, long number) {
         if (text.equals(Notes.PAST_TAGS)) {
-            return isWrong(number) ? replaced(next(horizon.nowMs())) : number;
+            return isWrong(number) ? replaced(next(skewLimit.nowMs())) : number;
         }
         boolean isPattern = text.startsWith(Notes.MATCH) || text.startsWith(Notes.PAST_MATCH);
-        return isPattern && horizon.isBefore(number) ? replaced(horizon.nowMs()) : number;
+        return isPattern && skewLimit.isExceededBy(number) ? replaced(skewLimit.nowMs()) : number;
     }
 
     /** Returns whether an extension's number is wrong. Counts it if so: the caller replaces it. */
@@ -227,13 +230,13 @@ public final class Invalidations {
     }
 
     /**
-     * Applies another region's invalidations, see {@link HeardTags}. Locks like {@link #invalidate}.
+     * Applies another region's invalidations, see {@link RemoteInvalidations}. Locks like {@link #invalidate}.
      *
      * @param origin hash of the region's name
      * @param numbers for each tag, the number of its invalidation there; 0 if that is unknown
      */
     public void follow(long origin, long[] tags, long[] numbers, long nowMs) {
-        underFirstLock(() -> heard.apply(origin, tags, numbers, replicated != null, nowMs));
+        underFirstLock(() -> remote.apply(origin, tags, numbers, replicated != null, nowMs));
     }
 
     /** Invalidates tags with a given number. The caller holds the locks of all partitions. */

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.CheckedMode;
+import dev.torc.store.hashing.Key;
 import org.jspecify.annotations.Nullable;
 
 /** Asserts in the {@link CheckedMode} that a thread may use each key that it looks up, stores or deletes by name. */

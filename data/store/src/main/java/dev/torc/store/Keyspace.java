@@ -5,6 +5,14 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.curve.CurveSampler;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.TagHash;
+import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.store.lock.LongWait;
+import dev.torc.store.notes.Notes;
+import dev.torc.store.notes.NotesEditor;
 import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
@@ -35,9 +43,10 @@ public final class Keyspace {
     private final KeyspaceWalks walks;
     private final CurveSampler curve;
     private final Invalidations invalidations;
-    private final Horizon horizon = new Horizon();
-    private final UniqueNumbers uniqueNumbers = new UniqueNumbers(horizon);
-    private final Notes notes = new Notes();
+    private final ClockSkewLimit skewLimit = new ClockSkewLimit();
+    private final UniqueNumbers uniqueNumbers = new UniqueNumbers(skewLimit);
+    private final NotesEditor notesEditor = new NotesEditor();
+    private final Notes notes = notesEditor.notes();
     private volatile @Nullable WaitingPatterns patterns;
     private volatile LongWait longWait = LongWait.NOBODY;
     private final EncodingLimits encodingLimits = new EncodingLimits();
@@ -73,7 +82,7 @@ public final class Keyspace {
         this.hasher = new Hasher(random.getAsLong());
         this.partitions = new Partition[partitions];
         this.memory = new KeyspaceMemory(this, this.partitions);
-        this.invalidations = new Invalidations(this, horizon);
+        this.invalidations = new Invalidations(this, skewLimit);
         this.walks = new KeyspaceWalks(this);
         this.curve = new CurveSampler(new StoreFigures(this), pages, nowMs);
         for (int i = 0; i < partitions; i++) {
@@ -158,7 +167,7 @@ public final class Keyspace {
      * @param wallMs returns Unix milliseconds, on any thread
      */
     public void clock(LongSupplier wallMs) {
-        horizon.clock(wallMs);
+        skewLimit.clock(wallMs);
     }
 
     /** Returns the object that invalidates tags. */
@@ -172,7 +181,7 @@ public final class Keyspace {
      */
     boolean isGone(long record, long nowMs) {
         return Record.isExpired(record, nowMs)
-                || Record.hasMore(record) && isDead(partitionOf(hasher.hashOf(record)), record);
+                || Record.hasMore(record) && isDead(partitionOf(Record.hash(record, hasher)), record);
     }
 
     /** Returns whether one of a record's tags was invalidated or its value was lost. */
@@ -392,7 +401,8 @@ public final class Keyspace {
         long number = invalidations.checkedNote(text, told);
         boolean isNewPattern = text.startsWith(Notes.MATCH) && number != 0 && notes.numberOf(db, text) != number;
         boolean decides = !isHeld(Hold.REPLICA) && !isHeld(Hold.LOADING);
-        if (number != 0 && decides && notes.overflowsOlderServers(db, text) || !notes.put(db, text, number)) {
+        if (number != 0 && decides && notesEditor.overflowsOlderServers(db, text)
+                || !notesEditor.put(db, text, number)) {
             return false;
         }
         if (isNewPattern) {
@@ -598,7 +608,7 @@ public final class Keyspace {
     /** Returns whether the record's home slot allows expiry and eviction. */
     boolean mayDelete(int db, long record) {
         SlotSet kept = keptSlots;
-        return kept == null || !kept.contains(whole.home(outer(db), Hasher.slot(hasher.hashOf(record))));
+        return kept == null || !kept.contains(whole.home(outer(db), Hasher.slot(Record.hash(record, hasher))));
     }
 
     /**

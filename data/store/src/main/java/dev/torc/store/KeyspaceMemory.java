@@ -33,7 +33,7 @@ public final class KeyspaceMemory {
     /** Part of the limit from which on eviction is prepared. */
     private static final double NEARLY_FULL = 0.9;
 
-    /** Time after which values are looked for again that may leave for the SSD, in milliseconds. */
+    /** Time after which values are looked for again that can be offloaded, in milliseconds. */
     private static final long REST_MS = 50;
 
     private final Keyspace keyspace;
@@ -47,7 +47,7 @@ public final class KeyspaceMemory {
     private volatile EvictionPolicy evictionPolicy = EvictionPolicy.NOEVICTION;
     private volatile long publishStep = PUBLISH_STEP_MAX;
 
-    /** Until then no value is looked for that may leave for the SSD, if nothing may be deleted. */
+    /** Until then no value is looked for that can be offloaded, if nothing may be deleted. */
     private volatile long nothingToMoveUntilMs;
 
     /** Some of all keys. */
@@ -283,19 +283,19 @@ public final class KeyspaceMemory {
         int entries = entriesMin;
         long freed = 0;
         int barren = 0;
-        boolean someMayLeave = keyspace.ssd() != null;
+        boolean someAreOffloadable = keyspace.ssd() != null;
         for (int i = 0; isShortOf(bytes) && (i < entries || freed < owed || barren > 0); i++) {
             if (barren > 2 * partitions.length || !evictionPolicy.evicts()) {
                 nothingToMoveUntilMs = nowMs + REST_MS;
                 return !keyspace.mayDelete() && mayExceed(bytes);
             }
-            someMayLeave &= barren <= partitions.length;
-            boolean onlyLeaving = !keyspace.mayDelete() || someMayLeave && !isStayingShareFull();
+            someAreOffloadable &= barren <= partitions.length;
+            boolean onlyOffload = !keyspace.mayDelete() || someAreOffloadable && !isNonOffloadableShareFull();
             Partition partition = weightedByBytes(random.getAsLong(), barren);
             partition.lock();
             try {
                 long before = partition.memory().usedBytes();
-                long bytesOfOne = partition.victims.evictOne(nowMs, onlyLeaving);
+                long bytesOfOne = partition.victims.evictOne(nowMs, onlyOffload);
                 partition.memory().publishNow();
                 if (owed > 0 && partition.memory().usedBytes() > before - bytesOfOne) {
                     entries = EVICTIONS_EXTRA; // the policy has built tables, which need room too
@@ -309,13 +309,13 @@ public final class KeyspaceMemory {
         return true;
     }
 
-    /** Whether the data that cannot leave for the SSD has filled its share of the memory. */
-    private boolean isStayingShareFull() {
+    /** Whether the data that cannot be offloaded has filled its share of the memory. */
+    private boolean isNonOffloadableShareFull() {
         long bytes = 0;
         for (Partition partition : partitions) {
-            bytes += partition.victims.staying().bytes();
+            bytes += partition.victims.nonOffloadable().bytes();
         }
-        return bytes > maxmemory * SsdTier.STAYING_SHARE;
+        return bytes > maxmemory * SsdTier.NON_OFFLOADABLE_SHARE;
     }
 
     /** Whether so many more bytes may be stored although nothing can be deleted now. */

@@ -1,5 +1,8 @@
 package dev.torc.store;
 
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -162,7 +165,7 @@ public final class KeyspaceWalks {
                     db,
                     slot,
                     nowMs,
-                    record -> bytes[0] += keyspace.partitionOf(keyspace.hasher().hashOf(record))
+                    record -> bytes[0] += keyspace.partitionOf(Record.hash(record, keyspace.hasher()))
                             .memory()
                             .chunkBytes(record));
         }

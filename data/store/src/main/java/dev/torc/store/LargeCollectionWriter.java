@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.store.LargeCollections.Made;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 
 /**

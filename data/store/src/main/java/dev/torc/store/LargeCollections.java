@@ -18,10 +18,10 @@ import dev.torc.values.Space;
 final class LargeCollections {
     private final Heap heap;
     private final Nodes nodes;
-    private final AwayValues away;
+    private final OffloadedValues offloaded;
 
-    LargeCollections(Heap heap, AwayValues away) {
-        this.away = away;
+    LargeCollections(Heap heap, OffloadedValues offloaded) {
+        this.offloaded = offloaded;
         this.heap = heap;
         this.nodes = new Nodes(heap);
     }
@@ -52,7 +52,7 @@ final class LargeCollections {
             CollectionHead.discard(
                     Kind.of(Record.type(record)), Record.valueAddress(record, Record.layout(record)), nodes);
         } else {
-            away.count(record, -1);
+            offloaded.count(record, -1);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import dev.torc.store.hashing.Key;
+
 /** Learns of large values, whatever has stored them: a command, a script, a load, a primary or a slot's old owner. */
 @FunctionalInterface
 public interface LargeValueListener {

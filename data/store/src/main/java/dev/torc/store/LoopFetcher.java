@@ -28,7 +28,7 @@ public final class LoopFetcher implements Fetcher {
     /** Length of the longest value that the loop reads itself. */
     static final int LENGTH_MAX = 64 << 10;
 
-    private record Fetch(Place place, boolean mayPass, List<Runnable> whenDone) {}
+    private record Fetch(Place place, boolean mayOffloadSoon, List<Runnable> whenDone) {}
 
     private final SsdTier tier;
     private final ValueLog log;
@@ -59,27 +59,27 @@ public final class LoopFetcher implements Fetcher {
     }
 
     @Override
-    public void fetch(Place from, boolean mayPass, Runnable whenDone) {
+    public void fetch(Place from, boolean mayOffloadSoon, Runnable whenDone) {
         if (from.length() > LENGTH_MAX) {
-            tier.threads().fetch(from, mayPass, whenDone);
+            tier.threads().fetch(from, mayOffloadSoon, whenDone);
         } else {
-            begin(from, mayPass).whenDone.add(whenDone);
+            begin(from, mayOffloadSoon).whenDone.add(whenDone);
         }
     }
 
     @Override
-    public void prefetch(Place from, boolean mayPass) {
+    public void prefetch(Place from, boolean mayOffloadSoon) {
         if (from.length() > LENGTH_MAX) {
-            tier.threads().prefetch(from, mayPass);
+            tier.threads().prefetch(from, mayOffloadSoon);
         } else if (pending.size() < PREFETCHES_MAX) {
-            begin(from, mayPass);
+            begin(from, mayOffloadSoon);
         }
     }
 
-    private Fetch begin(Place from, boolean mayPass) {
+    private Fetch begin(Place from, boolean mayOffloadSoon) {
         Fetch fetch = pending.get(from);
         if (fetch == null) {
-            fetch = new Fetch(from, mayPass, new ArrayList<>(1));
+            fetch = new Fetch(from, mayOffloadSoon, new ArrayList<>(1));
             pending.put(from, fetch);
             waiting.add(fetch);
             submitLater();
@@ -109,7 +109,7 @@ public final class LoopFetcher implements Fetcher {
     private void start(int number, Fetch fetch) {
         Place from = fetch.place;
         try {
-            if (tier.isAway(from)) {
+            if (tier.isOffloaded(from)) {
                 ReadBuffer buffer = buffers[number];
                 long value = log.readRecent(from.position(), from.hash(), from.length(), buffer);
                 if (value == ValueLog.ON_DRIVE) {
@@ -118,7 +118,7 @@ public final class LoopFetcher implements Fetcher {
                     underWayCount++;
                     return;
                 }
-                tier.arrived(from, value, fetch.mayPass);
+                tier.arrived(from, value, fetch.mayOffloadSoon);
             }
             end(fetch);
         } catch (RuntimeException e) {
@@ -145,7 +145,7 @@ public final class LoopFetcher implements Fetcher {
         Place from = fetch.place;
         try {
             long value = log.endRead(from.position(), from.hash(), from.length(), buffers[number]);
-            tier.arrived(from, value, fetch.mayPass);
+            tier.arrived(from, value, fetch.mayOffloadSoon);
             end(fetch);
         } catch (RuntimeException e) {
             leaveToThreads(fetch);
@@ -160,7 +160,7 @@ public final class LoopFetcher implements Fetcher {
     /** Lets a thread try again. If an exception comes there too, it ends no other client's read. */
     private void leaveToThreads(Fetch fetch) {
         pending.remove(fetch.place);
-        tier.threads().fetch(fetch.place, fetch.mayPass, () -> fetch.whenDone.forEach(Runnable::run));
+        tier.threads().fetch(fetch.place, fetch.mayOffloadSoon, () -> fetch.whenDone.forEach(Runnable::run));
     }
 
     /** Waits for the reads under way, and frees the memory. The loop has ended. */

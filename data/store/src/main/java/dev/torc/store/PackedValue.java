@@ -32,8 +32,8 @@ public final class PackedValue implements AutoCloseable {
 
     /** Selects a record's value. The caller holds the lock of the record's partition. */
     public PackedValue of(Partition partition, long record) {
-        if (Record.isAway(record)) {
-            return away(partition.keyspace, record);
+        if (Record.isOffloaded(record)) {
+            return readFromSsd(partition.keyspace, record);
         }
         if (LargeCollections.isLarge(record)) {
             return of(view.open(partition, record));
@@ -80,7 +80,7 @@ public final class PackedValue implements AutoCloseable {
         ahead = values;
     }
 
-    private PackedValue away(Keyspace keyspace, long record) {
+    private PackedValue readFromSsd(Keyspace keyspace, long record) {
         SsdTier from = Objects.requireNonNull(keyspace.ssd());
         ReadBuffer buffer = read == null ? from.take() : read;
         tier = from;
@@ -88,7 +88,7 @@ public final class PackedValue implements AutoCloseable {
         length = Record.stringLength(record);
         byte[] known = ahead.get(Record.ssdPosition(record));
         if (known == null) {
-            address = from.read(SsdTier.place(0, keyspace.hasher().hashOf(record), record), buffer);
+            address = from.read(SsdTier.place(0, Record.hash(record, keyspace.hasher()), record), buffer);
         } else {
             address = buffer.address();
             Memory.copy(known, 0, address, length);

@@ -6,6 +6,9 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.eviction.Evictor;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.lock.LongWait;
+import dev.torc.store.lock.PartitionLock;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ExpiryCrawler}           frees expired keys that no command asks for
  * {@link FieldExpiry}             frees fields of hashes that have expired
  * {@link VictimSearch}            evicts the entries that {@link Evictor} chooses; {@link AgeSweeper} updates their state
+ * {@link OffloadedValues}         moves strings to the SSD and back
  * {@link PartitionTags}           knows entries whose tags were invalidated; {@link DeadEntrySweeper} frees them
  * {@link PartitionMemory}         figures and compaction
  * {@link ChangeReporter}          reports to the sink and the {@link KeyListener}; {@link PartitionStats} has counters
@@ -66,7 +70,7 @@ public final class Partition extends PartitionLock {
     // The partition's parts reach each other through these.
     final Keyspace keyspace;
     final Heap heap;
-    final AwayValues away;
+    final OffloadedValues offloaded;
     final LargeCollections collections;
     final ExpiryCrawler crawler;
     final FieldExpiry fields;
@@ -95,8 +99,8 @@ public final class Partition extends PartitionLock {
         this.number = number;
         this.firstHash = firstHash;
         this.heap = new Heap(pages);
-        this.away = new AwayValues(keyspace, this, heap);
-        this.collections = new LargeCollections(heap, away);
+        this.offloaded = new OffloadedValues(keyspace, this, heap);
+        this.collections = new LargeCollections(heap, offloaded);
         this.databases = new Databases(keyspace, heap, firstHash);
         this.discarded = new DiscardedDatabases(heap, collections);
         this.stats = new PartitionStats(keyspace.databases());
@@ -116,12 +120,12 @@ public final class Partition extends PartitionLock {
     }
 
     @Override
-    void waited() {
+    protected void waited() {
         stats.addLockWait();
     }
 
     @Override
-    LongWait longWait() {
+    protected LongWait longWait() {
         return keyspace.longWait();
     }
 
@@ -235,12 +239,12 @@ public final class Partition extends PartitionLock {
     boolean hasValue(int db, Key key) {
         SsdTier tier = keyspace.ssd();
         long record = tier == null ? 0 : findDeadOrAlive(db, key);
-        return record == 0 || !Record.isAway(record) || tier == null || tier.fetchNow(this, db, key, record) != 0;
+        return record == 0 || !Record.isOffloaded(record) || tier == null || tier.fetchNow(this, db, key, record) != 0;
     }
 
     /**
-     * Returns the record of a live key, or 0. Its value may be on the SSD: {@link Record#isAway}. A read does not find
-     * a key that {@link WaitingPatterns} have outdated.
+     * Returns the record of a live key, or 0. Its value may be on the SSD: {@link Record#isOffloaded}. A read does not
+     * find a key that {@link WaitingPatterns} have outdated.
      */
     public long find(int db, Key key, long nowMs, Access access) {
         long slot = access == Access.OBSERVE ? observe(db, key) : locate(db, key);
@@ -324,7 +328,7 @@ public final class Partition extends PartitionLock {
         }
         SsdTier tier = keyspace.ssd();
         if (tier != null && tier.isLost(record)) {
-            if (!away.mustStay(db, record)) {
+            if (!offloaded.mustStay(db, record)) {
                 evict(db, key.hash(), slot);
             }
         } else if (keyspace.mayDelete()) {
@@ -514,14 +518,14 @@ public final class Partition extends PartitionLock {
 
     /**
      * Copies a record to new memory, with another expiry time and a value length that is not smaller. Additional bytes
-     * of the value are undefined. A value that is away stays away.
+     * of the value are undefined. A value that is offloaded stays offloaded.
      *
      * @param room surplus bytes for later growth
      * @return the new record
      */
     long rewrite(int db, Key key, long record, int valueLength, long expireAtMs, int room) {
-        if (Record.isAway(record)) {
-            return away.rewrite(db, key.hash(), record, expireAtMs, room);
+        if (Record.isOffloaded(record)) {
+            return offloaded.rewrite(db, key.hash(), record, expireAtMs, room);
         }
         long layout = Record.layout(record);
         long target = allocateLike(key, record, valueLength, expireAtMs, room);

@@ -133,7 +133,7 @@ public final class PartitionMemory {
         if (cut != null && cut.isInHand(from)) {
             return false;
         }
-        long hash = keyspace.hasher().hashOf(to);
+        long hash = Record.hash(to, keyspace.hasher());
         for (int db = 0; db <= keyspace.hidden(); db++) {
             Index index = partition.index(db);
             long slot = index == null ? 0 : index.locateRecord(hash, from);

@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.TagHash;
 import java.util.function.LongSupplier;
 
 /**

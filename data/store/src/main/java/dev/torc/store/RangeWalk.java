@@ -1,5 +1,8 @@
 package dev.torc.store;
 
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +116,7 @@ public final class RangeWalk {
         do {
             next = index.scanBucket(next, slot -> {
                 long record = Index.recordAt(slot);
-                long hash = keyspace.hasher().hashOf(record);
+                long hash = Record.hash(record, keyspace.hasher());
                 // A slice may begin and end in the middle of this index's bucket.
                 if (Long.compareUnsigned(hash, from) >= 0
                         && Long.compareUnsigned(hash, last) <= 0

@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.store.hashing.TagHash;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
 

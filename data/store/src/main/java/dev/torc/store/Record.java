@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Loans;
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.Hasher;
 import dev.torc.values.Varints;
 
 /**
@@ -15,13 +16,13 @@ import dev.torc.values.Varints;
  *                 0, 5, 8   expiry: none, milliseconds since 2020 (until 2054), Unix milliseconds, or 8 free bytes
  *                 n         key
  *                 n         value
- *                 0, 8      where the value is on the SSD: position in the log, and in its low bits {@link #AWAY} and
+ *                 0, 8      where the value is on the SSD: position in the log, and in its low bits {@link #OFFLOADED} and
  *                           whether an extension follows
  *                 0, 2..255 the entry's {@link Extension}
  * </pre>
  *
- * A string that is on the SSD may also be in memory. If it is not, its record is <em>away</em>: the value's bytes are
- * four, its length.
+ * A string that is on the SSD may also be in memory. If it is not, it is <em>offloaded</em>: the record has four bytes
+ * with its length in place of the value.
  *
  * <p>Records of at least {@value #ROOMY} bytes always have an expiry field, so EXPIRE never copies a large value.
  */
@@ -84,7 +85,7 @@ public final class Record {
     private static final int ON_SSD = 8;
 
     /** Bit of the position on the SSD: the value is not in memory. */
-    private static final int AWAY = 1;
+    private static final int OFFLOADED = 1;
 
     private static final int EXTENDED_ON_SSD = 2;
 
@@ -96,8 +97,8 @@ public final class Record {
     /** Size in bytes of the position on the SSD. */
     private static final int SSD_BYTES = 8;
 
-    /** Length of the bytes in place of a value that is away. */
-    private static final int AWAY_LENGTH = 4;
+    /** Length of the bytes in place of a value that is offloaded. */
+    private static final int OFFLOADED_LENGTH = 4;
 
     private static final int EXPIRY_SHORT = 1;
     private static final int EXPIRY_LONG = 2;
@@ -154,6 +155,12 @@ public final class Record {
 
     public static long valueAddress(long record, long layout) {
         return record + (layout & 31) + keyLength(layout);
+    }
+
+    /** Returns the hash of a record's key. */
+    static long hash(long record, Hasher hasher) {
+        long layout = layout(record);
+        return hasher.hash(keyAddress(record, layout), keyLength(layout));
     }
 
     public static byte[] keyToArray(long record) {
@@ -235,8 +242,8 @@ public final class Record {
     }
 
     /** Returns whether a record's value is on the SSD only. */
-    public static boolean isAway(long record) {
-        return isOnSsd(record) && (ssd(record, layout(record)) & AWAY) != 0;
+    public static boolean isOffloaded(long record) {
+        return isOnSsd(record) && (ssd(record, layout(record)) & OFFLOADED) != 0;
     }
 
     private static long ssd(long record, long layout) {
@@ -253,21 +260,21 @@ public final class Record {
         return (ssd(record, layout(record)) & READ_SINCE) != 0;
     }
 
-    /** Returns the length in bytes of a string, even if it is away, or of a collection's part in the record. */
+    /** Returns the length in bytes of a string, even if it is offloaded, or of a collection's part in the record. */
     public static int stringLength(long record) {
         long layout = layout(record);
-        return isAway(record) ? Memory.getInt(valueAddress(record, layout)) : valueLength(layout);
+        return isOffloaded(record) ? Memory.getInt(valueAddress(record, layout)) : valueLength(layout);
     }
 
     /** Returns the size in bytes of a record for a string that is on the SSD, without an extension. */
-    static long sizeOnSsd(int keyLength, int valueLength, boolean isAway, long expireAtMs) {
-        return sizeFor(keyLength, isAway ? AWAY_LENGTH : valueLength, expireAtMs) + SSD_BYTES;
+    static long sizeOnSsd(int keyLength, int valueLength, boolean isOffloaded, long expireAtMs) {
+        return sizeFor(keyLength, isOffloaded ? OFFLOADED_LENGTH : valueLength, expireAtMs) + SSD_BYTES;
     }
 
     /**
      * Writes a record without its extension for a string that is on the SSD.
      *
-     * @param value address of the value, or 0 if it is away
+     * @param value address of the value, or 0 if it is offloaded
      */
     static void writeOnSsd(
             long record,
@@ -279,15 +286,15 @@ public final class Record {
             long expireAtMs,
             long position,
             boolean wasRead) {
-        boolean isAway = value == 0;
-        int length = isAway ? AWAY_LENGTH : valueLength;
+        boolean isOffloaded = value == 0;
+        int length = isOffloaded ? OFFLOADED_LENGTH : valueLength;
         long layout = write(record, ON_SSD, encoding, key, keyLength, length, expireAtMs);
-        if (isAway) {
+        if (isOffloaded) {
             Memory.putInt(valueAddress(record, layout), valueLength);
         } else {
             Memory.copy(value, valueAddress(record, layout), valueLength);
         }
-        Memory.putLong(record + size(layout), position | (isAway ? AWAY : 0) | (wasRead ? READ_SINCE : 0));
+        Memory.putLong(record + size(layout), position | (isOffloaded ? OFFLOADED : 0) | (wasRead ? READ_SINCE : 0));
     }
 
     /** Notes a new position of a value on the SSD, which was not read since. */

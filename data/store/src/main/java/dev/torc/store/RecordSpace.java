@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Nodes;
 import dev.torc.values.Space;
 

@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.curve.CurveSampler;
 import dev.torc.store.curve.MissCause;
+import dev.torc.store.hashing.Key;
 
 /**
  * Tells the {@link CurveSampler} what happens to the keys of one partition. A key outside the sample costs one test of
@@ -98,7 +99,7 @@ final class SampledKeys {
     }
 
     private long bytes(long record) {
-        return partition.heap.capacity(record) + (Record.isAway(record) ? Record.stringLength(record) : 0);
+        return partition.heap.capacity(record) + (Record.isOffloaded(record) ? Record.stringLength(record) : 0);
     }
 
     private static long expireAtMs(long record) {

@@ -1,6 +1,10 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 
 /**
  * Counts the keys of home slots ({@link WholeDatabases}) from the index alone, so no write pays for the count.

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.Key;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.tier.ReadQueue;
 import dev.torc.tier.ValueLog;
@@ -16,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SSD below a keyspace's memory. When eviction chooses a string, its value may move there ({@link AwayValues}). The
- * key stays in memory and keeps its expiry time, extension and eviction state.
+ * The SSD below a keyspace's memory. When eviction chooses a string, its value may be offloaded there
+ * ({@link OffloadedValues}). The key stays in memory and keeps its expiry time, extension and eviction state.
  *
  * <p>A value that cannot be read counts as evicted. Its key is then deleted, or counts as missing while a
  * {@link Keyspace.Hold} forbids that. So a change that builds on a lost value is never applied to another one.
@@ -33,8 +34,8 @@ public final class SsdTier {
     /** Default of {@link #lengthMin}. A shorter string would free little more than its record needs. */
     public static final int LENGTH_MIN = 512;
 
-    /** Part of the memory limit for data that cannot leave. Until it is full, none of that data is evicted. */
-    static final double STAYING_SHARE = 0.75;
+    /** Part of the memory limit for data that cannot be offloaded. Until it is full, none of that data is evicted. */
+    static final double NON_OFFLOADABLE_SHARE = 0.75;
 
     /** While live values take less than this part of the SSD, it also admits and keeps values that nobody has read. */
     private static final double MOSTLY_DEAD = 0.5;
@@ -49,7 +50,7 @@ public final class SsdTier {
     private final LongSupplier random;
     private final ConcurrentLinkedQueue<ReadBuffer> buffers = new ConcurrentLinkedQueue<>();
     private final LongAdder blockingReads = new LongAdder();
-    private final PassingValues passing;
+    private final ReadOnceValues readOnce;
     private final ThreadFetcher threads;
     private final ConcurrentLinkedQueue<LoopFetcher> loops = new ConcurrentLinkedQueue<>();
 
@@ -77,7 +78,7 @@ public final class SsdTier {
         this.readers = readers;
         this.nowMs = nowMs;
         this.random = random;
-        this.passing = new PassingValues(this, keyspace);
+        this.readOnce = new ReadOnceValues(this, keyspace);
         this.threads = new ThreadFetcher(this, readers);
     }
 
@@ -92,7 +93,7 @@ public final class SsdTier {
         return Record.type(record) == Record.STRING
                 && length >= lengthMin
                 && length <= log.valueMax()
-                && !Record.isAway(record);
+                && !Record.isOffloaded(record);
     }
 
     boolean isMostlyDead() {
@@ -111,17 +112,17 @@ public final class SsdTier {
 
     /** Returns the number of keys whose value is on the SSD only. */
     public long keys() {
-        return keyspace.sum(partition -> partition.away.keys());
+        return keyspace.sum(partition -> partition.offloaded.keys());
     }
 
     /** Returns the length of all values that are on the SSD only. */
     public long valueBytes() {
-        return keyspace.sum(partition -> partition.away.valueBytes());
+        return keyspace.sum(partition -> partition.offloaded.valueBytes());
     }
 
     /** Returns the memory of the records whose value is on the SSD only. */
     public long recordBytes() {
-        return keyspace.sum(partition -> partition.away.recordBytes());
+        return keyspace.sum(partition -> partition.offloaded.recordBytes());
     }
 
     private long partialWrites() {
@@ -143,14 +144,14 @@ public final class SsdTier {
     /** Where a value is that is on the SSD only. */
     public record Place(int db, long hash, long position, int length) {}
 
-    /** Returns where the value of a record is that is {@link Record#isAway away}. */
+    /** Returns the place of a record's {@linkplain Record#isOffloaded offloaded} value. */
     public static Place place(int db, long hash, long record) {
         return new Place(db, hash, Record.ssdPosition(record), Record.stringLength(record));
     }
 
-    /** Returns where the value of a record is that is {@link Record#isAway away}. */
+    /** Returns the place of a record's {@linkplain Record#isOffloaded offloaded} value. */
     public static Place place(Partition partition, int db, long record) {
-        return place(db, partition.keyspace.hasher().hashOf(record), record);
+        return place(db, Record.hash(record, partition.keyspace.hasher()), record);
     }
 
     /**
@@ -164,9 +165,9 @@ public final class SsdTier {
         try {
             // SWAPDB may have moved the key to another database.
             for (int db = 0; db < partition.databases.count(); db++) {
-                long slot = partition.away.find(db, lost.hash, lost.position);
+                long slot = partition.offloaded.find(db, lost.hash, lost.position);
                 if (slot != 0) {
-                    partition.away.endRead(db, slot, lost.hash, 0);
+                    partition.offloaded.endRead(db, slot, lost.hash, 0);
                     return mayLeaveOut();
                 }
             }
@@ -211,11 +212,11 @@ public final class SsdTier {
     }
 
     /**
-     * Returns whether the values of a command may leave memory again soon after they came ({@link PassingValues}). If
+     * Returns whether the values of a command may be offloaded again soon after they came ({@link ReadOnceValues}). If
      * they are too many, the first would leave before the last has come.
      */
-    public boolean mayPass(List<Place> places) {
-        return passing.haveRoomFor(places);
+    public boolean mayOffloadSoon(List<Place> places) {
+        return readOnce.haveRoomFor(places);
     }
 
     /**
@@ -223,20 +224,20 @@ public final class SsdTier {
      *
      * @param value its address, or 0 if it is lost
      */
-    void arrived(Place from, long value, boolean mayPass) {
+    void arrived(Place from, long value, boolean mayOffloadSoon) {
         if (value != 0) {
-            passing.makeRoom(from.length);
+            readOnce.makeRoom(from.length);
             keyspace.memory().makeRoom(from.length, nowMs.getAsLong(), random);
-            if (mayPass) {
-                passing.add(from);
+            if (mayOffloadSoon) {
+                readOnce.add(from);
             }
         }
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
-            long slot = partition.away.find(keyspace.inner(from.db), from.hash, from.position);
+            long slot = partition.offloaded.find(keyspace.inner(from.db), from.hash, from.position);
             if (slot != 0) {
-                partition.away.endRead(keyspace.inner(from.db), slot, from.hash, value);
+                partition.offloaded.endRead(keyspace.inner(from.db), slot, from.hash, value);
             }
         } finally {
             partition.unlock();
@@ -244,11 +245,11 @@ public final class SsdTier {
     }
 
     /** Returns whether a key still has its value in this place only. */
-    boolean isAway(Place from) {
+    boolean isOffloaded(Place from) {
         Partition partition = keyspace.partitionOf(from.hash);
         partition.lock();
         try {
-            return partition.away.find(keyspace.inner(from.db), from.hash, from.position) != 0;
+            return partition.offloaded.find(keyspace.inner(from.db), from.hash, from.position) != 0;
         } finally {
             partition.unlock();
         }
@@ -257,7 +258,7 @@ public final class SsdTier {
     /**
      * Brings a value back to memory, and waits for the SSD. The caller holds the partition's lock.
      *
-     * @param record record of the key, which is {@link Record#isAway away}
+     * @param record record of the key, which is {@linkplain Record#isOffloaded offloaded}
      * @return the key's new record, or 0 if the value is lost
      */
     public long fetchNow(Partition partition, int db, Key key, long record) {
@@ -265,7 +266,7 @@ public final class SsdTier {
         long slot = partition.databases.indexForWriting(db).locateRecord(key.hash(), record);
         ReadBuffer buffer = take();
         try {
-            return partition.away.endRead(db, slot, key.hash(), read(place(db, key.hash(), record), buffer));
+            return partition.offloaded.endRead(db, slot, key.hash(), read(place(db, key.hash(), record), buffer));
         } finally {
             give(buffer);
         }
@@ -338,7 +339,7 @@ public final class SsdTier {
 
     /** Returns whether a record's value was lost, so that its entry counts as missing. */
     boolean isLost(long record) {
-        return Record.isAway(record) && log.isOver(Record.ssdPosition(record));
+        return Record.isOffloaded(record) && log.isOver(Record.ssdPosition(record));
     }
 
     // ---- upkeep
@@ -393,9 +394,9 @@ public final class SsdTier {
         partition.lock();
         try {
             for (int db = 0; db < partition.databases.count(); db++) {
-                long slot = partition.away.find(db, hash, position);
+                long slot = partition.offloaded.find(db, hash, position);
                 if (slot != 0) {
-                    return partition.away.overwriting(this, db, slot, hash, value, length);
+                    return partition.offloaded.overwriting(this, db, slot, hash, value, length);
                 }
             }
             return true;

@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.Key;
 
 /**
  * Changes strings in place if their chunks allow it. APPEND and SETRANGE write into a string, INCR and similar commands

@@ -1,5 +1,7 @@
 package dev.torc.store;
 
+import dev.torc.store.hashing.TagHash;
+import dev.torc.store.notes.Notes;
 import java.util.stream.LongStream;
 
 /**

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.TagHash;
 import java.util.function.LongUnaryOperator;
 
 /**

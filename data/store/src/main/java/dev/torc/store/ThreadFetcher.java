@@ -27,14 +27,14 @@ final class ThreadFetcher implements Fetcher {
     }
 
     @Override
-    public void fetch(Place from, boolean mayPass, Runnable whenDone) {
+    public void fetch(Place from, boolean mayOffloadSoon, Runnable whenDone) {
         CompletableFuture<Place> own = new CompletableFuture<>();
         CompletableFuture<Place> earlier = pending.putIfAbsent(from, own);
         var _ = (earlier == null ? own : earlier).thenRun(whenDone);
         if (earlier == null) {
             readers.execute(() -> {
                 try {
-                    read(from, mayPass);
+                    read(from, mayOffloadSoon);
                 } finally {
                     pending.remove(from);
                     own.complete(from);
@@ -44,20 +44,20 @@ final class ThreadFetcher implements Fetcher {
     }
 
     @Override
-    public void prefetch(Place from, boolean mayPass) {
+    public void prefetch(Place from, boolean mayOffloadSoon) {
         if (pending.size() < PREFETCHES_MAX && !pending.containsKey(from)) {
-            fetch(from, mayPass, () -> {});
+            fetch(from, mayOffloadSoon, () -> {});
         }
     }
 
-    private void read(Place from, boolean mayPass) {
-        if (!tier.isAway(from)) {
+    private void read(Place from, boolean mayOffloadSoon) {
+        if (!tier.isOffloaded(from)) {
             return; // another client has asked for it, too
         }
         reads.increment();
         ReadBuffer buffer = tier.take();
         try {
-            tier.arrived(from, tier.read(from, buffer), mayPass);
+            tier.arrived(from, tier.read(from, buffer), mayOffloadSoon);
         } finally {
             tier.give(buffer);
         }

@@ -8,13 +8,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * thread may use the object.
  */
 public final class UniqueNumbers {
-    private final Horizon horizon;
+    private final ClockSkewLimit skewLimit;
 
     /** The numbers count microseconds. */
     private final AtomicLong last = new AtomicLong();
 
-    UniqueNumbers(Horizon horizon) {
-        this.horizon = horizon;
+    UniqueNumbers(ClockSkewLimit skewLimit) {
+        this.skewLimit = skewLimit;
     }
 
     public long next(long nowMs) {
@@ -26,9 +26,11 @@ public final class UniqueNumbers {
         return Long.compareUnsigned(unique, Math.max(last.get(), nowMs * 1000)) <= 0;
     }
 
-    /** Learns the number of an entry. A number that a client has chosen beyond the {@link Horizon} is ignored. */
+    /**
+     * Learns the number of an entry. A number that a client has chosen beyond the {@link ClockSkewLimit} is ignored.
+     */
     void saw(long unique) {
-        if (unique > last.getPlain() && !horizon.isBefore(unique / 1000)) {
+        if (unique > last.getPlain() && !skewLimit.isExceededBy(unique / 1000)) {
             last.accumulateAndGet(unique, Math::max);
         }
     }

@@ -4,6 +4,7 @@ import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.eviction.Evictor;
+import dev.torc.store.hashing.Hasher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +21,11 @@ final class VictimSearch {
     private final Heap heap;
     private final Evictor evictor;
     private final PartitionStats stats;
-    private final StayingShare staying;
+    private final NonOffloadableMemory nonOffloadable;
     private @Nullable SsdTier tier;
 
-    /** Whether this round looks for strings that may leave for the SSD, or for all other entries. */
-    private boolean wantsLeaving;
+    /** Whether this round looks for strings that can be offloaded, or for all other entries. */
+    private boolean wantsOffloadable;
 
     /** Slot of an entry whose value the SSD has lost, if this round has seen one. */
     private long lost;
@@ -37,30 +38,30 @@ final class VictimSearch {
         this.heap = heap;
         this.evictor = partition.evictor();
         this.stats = partition.stats();
-        this.staying = new StayingShare(partition);
+        this.nonOffloadable = new NonOffloadableMemory(partition);
     }
 
-    StayingShare staying() {
-        return staying;
+    NonOffloadableMemory nonOffloadable() {
+        return nonOffloadable;
     }
 
     /**
      * Evicts one entry according to the current policy, or moves its value to the SSD.
      *
-     * @param onlyLeaving with an SSD: whether entries that cannot move there are spared. Otherwise they go first
+     * @param onlyOffload with an SSD: whether entries that cannot move there are spared. Otherwise they go first
      * @return number of bytes freed, or 0 if this partition has no candidate
      */
-    long evictOne(long nowMs, boolean onlyLeaving) {
+    long evictOne(long nowMs, boolean onlyOffload) {
         if (evictor.policy().volatileOnly() && stats.hasNoVolatileKeys()) {
             return 0; // otherwise a command without memory would search all segments in vain
         }
         tier = keyspace.ssd();
-        wantsLeaving = onlyLeaving;
-        int db = search(nowMs, onlyLeaving);
+        wantsOffloadable = onlyOffload;
+        int db = search(nowMs, onlyOffload);
         if (tier != null) {
-            staying.publish();
-            if (victim() == 0 && !onlyLeaving) {
-                wantsLeaving = true;
+            nonOffloadable.publish();
+            if (victim() == 0 && !onlyOffload) {
+                wantsOffloadable = true;
                 db = search(nowMs, false);
             }
         }
@@ -70,22 +71,22 @@ final class VictimSearch {
         }
         long value = Memory.getLong(slot);
         long record = Index.record(value);
-        long hash = hasher.hashOf(record);
+        long hash = Record.hash(record, hasher);
         PartitionMemory memory = partition.memory();
         long usedBefore = memory.chunkBytes();
         long bytes = heap.capacity(record);
-        boolean leaves = tier != null
-                && wantsLeaving
+        boolean isOffloaded = tier != null
+                && wantsOffloadable
                 && lost == 0
-                && partition.away.leave(tier, db, slot, hash, evictor.isProven(Index.state(value)));
-        if (!leaves && partition.away.mustStay(db, record)) {
+                && partition.offloaded.offload(tier, db, slot, hash, evictor.isProven(Index.state(value)));
+        if (!isOffloaded && partition.offloaded.mustStay(db, record)) {
             return 0;
         }
         // TinyLFU remembers only keys that are gone. If such a key returns, its value is admitted to the SSD.
-        if (lost == 0 && !(leaves && evictor.policy() == EvictionPolicy.ALLKEYS_TINYLFU)) {
+        if (lost == 0 && !(isOffloaded && evictor.policy() == EvictionPolicy.ALLKEYS_TINYLFU)) {
             evictor.onEvict(hash, Index.state(value), bytes);
         }
-        if (!leaves) {
+        if (!isOffloaded) {
             partition.evict(db, hash, slot);
         }
         return usedBefore - memory.chunkBytes();
@@ -96,7 +97,7 @@ final class VictimSearch {
     }
 
     /** Runs one round of the evictor. Returns the database of its victim, or -1 if there is none. */
-    private int search(long nowMs, boolean onlyLeaving) {
+    private int search(long nowMs, boolean onlyOffload) {
         lost = 0;
         evictor.begin(nowMs, databases.size(), tier != null);
         int victimDb = -1;
@@ -115,9 +116,9 @@ final class VictimSearch {
             }
         }
         // If all keys with an expiry time were spared, each command would search all segments in vain.
-        // The same holds if none of them may leave for the SSD.
+        // The same holds if none of them can be offloaded.
         if (victim() == 0
-                && (tier == null || !onlyLeaving)
+                && (tier == null || !onlyOffload)
                 && evictor.policy().volatileOnly()
                 && !keyspace.memory().sparesSome()) {
             victimDb = offerSegmentWithExpiry(evictor.nextHash());
@@ -136,7 +137,7 @@ final class VictimSearch {
         int depth = Segment.depth(segment);
         long mask = -1L << (48 - depth);
         if (tier != null) {
-            // Most values are away, so a round looks at hundreds of records to find its candidates.
+            // Most values are offloaded, so a round looks at hundreds of records to find its candidates.
             index.readAhead(bucket, bucket + Segment.BUCKET_BYTES);
         }
         for (int i = 0; i < Segment.SLOTS; i++) {
@@ -162,12 +163,12 @@ final class VictimSearch {
         }
         boolean isAllowed =
                 !keyspace.memory().isSpared(record) && (!evictor.policy().volatileOnly() || Record.hasExpiry(record));
-        boolean mayLeave = isAllowed && tier.takes(record);
-        staying.sample(record, mayLeave);
-        if (tier.isLost(record) && !partition.away.mustStay(db, record)) {
+        boolean isOffloadable = isAllowed && tier.takes(record);
+        nonOffloadable.sample(record, isOffloadable);
+        if (tier.isLost(record) && !partition.offloaded.mustStay(db, record)) {
             lost = slot;
         }
-        return wantsLeaving ? mayLeave : isAllowed && !mayLeave && keyspace.mayDelete(db, record);
+        return wantsOffloadable ? isOffloadable : isAllowed && !isOffloadable && keyspace.mayDelete(db, record);
     }
 
     /**

@@ -1,5 +1,8 @@
 package dev.torc.store;
 
+import dev.torc.store.hashing.Key;
+import dev.torc.store.notes.Notes;
+
 /**
  * The patterns of INVALIDATE MATCH whose keys are not all deleted yet. The store asks only while
  * {@link Notes#hasPatterns} holds, and with the key's partition locked.

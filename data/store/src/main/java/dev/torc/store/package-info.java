@@ -1,11 +1,87 @@
 /**
  * The keyspace: databases spread over partitions with one lock each. An index of 64-byte buckets finds records outside
- * the Java heap. The package also has expiry, eviction and the sink that receives every change. It starts no thread,
- * and gets time and random numbers from its caller.
+ * the Java heap. The package starts no thread, and gets time and random numbers from its caller.
  *
  * <p>Reading order: {@link dev.torc.store.Keyspace} (the whole), {@link dev.torc.store.Partition} (what one lock
  * guards, and which class does what), {@link dev.torc.store.Index} (how a key is found), {@link dev.torc.store.Record}
  * (the bytes of an entry).
+ *
+ * <h2>Subpackages</h2>
+ *
+ * <p>Five lie below this package, and know neither partitions nor records: {@link dev.torc.store.hashing},
+ * {@link dev.torc.store.lock}, {@link dev.torc.store.notes}, {@link dev.torc.store.eviction} and
+ * {@link dev.torc.store.curve}. Two lie above it, and see only what is public: {@link dev.torc.store.types} and
+ * {@link dev.torc.store.marks}. A new class belongs into one of these if it can do without a partition's internals.
+ *
+ * <h2>Rooms</h2>
+ *
+ * <p>The classes here share raw addresses of records and index slots. A wrong write to one crashes the process, so the
+ * methods that write are not public, and their users stay in one package. It is divided into rooms. A room may use the
+ * {@code shared} classes of the rooms that it names under {@code uses}. No other room uses its {@code own} classes,
+ * though other packages use the public ones. {@code StoreRoomsTest} compares this table with the compiled classes.
+ *
+ * <pre>
+ * records: the bytes of an entry
+ *   shared  Record Extension
+ *
+ * index: finds the record of a key
+ *   shared  Index Directory Segment SegmentList IndexCheck
+ *   uses    records cuts
+ *
+ * keyspace: finds, stores and deletes keys; creates the other rooms' objects, which reach each other through it
+ *   shared  Keyspace Partition Databases DiscardedDatabases PartitionStats
+ *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns
+ *   own     FormatLevel KeyGuard PartitionCheck ThreadCounters
+ *   uses    records index editors walks expiry maxmemory ssd tags cuts changes sampling
+ *
+ * editors: read values, and change them in place
+ *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
+ *   shared  LargeCollections LargeCollectionWriter
+ *   own     PackedValue RecordSpace
+ *   uses    records index keyspace expiry maxmemory ssd tags changes sampling
+ *
+ * walks: visit many keys, for SCAN, copies, counts and prefetching
+ *   shared  KeyspaceWalks
+ *   own     RangeWalk SlotCounts ReadAhead
+ *   uses    records index keyspace editors expiry maxmemory tags cuts
+ *
+ * expiry: frees keys and fields whose time has passed
+ *   shared  ExpiryCrawler FieldExpiry
+ *   uses    records index keyspace editors maxmemory tags changes
+ *
+ * maxmemory: counts memory, compacts it, and evicts what the policy chooses
+ *   shared  KeyspaceMemory PartitionMemory VictimSearch AgeSweeper AccessHistory
+ *   own     NonOffloadableMemory
+ *   uses    records index keyspace editors ssd cuts
+ *
+ * ssd: offloads strings to the SSD, and fetches them back
+ *   shared  SsdTier OffloadedValues
+ *   own     Fetcher LoopFetcher ThreadFetcher ReadOnceValues OffloadedStringReader
+ *   uses    records index keyspace maxmemory
+ *
+ * tags: invalidates all entries with a tag at once, and frees them later
+ *   shared  Invalidations InvalidatedTags PartitionTags DeadTags DeadEntrySweeper TagSweeps
+ *   own     Invalidator RemoteInvalidations TagHistory TagFigures TagReach
+ *   own     UsedTags RecentTags TagTable TagMemory
+ *   uses    records index keyspace expiry maxmemory changes
+ *
+ * cuts: keep the data of one moment for a snapshot, by copy-on-write
+ *   shared  Cut PartitionCut IndexCut
+ *   own     FrozenCollection
+ *   uses    records index keyspace editors tags
+ *
+ * changes: reports each change to the journal and to listeners
+ *   shared  Change ChangeSink ChangeReporter KeyListener LargeValueListener MisfitException
+ *   uses    records keyspace editors maxmemory sampling
+ *
+ * replay: applies reported changes, on a replica or after a restart
+ *   own     ChangeReplay HashTypes
+ *   uses    records keyspace editors maxmemory tags changes sampling
+ *
+ * sampling: feeds the hit curve
+ *   shared  SampledKeys StoreFigures
+ *   uses    records keyspace editors maxmemory ssd tags changes
+ * </pre>
  */
 @NullMarked
 package dev.torc.store;

@@ -5,6 +5,8 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.curve.HitCurve;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.TagHash;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
 

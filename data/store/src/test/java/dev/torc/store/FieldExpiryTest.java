@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.lock.LongWait;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.util.ArrayList;

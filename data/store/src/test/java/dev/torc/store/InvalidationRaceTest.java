@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.TagHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
 import dev.torc.tier.MemoryDrive;
 import dev.torc.values.Collection;
 import java.util.ArrayList;
@@ -340,7 +341,7 @@ final class KeyspaceModel implements AutoCloseable {
     }
 
     /** Returns how many values are on the SSDs only. */
-    long away() {
+    long offloaded() {
         return ssds.stream().mapToLong(SsdTier::keys).sum();
     }
 

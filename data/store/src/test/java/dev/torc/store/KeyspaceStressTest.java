@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.HashMap;

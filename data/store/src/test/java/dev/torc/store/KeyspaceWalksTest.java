@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.store.hashing.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.nio.charset.StandardCharsets;

@@ -44,7 +44,7 @@ class LoopFetcherTest {
             boolean left = store.locked(name(i), (partition, key) -> {
                 Index index = partition.databases.indexForWriting(0);
                 long slot = index.locateRecord(key.hash(), partition.findDeadOrAlive(0, key));
-                return partition.away.leave(tier, 0, slot, key.hash(), true);
+                return partition.offloaded.offload(tier, 0, slot, key.hash(), true);
             });
             assertThat(left).isTrue();
             while (tier.work()) {}
@@ -176,12 +176,12 @@ class LoopFetcherTest {
         assertThat(store.keyspace.size(0)).isEqualTo(KEYS);
     }
 
-    private boolean isAway(int i) {
-        return store.locked(name(i), (partition, key) -> Record.isAway(partition.findDeadOrAlive(0, key)));
+    private boolean isOffloaded(int i) {
+        return store.locked(name(i), (partition, key) -> Record.isOffloaded(partition.findDeadOrAlive(0, key)));
     }
 
-    private long countAway(int from, int to) {
-        return IntStream.range(from, to).filter(this::isAway).count();
+    private long countOffloaded(int from, int to) {
+        return IntStream.range(from, to).filter(this::isOffloaded).count();
     }
 
     /** Fills memory with the values of the first 200 keys. */
@@ -196,7 +196,7 @@ class LoopFetcherTest {
         fillMemory();
         fetch(LONG + 1, ON_DRIVE);
         finish();
-        assertThat(countAway(0, 200)).isLessThan(40);
+        assertThat(countOffloaded(0, 200)).isLessThan(40);
         assertThat(store.keyspace.size(0)).isEqualTo(KEYS);
         store.keyspace.check();
     }
@@ -206,15 +206,15 @@ class LoopFetcherTest {
         fillMemory();
         fetch(600, 660);
         finish();
-        assertThat(countAway(600, 620)).isEqualTo(20);
+        assertThat(countOffloaded(600, 620)).isEqualTo(20);
         fetch(600, 620);
         fetch(700, ON_DRIVE);
         finish();
-        assertThat(countAway(600, 620)).isLessThan(10);
+        assertThat(countOffloaded(600, 620)).isLessThan(10);
     }
 
     @Test
-    void passingValueThatWasChangedKeepsItsChange() {
+    void readOnceValueThatWasChangedKeepsItsChange() {
         memory.maxmemory(memory.usedBytesNow() + 1_000_000);
         fetch(0, 1);
         finish();
@@ -227,8 +227,9 @@ class LoopFetcherTest {
     @Test
     void valuesOfALargeCommandDoNotPass() {
         memory.maxmemory(1_000_000);
-        assertThat(tier.mayPass(List.of(place(0), place(1)))).isTrue();
-        assertThat(tier.mayPass(IntStream.range(0, 20).mapToObj(this::place).toList()))
+        assertThat(tier.mayOffloadSoon(List.of(place(0), place(1)))).isTrue();
+        assertThat(tier.mayOffloadSoon(
+                        IntStream.range(0, 20).mapToObj(this::place).toList()))
                 .isFalse();
     }
 }

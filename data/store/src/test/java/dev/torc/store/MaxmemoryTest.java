@@ -7,6 +7,7 @@ import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.List;

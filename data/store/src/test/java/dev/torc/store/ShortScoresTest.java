@@ -3,6 +3,7 @@ package dev.torc.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import java.util.ArrayList;
 import java.util.HexFormat;

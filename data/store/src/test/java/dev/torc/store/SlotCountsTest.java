@@ -2,6 +2,8 @@ package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

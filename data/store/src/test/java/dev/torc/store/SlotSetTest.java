@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.hashing.Key;
 import java.lang.foreign.Arena;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;

@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.hashing.Key;
 import dev.torc.tier.Drive;
 import dev.torc.tier.MemoryDrive;
 import dev.torc.tier.ReadBuffer;
@@ -50,7 +51,7 @@ final class StoreFixture implements AutoCloseable {
     /** Returns the record of a found key with its value in memory, or 0 if that was lost. */
     long whole(Partition partition, int db, Key of, long record) {
         SsdTier tier = keyspace.ssd();
-        return tier == null || record == 0 || !Record.isAway(record)
+        return tier == null || record == 0 || !Record.isOffloaded(record)
                 ? record
                 : tier.fetchNow(partition, db, of, record);
     }
@@ -58,7 +59,7 @@ final class StoreFixture implements AutoCloseable {
     /** Returns a string's bytes, wherever they are. */
     byte[] string(int db, Key of, long record) {
         SsdTier tier = keyspace.ssd();
-        if (tier == null || !Record.isAway(record)) {
+        if (tier == null || !Record.isOffloaded(record)) {
             return value(record);
         }
         ReadBuffer buffer = tier.take();

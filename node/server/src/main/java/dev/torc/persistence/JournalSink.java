@@ -4,7 +4,7 @@ import dev.torc.journal.Appender;
 import dev.torc.journal.Journal;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeSink;
-import dev.torc.store.MarkNotes;
+import dev.torc.store.marks.MarkNotes;
 import java.util.function.BooleanSupplier;
 
 /** The keyspace's sink: gives each change to the appender of the thread that makes it. */

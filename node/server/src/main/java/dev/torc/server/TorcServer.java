@@ -22,7 +22,7 @@ import dev.torc.storage.FileNames;
 import dev.torc.storage.FileStorage;
 import dev.torc.storage.Storage;
 import dev.torc.store.Keyspace;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;

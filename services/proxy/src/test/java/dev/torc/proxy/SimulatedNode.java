@@ -151,7 +151,7 @@ final class SimulatedNode {
         boolean isRead = !command.equals("SET");
         boolean asReplica = isRead && readOnly.contains(socket);
         reads += isRead ? 1 : 0;
-        int slot = dev.torc.store.Slots.of(words.get(1).getBytes(StandardCharsets.ISO_8859_1));
+        int slot = dev.torc.store.hashing.Slots.of(words.get(1).getBytes(StandardCharsets.ISO_8859_1));
         int owner = ownerOfSlot.applyAsInt(slot);
         if (owner < 0 || asReplica && copy == Copy.REFUSES) {
             return "-CLUSTERDOWN The cluster is down\r\n";

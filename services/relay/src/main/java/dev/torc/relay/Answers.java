@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
 import dev.torc.relay.Event.Digests.Scope;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package dev.torc.relay;
 
 import dev.torc.nodes.ClusterClient;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.torc.relay;
 
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;

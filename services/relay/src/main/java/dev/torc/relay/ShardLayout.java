@@ -4,7 +4,7 @@ import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.LinkedHashMap;

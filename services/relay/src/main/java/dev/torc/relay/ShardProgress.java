@@ -1,6 +1,6 @@
 package dev.torc.relay;
 
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 
 /**
  * How far a shard has been told to other regions.

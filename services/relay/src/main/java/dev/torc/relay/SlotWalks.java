@@ -4,7 +4,7 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespType;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;

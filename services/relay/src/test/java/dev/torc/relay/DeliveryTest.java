@@ -8,7 +8,7 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.torc.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.relay.Event.Forget.Reason;
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Digests.Scope;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.file.Files;

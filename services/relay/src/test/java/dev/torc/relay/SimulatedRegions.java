@@ -5,7 +5,7 @@ import dev.torc.peers.RespReader;
 import dev.torc.peers.RespReply;
 import dev.torc.relay.rule.Confirmed;
 import dev.torc.relay.rule.Regions;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

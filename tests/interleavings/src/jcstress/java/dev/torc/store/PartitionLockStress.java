@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.store.lock.PartitionLock;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.Expect;

@@ -4,7 +4,7 @@ import dev.torc.journal.Effects;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
 import dev.torc.store.InvalidatedTags;
-import dev.torc.store.Xxh3;
+import dev.torc.store.hashing.Xxh3;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;

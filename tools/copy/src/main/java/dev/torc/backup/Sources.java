@@ -1,8 +1,8 @@
 package dev.torc.backup;
 
 import dev.torc.nodes.Cluster;
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;

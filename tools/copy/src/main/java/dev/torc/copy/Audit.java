@@ -5,7 +5,7 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;

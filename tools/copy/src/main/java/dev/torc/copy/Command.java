@@ -1,7 +1,7 @@
 package dev.torc.copy;
 
-import dev.torc.store.Slots;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package dev.torc.copy;
 
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.store.types.BuildCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

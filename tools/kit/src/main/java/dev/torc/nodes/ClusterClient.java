@@ -1,7 +1,7 @@
 package dev.torc.nodes;
 
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.UncheckedIOException;

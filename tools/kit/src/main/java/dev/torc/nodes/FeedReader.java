@@ -5,7 +5,7 @@ import dev.torc.journal.Effects;
 import dev.torc.journal.FrameCheck;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

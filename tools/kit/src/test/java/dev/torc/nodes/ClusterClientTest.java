@@ -8,7 +8,7 @@ import dev.torc.nodes.ClusterClient.Request;
 import dev.torc.peers.FakeServer;
 import dev.torc.peers.FreePort;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.file.Path;

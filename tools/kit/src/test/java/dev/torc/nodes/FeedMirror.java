@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.FakeServer;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.terminal.CommandRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.Users;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

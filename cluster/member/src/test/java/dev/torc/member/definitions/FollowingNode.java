@@ -18,7 +18,7 @@ import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import dev.torc.topology.Node;
 import dev.torc.topology.Topology;
 import java.io.IOException;

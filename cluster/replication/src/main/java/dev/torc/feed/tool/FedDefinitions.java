@@ -7,7 +7,7 @@ import dev.torc.commands.feature.users.Users;
 import dev.torc.feed.RangeSource;
 import dev.torc.links.Buffer;
 import dev.torc.store.Change;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.torc.feed.tool;
 
 import dev.torc.feed.Bookmark;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.torc.feed.tool;
 
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;

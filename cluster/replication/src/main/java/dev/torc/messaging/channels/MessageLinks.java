@@ -6,7 +6,7 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.Replication.Primary;
 import dev.torc.commands.feature.pubsub.PubSub;
 import dev.torc.links.Connector;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -5,12 +5,12 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.links.Login;
 import dev.torc.memory.NativeBuffer;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -162,7 +162,7 @@ final class HotCopies {
                 if (record == 0
                         || server.keyspace().isOutdated(0, record, nowMs)
                         || Record.type(record) != Record.STRING
-                        || Record.isAway(record)
+                        || Record.isOffloaded(record)
                         || Record.valueLength(layout) > VALUE_MAX) {
                     return new Seen(null, Record.NEVER);
                 }

@@ -5,8 +5,8 @@ import dev.torc.journal.Effects;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.InvalidatedTags;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Key;
 
 /**
  * Applies all changes of a frame under the locks of all their keys, so that no reader sees a part of them. Not thread-

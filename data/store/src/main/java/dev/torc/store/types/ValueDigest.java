@@ -1,7 +1,7 @@
 package dev.torc.store.types;
 
 import dev.torc.store.Partition;
-import dev.torc.store.Xxh3;
+import dev.torc.store.hashing.Xxh3;
 import dev.torc.values.Kind;
 import dev.torc.values.stream.StreamId;
 

@@ -21,7 +21,7 @@ public abstract class ValueVisitor {
         if (Record.type(record) != Record.STRING) {
             Collection collection = view.open(partition, record);
             CollectionType.of(collection.kind()).visit(collection, this);
-        } else if (Record.isAway(record)) {
+        } else if (Record.isOffloaded(record)) {
             byte[] read = PackedValue.string(partition, record);
             try (NativeBuffer value = NativeBuffer.copyOf(read == null ? new byte[0] : read)) {
                 string(value.address(), (int) value.size());

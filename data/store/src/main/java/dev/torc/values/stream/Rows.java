@@ -160,12 +160,12 @@ public final class Rows {
                 continue;
             }
             to.put(Kind.STREAM, 0, 0, name, rows.nameLength(row), value, rows.valueLength(row));
-            byte[] twin = Twins.of(rows, row);
-            if (twin != null) {
+            byte[] partner = RowPairs.of(rows, row);
+            if (partner != null) {
                 long rest = Numbers.skip(name + 1, 1); // the entry's id, or the message's time and turn
-                try (NativeBuffer copy = NativeBuffer.copyOf(twin)) {
+                try (NativeBuffer copy = NativeBuffer.copyOf(partner)) {
                     int restLength = (int) (name + rows.nameLength(row) - rest);
-                    to.put(Kind.STREAM, 0, 0, copy.address(), twin.length, rest, restLength);
+                    to.put(Kind.STREAM, 0, 0, copy.address(), partner.length, rest, restLength);
                 }
             }
             if (kind == Group.CONSUMER || kind == Group.PENDING) {

@@ -35,7 +35,7 @@ public final class StreamCheck {
             }
             groups(true);
             for (int i = stream.rank(stream.name.begin(Group.PENDING)), end = stream.first(); i < end; i++) {
-                Twins.check(rows, rows.entry(i));
+                RowPairs.check(rows, rows.entry(i));
             }
             return "";
         } catch (IllegalStateException e) {

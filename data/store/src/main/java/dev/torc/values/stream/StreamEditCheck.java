@@ -42,8 +42,8 @@ public final class StreamEditCheck {
     /** The named rows that are no entries. */
     private final List<Named> named = new ArrayList<>();
 
-    /** The names of the rows that were {@link Twins} of named ones before the operations. */
-    private final List<byte[]> twins = new ArrayList<>();
+    /** The names of the rows that were partners ({@link RowPairs}) of named ones before the operations. */
+    private final List<byte[]> partners = new ArrayList<>();
 
     private final int firstBefore;
 
@@ -61,9 +61,9 @@ public final class StreamEditCheck {
             if (kind(name) < Entry.KIND) {
                 named.add(new Named(name, nameLength, numberIn(rows, name, nameLength)));
                 long row = rows.find(name, nameLength);
-                byte[] twin = row == 0 ? null : Twins.of(rows, row);
-                if (twin != null) {
-                    twins.add(twin);
+                byte[] partner = row == 0 ? null : RowPairs.of(rows, row);
+                if (partner != null) {
+                    partners.add(partner);
                 }
             } else {
                 entries.add(new Named(name, nameLength, 0));
@@ -121,7 +121,7 @@ public final class StreamEditCheck {
             }
             entries(rows);
             pending(rows);
-            twins(rows);
+            partners(rows);
             return "";
         } catch (IllegalStateException e) {
             return String.valueOf(e.getMessage());
@@ -141,17 +141,17 @@ public final class StreamEditCheck {
         }
     }
 
-    private void twins(Collection rows) {
+    private void partners(Collection rows) {
         for (Named row : named) {
             long found = rows.find(row.name, row.length);
             if (found != 0) {
-                Twins.check(rows, found);
+                RowPairs.check(rows, found);
             }
         }
-        for (byte[] name : twins) {
-            long found = Twins.find(rows, name);
+        for (byte[] name : partners) {
+            long found = RowPairs.find(rows, name);
             if (found != 0) {
-                Twins.check(rows, found);
+                RowPairs.check(rows, found);
             }
         }
         if (named.stream().anyMatch(row -> kind(row.name) == Group.KIND || kind(row.name) == Group.PENDING)) {

@@ -2,10 +2,10 @@ package dev.torc.store.eviction;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import java.lang.foreign.Arena;
 import java.util.SplittableRandom;
 

@@ -13,11 +13,11 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Stream;
 import java.util.Objects;
@@ -596,7 +596,7 @@ public final class Call implements Arguments {
     /** Finds a key. If the client has set CLIENT NO-TOUCH, it does not count as a use for eviction. */
     public long find(Key of, Partition.Access access) {
         long record = findKey(of, access);
-        return record != 0 && Record.isAway(record) ? fetch(of, record, access) : record;
+        return record != 0 && Record.isOffloaded(record) ? fetch(of, record, access) : record;
     }
 
     /**
@@ -613,8 +613,8 @@ public final class Call implements Arguments {
     }
 
     /**
-     * Finds a key like {@link #find}, but leaves its value where it is, possibly on the SSD ({@link Record#isAway}).
-     * For commands that need no value.
+     * Finds a key like {@link #find}, but leaves its value where it is, possibly on the SSD
+     * ({@link Record#isOffloaded}). For commands that need no value.
      */
     public long findKey(Key of, Partition.Access access) {
         Partition.Access effective = client().noTouch() ? withoutTouch(access) : access;
@@ -622,8 +622,8 @@ public final class Call implements Arguments {
     }
 
     /**
-     * Returns the record of a key whose value is away. Commands with one key come again when the value is in memory.
-     * Others may have changed something by now, so they wait.
+     * Returns the record of a key whose value is offloaded. Commands with one key come again when the value is in
+     * memory. Others may have changed something by now, so they wait.
      */
     private long fetch(Key of, long record, Partition.Access access) {
         Partition partition = partition(of);
@@ -634,7 +634,7 @@ public final class Call implements Arguments {
                 && client().mayAwaitValues();
         if (comesAgain) {
             partition.stats().forgetLookup(counted);
-            throw new ValueAwayException(SsdTier.place(db(), of.hash(), record));
+            throw new ValueOffloadedException(SsdTier.place(db(), of.hash(), record));
         }
         long found = Objects.requireNonNull(server.keyspace().ssd()).fetchNow(partition, db(), of, record);
         if (found == 0) {

@@ -2,8 +2,8 @@ package dev.torc.commands.call;
 
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionEditor;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Stream;
 import java.util.ArrayList;

@@ -17,7 +17,7 @@ import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.store.Key;
+import dev.torc.store.hashing.Key;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -7,16 +7,17 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.interest.ValueFetches;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
+import dev.torc.store.hashing.Key;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Fetches the values of several keys from the SSD before a command with these keys runs. A command with one key needs
- * no such look ahead: it ends when it finds that the value is away ({@link dev.torc.commands.call.ValueAwayException}).
+ * no such look ahead: it ends when it finds that the value is offloaded
+ * ({@link dev.torc.commands.call.ValueOffloadedException}).
  *
  * <p>One per event loop. Takes the locks.
  */
@@ -52,7 +53,7 @@ final class ValuesAhead {
             partition.lock();
             try {
                 long record = partition.findDeadOrAlive(db, key);
-                if (record != 0 && Record.isAway(record)) {
+                if (record != 0 && Record.isOffloaded(record)) {
                     places.add(SsdTier.place(db, key.hash(), record));
                 }
             } finally {
@@ -65,14 +66,15 @@ final class ValuesAhead {
     void fetchEarly(SsdTier tier, CommandSpec spec, Client client) {
         clear();
         add(spec, client.db());
-        boolean mayPass = tier.mayPass(places);
+        boolean mayOffloadSoon = tier.mayOffloadSoon(places);
         for (SsdTier.Place place : places) {
-            client.connection().fetcher(tier).prefetch(place, mayPass);
+            client.connection().fetcher(tier).prefetch(place, mayOffloadSoon);
         }
     }
 
     /**
-     * Postpones the client if values are away, unless it has waited for them before. Returns whether it is postponed.
+     * Postpones the client if values are offloaded, unless it has waited for them before. Returns whether it is
+     * postponed.
      */
     boolean fetch(SsdTier tier, Client client) {
         if (places.isEmpty() || !client.mayAwaitValues()) {

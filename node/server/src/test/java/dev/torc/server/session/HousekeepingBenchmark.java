@@ -2,10 +2,10 @@ package dev.torc.server.session;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.transport.thread.SliceSize;
 import java.io.IOException;
 import java.lang.foreign.Arena;

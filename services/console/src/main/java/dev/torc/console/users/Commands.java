@@ -11,7 +11,7 @@ import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.torc.follow.rules.Rule;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.Work;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.torc.follow.apply;
 
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 
 /** A log of a database's committed changes. One thread uses it. After an exception it can be used again. */

@@ -4,7 +4,7 @@ import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.LogName;
 import dev.torc.follow.rules.Rule;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.sql.Connection;

@@ -5,7 +5,7 @@ import dev.torc.follow.apply.ChangedException;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.LogName;
 import dev.torc.follow.rules.Rule;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import dev.torc.terminal.Quantity;
 import java.io.IOException;
 import java.sql.Connection;

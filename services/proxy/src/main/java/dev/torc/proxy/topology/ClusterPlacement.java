@@ -1,6 +1,6 @@
 package dev.torc.proxy.topology;
 
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.torc.sql.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.torc.nodes.KeyScan;
 import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -84,6 +84,12 @@ class ArchitectureTest {
         commands().check(main);
     }
 
+    /** {@code StoreRoomsTest} holds the arrows within {@code dev.torc.store} itself. */
+    @Test
+    void arrowsBetweenPackagesOfTheStoreRunDownward() {
+        store().check(main);
+    }
+
     /** A start opens the jars of the class path, and Calcite brings dozens. */
     @Test
     void calciteIsNotOnTheClassPathOfServers() {
@@ -308,6 +314,33 @@ class ArchitectureTest {
                 .whereLayer("filelock")
                 .mayNotAccessAnyLayer()
                 .whereLayer("memory")
+                .mayNotAccessAnyLayer();
+    }
+
+    private static LayeredArchitecture store() {
+        return packages(
+                        "store.marks",
+                        "store.types",
+                        "store.curve",
+                        "store.eviction",
+                        "store.notes",
+                        "store.lock",
+                        "store.hashing")
+                .layer("store")
+                .definedBy("dev.torc.store")
+                .whereLayer("store.marks")
+                .mayNotBeAccessedByAnyLayer()
+                .whereLayer("store.types")
+                .mayNotBeAccessedByAnyLayer()
+                .whereLayer("store.curve")
+                .mayOnlyAccessLayers("store.eviction")
+                .whereLayer("store.eviction")
+                .mayNotAccessAnyLayer()
+                .whereLayer("store.notes")
+                .mayOnlyAccessLayers("store.hashing")
+                .whereLayer("store.lock")
+                .mayNotAccessAnyLayer()
+                .whereLayer("store.hashing")
                 .mayNotAccessAnyLayer();
     }
 

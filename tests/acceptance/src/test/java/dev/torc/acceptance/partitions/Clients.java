@@ -18,7 +18,7 @@ import dev.torc.client.Torc;
 import dev.torc.client.error.UnavailableException;
 import dev.torc.client.error.UnknownOutcomeException;
 import dev.torc.peers.RespReply;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.RespReply;
 import dev.torc.store.FormatLevel;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
 import dev.torc.topology.SharedSettings;

@@ -1,6 +1,6 @@
 package dev.torc.load.traffic;
 
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

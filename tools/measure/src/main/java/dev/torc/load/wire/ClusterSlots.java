@@ -3,7 +3,7 @@ package dev.torc.load.wire;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.ErrorReplyException;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.List;

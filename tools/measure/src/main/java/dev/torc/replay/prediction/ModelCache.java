@@ -3,12 +3,12 @@ package dev.torc.replay.prediction;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.replay.workload.TraceRequest;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
 import dev.torc.tier.ValueLog;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -79,9 +79,9 @@ final class ModelCache implements AutoCloseable {
 
     private boolean get(Partition partition, TraceRequest request) {
         long record = find(partition);
-        if (tier != null && record != 0 && Record.isAway(record)) {
+        if (tier != null && record != 0 && Record.isOffloaded(record)) {
             SsdTier.Place place = SsdTier.place(0, key.hash(), record);
-            tier.threads().fetch(place, tier.mayPass(List.of(place)), () -> ssdHits++);
+            tier.threads().fetch(place, tier.mayOffloadSoon(List.of(place)), () -> ssdHits++);
             record = find(partition);
         }
         if (record == 0) {

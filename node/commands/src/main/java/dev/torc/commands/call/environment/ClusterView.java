@@ -1,7 +1,7 @@
 package dev.torc.commands.call.environment;
 
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

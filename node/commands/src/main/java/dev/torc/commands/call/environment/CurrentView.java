@@ -2,7 +2,7 @@ package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.WaitingClients;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 
 /**
  * The current topology of a cluster, and the clients whose commands wait for frozen slots. Any thread; {@link #view} is

@@ -6,9 +6,9 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.data.string.StringCommands;
 import dev.torc.memory.Memory;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /** Attaches the commands on bitmaps; runs SETBIT and GETBIT. */
 public final class BitmapCommands {

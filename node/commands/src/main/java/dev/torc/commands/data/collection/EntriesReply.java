@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.protocol.reply.LongReply;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FrozenCollection;
-import dev.torc.store.Key;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
 import dev.torc.store.CollectionBuffer;
-import dev.torc.store.Key;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import java.util.function.Function;
 

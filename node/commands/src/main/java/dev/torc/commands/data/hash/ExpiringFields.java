@@ -6,9 +6,9 @@ import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.memory.Memory;
 import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Extension;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 

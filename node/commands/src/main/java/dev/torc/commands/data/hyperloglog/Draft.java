@@ -3,9 +3,9 @@ package dev.torc.commands.data.hyperloglog;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /**
  * A copy of a key's HyperLogLog in the call's scratch memory, which is changed and then stored. It becomes dense when

@@ -5,9 +5,9 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.memory.Memory;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /** PFADD, PFCOUNT and PFMERGE. */
 public final class HyperLogLogCommands {

@@ -2,8 +2,8 @@ package dev.torc.commands.data.hyperloglog;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.hashing.Key;
 
 /** PFDEBUG: shows how a HyperLogLog is stored. */
 final class Inspection {

@@ -10,14 +10,14 @@ import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
+import dev.torc.store.AccessHistory;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Extension;
-import dev.torc.store.History;
-import dev.torc.store.Key;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Rows;
 import org.jspecify.annotations.Nullable;
@@ -209,9 +209,9 @@ final class Dumps {
             }
         }
         if (options.idleSeconds != NONE) {
-            History.restore(partition, db, key, History.ofIdleSeconds(options.idleSeconds), call.nowMs());
+            AccessHistory.restore(partition, db, key, AccessHistory.ofIdleSeconds(options.idleSeconds), call.nowMs());
         } else if (options.frequency != NONE) {
-            History.restore(partition, db, key, History.ofFrequency((int) options.frequency), call.nowMs());
+            AccessHistory.restore(partition, db, key, AccessHistory.ofFrequency((int) options.frequency), call.nowMs());
         }
     }
 

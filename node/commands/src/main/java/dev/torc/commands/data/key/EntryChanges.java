@@ -2,17 +2,17 @@ package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
 import dev.torc.journal.Effects;
+import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Extension;
-import dev.torc.store.History;
-import dev.torc.store.Key;
 import dev.torc.store.MisfitException;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.store.types.ValueType;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -106,7 +106,7 @@ final class EntryChanges {
     }
 
     private void apply(Change effect, long record) {
-        effect.extension(adopted(effect.extension())).history(History.NONE);
+        effect.extension(adopted(effect.extension())).history(AccessHistory.NONE);
         switch (effect.effect()) {
             case SET -> {
                 if (effect.type() != Record.STRING) {

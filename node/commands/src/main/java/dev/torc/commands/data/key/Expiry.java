@@ -4,9 +4,9 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Declaration;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /** EXPIRE, TTL and similar commands. */
 final class Expiry {

@@ -4,10 +4,10 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.CollectionView;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 
 /** RENAME, MOVE and COPY. */

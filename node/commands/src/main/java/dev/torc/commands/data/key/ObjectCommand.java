@@ -4,11 +4,11 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionView;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
 import dev.torc.store.types.CollectionType;
 import dev.torc.store.types.ValueType;
 import dev.torc.values.Collection;
@@ -40,7 +40,7 @@ public final class ObjectCommand {
             return "raw";
         }
         boolean mayBeInteger = Record.encoding(record) != Record.EMBEDDED
-                && !Record.isAway(record)
+                && !Record.isOffloaded(record)
                 && length <= Numbers.MAX_LONG_LENGTH;
         if (mayBeInteger && Numbers.isLong(Record.valueAddress(record, layout), length)) {
             return "int";

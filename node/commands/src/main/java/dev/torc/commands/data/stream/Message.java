@@ -3,7 +3,7 @@ package dev.torc.commands.data.stream;
 import dev.torc.commands.call.Call;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
-import dev.torc.store.Xxh3;
+import dev.torc.store.hashing.Xxh3;
 import dev.torc.values.stream.Producers;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;

@@ -3,7 +3,7 @@ package dev.torc.commands.data.stream;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.settings.KeyspaceEventsSetting;
-import dev.torc.store.Key;
+import dev.torc.store.hashing.Key;
 
 /** Key-space events of commands on streams. */
 final class StreamEvents {

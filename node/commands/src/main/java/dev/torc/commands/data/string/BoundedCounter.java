@@ -9,9 +9,9 @@ import dev.torc.protocol.text.LongDouble;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Extension;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /**
  * INCREX: a counter with bounds and an expiry. It replies with the new value and with what was added: nothing, if the

@@ -4,10 +4,10 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.memory.Memory;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import dev.torc.store.Xxh3;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.Xxh3;
 
 /**
  * Compare and set: the conditions IFEQ, IFNE, IFDEQ and IFDNE of SET and DELEX, and DIGEST. Names, replies and errors

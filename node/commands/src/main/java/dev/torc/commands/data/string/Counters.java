@@ -7,9 +7,9 @@ import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
 import dev.torc.protocol.text.Numbers;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /**
  * INCR, DECR, INCRBY, DECRBY and INCRBYFLOAT. A missing key counts as 0; the key's expiry stays.

@@ -4,8 +4,8 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.store.Key;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /** LCS: the longest common subsequence of two strings, as text, as its length, or as the ranges that match. */
 final class Lcs {

@@ -3,10 +3,10 @@ package dev.torc.commands.data.string;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.text.Numbers;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.StringEditor;
+import dev.torc.store.hashing.Key;
 
 /** APPEND, SETRANGE, GETRANGE and its old name SUBSTR. Strings that they change have the encoding "raw" afterwards. */
 final class Ranges {

@@ -5,9 +5,9 @@ import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.caching.Tags;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.store.Extension;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /** SET with its options, and the commands that it replaces: SETNX, SETEX, PSETEX and GETSET. */
 final class SetCommand {

@@ -3,9 +3,9 @@ package dev.torc.commands.data.string;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.Rejection;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /** MGET, MSET, MSETNX and MSETEX. Each is atomic, because the partitions of all its keys are locked. */
 final class SeveralKeys {

@@ -6,9 +6,9 @@ import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.interest.ValueLoader;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Extension;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /**
  * FETCH key [WAIT ms] [LEASE ms]: GET for values that are loaded from elsewhere. Replies with a value and a token, each

@@ -6,8 +6,8 @@ import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Invalidations;
-import dev.torc.store.Notes;
-import dev.torc.store.TagHash;
+import dev.torc.store.hashing.TagHash;
+import dev.torc.store.notes.Notes;
 import java.util.List;
 
 /** INVALIDATE: makes keys miss by a tag or by a pattern of their names. */

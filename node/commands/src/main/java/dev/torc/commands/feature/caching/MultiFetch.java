@@ -3,9 +3,9 @@ package dev.torc.commands.feature.caching;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /**
  * MFETCH FRESH|ANY key [key ...]: the quick answers of many FETCH (FRESH) or GET (ANY) commands. The reply has two
@@ -43,7 +43,7 @@ final class MultiFetch {
 
     private static boolean isQuick(long record, int room) {
         return Record.type(record) == Record.STRING
-                && !Record.isAway(record)
+                && !Record.isOffloaded(record)
                 && Record.valueLength(Record.layout(record)) <= room;
     }
 

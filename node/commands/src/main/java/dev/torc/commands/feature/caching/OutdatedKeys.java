@@ -3,9 +3,9 @@ package dev.torc.commands.feature.caching;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.spec.KeyPositions;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
+import dev.torc.store.hashing.Key;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.client.Holder;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

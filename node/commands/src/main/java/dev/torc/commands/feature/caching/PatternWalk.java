@@ -1,9 +1,9 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.protocol.text.Glob;
-import dev.torc.store.Key;
-import dev.torc.store.Notes;
-import dev.torc.store.SparedKeys;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.notes.Notes;
+import dev.torc.store.notes.SparedKeys;
 import java.nio.charset.StandardCharsets;
 
 /** One pattern that waits for its keys to be deleted: how far its walk is, and which keys it spares. */

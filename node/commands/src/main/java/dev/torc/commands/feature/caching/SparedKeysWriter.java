@@ -1,9 +1,9 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
-import dev.torc.store.SparedKeys;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.notes.SparedKeys;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;

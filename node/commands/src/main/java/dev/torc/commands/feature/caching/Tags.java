@@ -3,11 +3,11 @@ package dev.torc.commands.feature.caching;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.store.Extension;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.PartitionTags;
 import dev.torc.store.Record;
-import dev.torc.store.TagHash;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.TagHash;
 import java.util.function.LongSupplier;
 
 /** Tags as arguments; TAG. Entries keep a {@link TagHash} of each tag, not its name. */

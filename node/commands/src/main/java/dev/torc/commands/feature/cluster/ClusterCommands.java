@@ -11,7 +11,7 @@ import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Digests;
-import dev.torc.store.Hasher;
+import dev.torc.store.hashing.Hasher;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

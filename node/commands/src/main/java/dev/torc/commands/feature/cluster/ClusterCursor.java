@@ -1,6 +1,6 @@
 package dev.torc.commands.feature.cluster;
 
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.ClusterView.SlotRange;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.store.KeyspaceWalks.Visitor;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.ArrayList;
 import java.util.List;
 

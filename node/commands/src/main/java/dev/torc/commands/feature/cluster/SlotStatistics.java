@@ -10,7 +10,7 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.SlotStatsSetting;
 import dev.torc.store.SlotCounts;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

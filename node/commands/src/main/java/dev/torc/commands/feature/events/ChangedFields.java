@@ -2,7 +2,7 @@ package dev.torc.commands.feature.events;
 
 import dev.torc.commands.call.Call;
 import dev.torc.memory.Memory;
-import dev.torc.store.Key;
+import dev.torc.store.hashing.Key;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

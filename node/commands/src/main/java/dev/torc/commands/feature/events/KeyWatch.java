@@ -11,10 +11,10 @@ import dev.torc.commands.feature.tracking.ClientTracking;
 import dev.torc.commands.feature.tracking.Tracking;
 import dev.torc.memory.Memory;
 import dev.torc.settings.KeyspaceEventsSetting;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.torc.commands.feature.formats;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.FormatLevel;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 
 /** The format levels of this server's replicas and of its cluster's nodes. Thread-safe. */
 public final class OlderServers {

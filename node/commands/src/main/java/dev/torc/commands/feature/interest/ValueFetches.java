@@ -34,9 +34,9 @@ public final class ValueFetches {
         AtomicInteger left = new AtomicInteger(places.size());
         waiting.put(client, left);
         Fetcher fetcher = client.connection().fetcher(tier);
-        boolean mayPass = tier.mayPass(places);
+        boolean mayOffloadSoon = tier.mayOffloadSoon(places);
         for (SsdTier.Place place : places) {
-            fetcher.fetch(place, mayPass, () -> {
+            fetcher.fetch(place, mayOffloadSoon, () -> {
                 if (left.decrementAndGet() == 0 && waiting.remove(client, left)) {
                     client.connection().resume();
                 }

@@ -6,7 +6,7 @@ import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.WaitingClients;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.torc.commands.feature.maintenance;
 
 import dev.torc.protocol.reply.Push;
 import dev.torc.protocol.reply.PushText;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 

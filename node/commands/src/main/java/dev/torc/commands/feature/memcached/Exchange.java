@@ -12,11 +12,11 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.memcached.MemcachedRequest;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Extension;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.UniqueNumbers;
+import dev.torc.store.hashing.Key;
 
 /**
  * One running request with its entry and its reply. There is one object per event loop, reused for each request, so

@@ -7,9 +7,9 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import java.util.function.LongSupplier;
 
 /**

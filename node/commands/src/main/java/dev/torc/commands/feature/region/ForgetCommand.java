@@ -6,12 +6,12 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
 import dev.torc.store.Invalidations;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import java.util.ArrayList;
 import java.util.List;
 

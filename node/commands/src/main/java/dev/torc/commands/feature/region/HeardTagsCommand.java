@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.store.Invalidations;
 import dev.torc.store.TagHistory;
-import dev.torc.store.Xxh3;
+import dev.torc.store.hashing.Xxh3;
 
 /**
  * Applies another region's invalidations of tags. An invalidation whose number lies too far in the future ends all

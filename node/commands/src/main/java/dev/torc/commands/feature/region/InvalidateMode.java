@@ -1,10 +1,10 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.store.Extension;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.store.types.ValueDigest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.commands.feature.stats.SourceMarks;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 
 /**
  * REGION MARKS: reads or changes how far this shard has heard a source. All partitions are locked. The reply has a

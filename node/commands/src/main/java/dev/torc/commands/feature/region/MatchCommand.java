@@ -5,10 +5,10 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.protocol.text.Glob;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /**
  * REGION MATCH pattern time slots cursor origin: follows another region's INVALIDATE MATCH, in a {@link SlotWalk}. For

@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

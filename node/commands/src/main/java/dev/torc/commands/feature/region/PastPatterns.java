@@ -2,9 +2,9 @@ package dev.torc.commands.feature.region;
 
 import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.protocol.text.Glob;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.feature.region.state.Stamp;
-import dev.torc.store.Marks;
 import dev.torc.store.TagHistory;
+import dev.torc.store.marks.Marks;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

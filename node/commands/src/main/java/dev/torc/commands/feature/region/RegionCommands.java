@@ -11,8 +11,8 @@ import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.StateFormat;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbFormatException;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
+import dev.torc.store.hashing.Key;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

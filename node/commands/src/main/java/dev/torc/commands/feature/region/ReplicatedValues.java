@@ -13,7 +13,6 @@ import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Extension;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
@@ -21,6 +20,7 @@ import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.TagHistory;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import java.math.BigDecimal;
@@ -53,7 +53,7 @@ final class ReplicatedValues {
     long find(Partition partition, Key key, long nowMs) {
         long record = partition.find(DB, key, nowMs, Access.OBSERVE);
         SsdTier tier = keyspace.ssd();
-        return record != 0 && Record.isAway(record) && tier != null
+        return record != 0 && Record.isOffloaded(record) && tier != null
                 ? tier.fetchNow(partition, DB, key, record)
                 : record;
     }

@@ -5,7 +5,7 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.util.BitSet;
 
 /**

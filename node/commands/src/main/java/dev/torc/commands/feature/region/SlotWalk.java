@@ -3,13 +3,13 @@ package dev.torc.commands.feature.region;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Cluster;
-import dev.torc.store.Hasher;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
 import dev.torc.store.Record;
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

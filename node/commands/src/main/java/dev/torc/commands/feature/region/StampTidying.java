@@ -1,10 +1,10 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.feature.region.state.Stamp;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

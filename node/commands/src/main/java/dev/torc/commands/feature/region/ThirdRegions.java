@@ -1,9 +1,9 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.feature.region.state.Stamp;
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
 import dev.torc.store.TagHistory;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;

@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ScriptHandler;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

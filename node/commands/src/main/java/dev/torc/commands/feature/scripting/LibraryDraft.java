@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.CommandException;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

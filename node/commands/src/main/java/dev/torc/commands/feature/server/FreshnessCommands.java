@@ -7,7 +7,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -10,7 +10,7 @@ import dev.torc.commands.feature.stats.HotKeySession.Share;
 import dev.torc.commands.feature.stats.HotKeyTracking;
 import dev.torc.commands.feature.stats.HotKeys;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.feature.stats.HotKeySession;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
 import dev.torc.memory.NativeBuffer;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import java.nio.charset.StandardCharsets;
 
 /**

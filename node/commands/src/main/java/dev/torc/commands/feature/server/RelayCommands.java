@@ -10,7 +10,7 @@ import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.reply.Output;
-import dev.torc.store.Hasher;
+import dev.torc.store.hashing.Hasher;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.torc.commands.feature.stats;
 
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 
 /**
  * Samples one key in {@value #PERIOD} that an event loop's commands use, at random distances. It finds hot keys and

@@ -3,7 +3,7 @@ package dev.torc.commands.feature.stats;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.settings.RegionSettings;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

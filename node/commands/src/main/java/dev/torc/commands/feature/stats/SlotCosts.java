@@ -3,8 +3,8 @@ package dev.torc.commands.feature.stats;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.reply.Output;
-import dev.torc.store.Hasher;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Slots;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package dev.torc.commands.feature.tracking;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.store.Extension;
-import dev.torc.store.TagHash;
+import dev.torc.store.hashing.TagHash;
 import java.util.function.LongConsumer;
 
 /**

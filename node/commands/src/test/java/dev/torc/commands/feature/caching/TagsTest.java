@@ -6,7 +6,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.client.Client;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
-import dev.torc.store.Key;
+import dev.torc.store.hashing.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;

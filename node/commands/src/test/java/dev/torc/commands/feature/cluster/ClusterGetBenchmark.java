@@ -4,7 +4,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.List;
 
 /**

@@ -8,7 +8,7 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.ServerProcess;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -10,7 +10,7 @@ import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

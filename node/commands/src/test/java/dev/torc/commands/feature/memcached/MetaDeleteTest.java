@@ -6,9 +6,9 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Invalidations;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
-import dev.torc.store.TagHash;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.TagHash;
 import org.junit.jupiter.api.Test;
 
 class MetaDeleteTest {

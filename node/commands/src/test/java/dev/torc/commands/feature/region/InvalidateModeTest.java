@@ -2,7 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.store.Xxh3;
+import dev.torc.store.hashing.Xxh3;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
-import dev.torc.store.SlotSet;
 import dev.torc.store.TagHistory;
+import dev.torc.store.hashing.SlotSet;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package dev.torc.commands.feature.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.feature.caching.PatternInvalidations;
-import dev.torc.store.Notes;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

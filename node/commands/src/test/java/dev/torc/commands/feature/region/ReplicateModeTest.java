@@ -6,7 +6,7 @@ import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.memory.Guards;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,9 +6,9 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.memory.NativeBuffer;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import dev.torc.commands.FakeProcess;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.InvalidatedTags;
-import dev.torc.store.Key;
+import dev.torc.store.hashing.Key;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

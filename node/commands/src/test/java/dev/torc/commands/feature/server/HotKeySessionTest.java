@@ -9,7 +9,7 @@ import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.feature.cluster.FixedCluster;
 import dev.torc.commands.feature.stats.HotKeyTracking;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

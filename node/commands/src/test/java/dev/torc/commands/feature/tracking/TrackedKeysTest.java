@@ -7,7 +7,7 @@ import dev.torc.commands.FakeConnection;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Extension;
-import dev.torc.store.TagHash;
+import dev.torc.store.hashing.TagHash;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

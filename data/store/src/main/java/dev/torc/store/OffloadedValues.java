@@ -1,0 +1,194 @@
+package dev.torc.store;
+
+import dev.torc.memory.Heap;
+import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.store.SsdTier.Place;
+import dev.torc.tier.ValueLog;
+
+/**
+ * Moves strings of a partition from memory to the SSD and back. The key's record stays in memory. A string that was
+ * brought back and not changed is offloaded again without being written.
+ *
+ * <p>Guarded by the partition's lock.
+ */
+final class OffloadedValues {
+    private final Keyspace keyspace;
+    private final Partition partition;
+    private final Heap heap;
+    private long keys;
+    private long valueBytes;
+    private long recordBytes;
+
+    OffloadedValues(Keyspace keyspace, Partition partition, Heap heap) {
+        this.keyspace = keyspace;
+        this.partition = partition;
+        this.heap = heap;
+    }
+
+    /** Returns the number of keys whose value is offloaded. */
+    long keys() {
+        return keys;
+    }
+
+    /** Returns the length of all values that are offloaded. */
+    long valueBytes() {
+        return valueBytes;
+    }
+
+    /** Returns the memory that the records of keys take whose value is offloaded. */
+    long recordBytes() {
+        return recordBytes;
+    }
+
+    /** Counts a record that comes (1) or goes (-1), if its value is offloaded. */
+    void count(long record, int sign) {
+        if (Record.isOffloaded(record)) {
+            keys += sign;
+            valueBytes += (long) sign * Record.stringLength(record);
+            recordBytes += sign * heap.capacity(record);
+        }
+    }
+
+    /** Returns whether a key must not be deleted now, for example on a replica or while its slot arrives. */
+    boolean mustStay(int db, long record) {
+        return !keyspace.mayDelete() || !keyspace.mayDelete(db, record);
+    }
+
+    /**
+     * Moves a string that the SSD {@link SsdTier#takes} there, if it is admitted.
+     *
+     * @param isProven whether the entry was used since it came
+     * @return whether the value is offloaded
+     */
+    boolean offload(SsdTier tier, int db, long slot, long hash, boolean isProven) {
+        long record = Index.recordAt(slot);
+        long layout = Record.layout(record);
+        int length = Record.valueLength(layout);
+        ValueLog log = tier.log();
+        boolean isThere = Record.isOnSsd(record) && !log.isOver(Record.ssdPosition(record));
+        long position = ValueLog.NONE;
+        if (isThere) {
+            position = Record.ssdPosition(record);
+        } else if (isProven || mustStay(db, record) || log.isFilling() || tier.isMostlyDead()) {
+            position = log.append(hash, Record.valueAddress(record, layout), length, mustStay(db, record));
+        }
+        if (position == ValueLog.NONE) {
+            return false;
+        }
+        try {
+            replace(db, slot, 0, position, isThere, Record.expireAtMs(record, layout), 0);
+            return true;
+        } catch (MemoryExhaustedException e) {
+            return false;
+        }
+    }
+
+    /** Offloads a value that has come back from this position and was not changed. Returns whether it did. */
+    boolean offloadAgain(SsdTier tier, Place from) {
+        int db = keyspace.inner(from.db());
+        long slot = find(db, from.hash(), from.position(), false);
+        boolean isOffloaded = slot != 0
+                && !tier.log().isOver(from.position())
+                && keyspace.memory().mayChoose(Index.recordAt(slot))
+                && offload(tier, db, slot, from.hash(), true);
+        partition.memory().publishNow();
+        return isOffloaded;
+    }
+
+    /**
+     * Ends a read: brings the value back to memory, or evicts the key if the value is lost.
+     *
+     * @param value address of its bytes, or 0 if it is lost
+     * @return the key's new record, or 0
+     */
+    long endRead(int db, long slot, long hash, long value) {
+        long record = Index.recordAt(slot);
+        if (value != 0) {
+            long expireAtMs = Record.expireAtMs(record, Record.layout(record));
+            return replace(db, slot, value, Record.ssdPosition(record), true, expireAtMs, 0);
+        }
+        Record.lose(record);
+        if (!mustStay(db, record)) {
+            partition.evict(db, hash, slot);
+        }
+        return 0;
+    }
+
+    /** Copies a record whose value is offloaded, with another expiry time and surplus bytes for an extension. */
+    long rewrite(int db, long hash, long record, long expireAtMs, int room) {
+        long slot = partition.databases.indexForWriting(db).locateRecord(hash, record);
+        return replace(db, slot, 0, Record.ssdPosition(record), Record.wasReadSince(record), expireAtMs, room);
+    }
+
+    /** Writes an entry's record anew, with the value or with 0 for one that is offloaded. */
+    private long replace(int db, long slot, long value, long position, boolean wasRead, long expireAtMs, int room) {
+        long record = Index.recordAt(slot);
+        long layout = Record.layout(record);
+        long key = Record.keyAddress(record, layout);
+        int keyLength = Record.keyLength(layout);
+        int length = Record.stringLength(record);
+        long extension = Record.extension(record, layout);
+        long size = Record.sizeOnSsd(keyLength, length, value == 0, expireAtMs) + Extension.length(extension);
+        long target = heap.allocate(size + room, Heap.RECORDS);
+        Record.writeOnSsd(
+                target, Record.encoding(record), key, keyLength, value, length, expireAtMs, position, wasRead);
+        Record.extend(target, Record.layout(target), extension);
+        count(record, -1);
+        count(target, 1);
+        partition.databases.indexForWriting(db).replaceRecord(slot, target);
+        partition.memory().publish();
+        return target;
+    }
+
+    /**
+     * Returns the slot of the entry whose value is offloaded at this position, or 0.
+     *
+     * @param hash hash of the entry's key
+     */
+    long find(int db, long hash, long position) {
+        return find(db, hash, position, true);
+    }
+
+    private long find(int db, long hash, long position, boolean isOffloaded) {
+        Index index = partition.index(db);
+        if (index == null) {
+            return 0;
+        }
+        long[] found = new long[1];
+        index.scanBucket(hash, slot -> {
+            long record = Index.recordAt(slot);
+            if (Record.isOnSsd(record)
+                    && Record.isOffloaded(record) == isOffloaded
+                    && Record.ssdPosition(record) == position
+                    && Record.hash(record, keyspace.hasher()) == hash) {
+                found[0] = slot;
+            }
+        });
+        return found[0];
+    }
+
+    /**
+     * Decides about an entry whose value is about to be overwritten on the SSD. The value is written again if it must
+     * not be deleted, was read since it was written, or the SSD has much room. Otherwise the key is evicted.
+     *
+     * @return false if the value must stay where it is
+     */
+    boolean overwriting(SsdTier tier, int db, long slot, long hash, long value, int length) {
+        long record = Index.recordAt(slot);
+        boolean mayEvict = keyspace.memory().mayEvict(db, record);
+        if (!keyspace.mayDelete() && tier.isCrowded()) {
+            return false; // writing everything again would wear the drive and gain no room
+        }
+        if (!mayEvict || Record.wasReadSince(record) || tier.isMostlyDead()) {
+            long position = tier.log().keep(hash, value, length, !mayEvict);
+            if (position != ValueLog.NONE) {
+                Record.moveOnSsd(record, position);
+                return true;
+            }
+        }
+        if (mayEvict) {
+            partition.evict(db, hash, slot);
+        }
+        return mayEvict;
+    }
+}

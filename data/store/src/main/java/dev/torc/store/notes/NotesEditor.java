@@ -1,0 +1,27 @@
+package dev.torc.store.notes;
+
+/**
+ * The only way to add, change or remove {@link Notes}. A keyspace keeps its editor private and hands out the notes, so
+ * no change can bypass the journal.
+ */
+public final class NotesEditor {
+    private final Notes notes = new Notes();
+
+    /** Returns the notes that this editor changes. */
+    public Notes notes() {
+        return notes;
+    }
+
+    /**
+     * Sets a text's number, and adds the text if it is new. 0 removes it. Returns false if there is no room for another
+     * text or the text is too long.
+     */
+    public boolean put(int db, String text, long number) {
+        return notes.put(db, text, number);
+    }
+
+    /** Returns whether an older server would drop this text for lack of room. */
+    public boolean overflowsOlderServers(int db, String text) {
+        return notes.overflowsOlderServers(db, text);
+    }
+}

@@ -1,0 +1,20 @@
+package dev.torc.commands.call;
+
+import dev.torc.store.SsdTier;
+
+/**
+ * Ends a command that has changed nothing yet, because a value that it needs is on the SSD. The command comes again
+ * when the value is in memory.
+ */
+public final class ValueOffloadedException extends RuntimeException {
+    private final transient SsdTier.Place place;
+
+    ValueOffloadedException(SsdTier.Place place) {
+        super("a value is on the SSD", null, false, false);
+        this.place = place;
+    }
+
+    public SsdTier.Place place() {
+        return place;
+    }
+}
