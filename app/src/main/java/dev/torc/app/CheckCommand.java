@@ -1,5 +1,6 @@
 package dev.torc.app;
 
+import dev.torc.persistence.RedisFiles;
 import dev.torc.persistence.DirectoryCheck;
 import dev.torc.persistence.DirectoryReport;
 import dev.torc.persistence.DirectoryReport.Found;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Inspect snapshot and journal (AOF) of a server that is not running, and say what a start would do.",
         exitCodeOnInvalidInput = CheckCommand.NOT_CHECKED,
+ exitCodeOnExecutionException = CheckCommand.NOT_CHECKED,
         footer = {
             "",
             "Loads the files as a start would, and changes nothing. It needs memory for all keys and collections, but",
@@ -58,6 +60,7 @@ final class CheckCommand extends TerminalCommand {
 
     @Override
     protected int work() {
+ requireAtLeast("--databases", databases, 1);
         try {
             DirectoryReport report = check(terminal.progress());
             print(report, terminal.out());
@@ -96,6 +99,7 @@ final class CheckCommand extends TerminalCommand {
         print(directory.resolve(journalDirectory).toString(), report.journal(), out);
         out.println("with appendonly yes, a start " + report.withJournal().text());
         out.println("with appendonly no, a start " + report.withoutJournal().text());
+ if (report.hasFilesOfRedis()) { out.println(); out.println("No start loads Redis's append-only file. It " + RedisFiles.ADVICE + "."); }
         out.flush();
     }
 

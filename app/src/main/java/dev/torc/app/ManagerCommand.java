@@ -1,5 +1,7 @@
 package dev.torc.app;
 
+import dev.torc.coordination.CoordinationSettings;
+import dev.torc.terminal.UsageException;
 import dev.torc.app.process.Signals;
 import dev.torc.coordination.Managers;
 import dev.torc.coordination.TlsFiles;
@@ -116,7 +118,7 @@ final class ManagerCommand extends TerminalCommand {
     protected int work() throws IOException, InterruptedException {
         CountDownLatch stopped = Signals.latch("TERM", "INT");
         Signals.on("HUP", () -> {}); // the manager goes on when its terminal is closed
-        try (ManagerProcess manager = ManagerProcess.start(settings());
+        try (ManagerProcess manager = ManagerProcess.start(UsageException.checking("", this::settings));
                 AdminServer _ = metrics.serve(manager, LOG)) {
             LOG.info(
                     "Manager {} of cluster {} runs, pid {}",
@@ -135,6 +137,7 @@ final class ManagerCommand extends TerminalCommand {
         TlsFiles tls = TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
         Managers all = Managers.parse(managers);
         all.get(id);
+ CoordinationSettings.open(zookeeper == null ? all.connectString() : zookeeper, cluster); // refuses wrong ones
         return new ManagerSettings(
                 id,
                 all,

@@ -10,7 +10,7 @@ import dev.torc.app.process.Version;
 import dev.torc.app.warmup.WarmUp;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.server.MachineMemory;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.ChoiceSetting;
@@ -80,7 +80,7 @@ final class ServerCommand implements Callable<Integer> {
             }
         }
         CommandLine commandLine = CommandLine.parse(arguments);
-        CommandRegistry commands = CommandFamilies.all();
+        CommandRegistry commands = CommandGroups.all();
         Settings settings = new Settings(FileNames.value(Path.of("").toAbsolutePath()));
         ServerConfiguration configuration;
         try {

@@ -3,7 +3,7 @@ package dev.torc.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
@@ -51,7 +51,7 @@ class CheckCommandTest {
                     throw new AssertionError("include " + pattern);
                 },
                 name -> true);
-        TorcServer server = new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none());
+        TorcServer server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
         try {
             server.start();
             return server;

@@ -2,7 +2,7 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;

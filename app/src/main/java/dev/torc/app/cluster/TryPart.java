@@ -2,7 +2,7 @@ package dev.torc.app.cluster;
 
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.commands.call.CommandRegistry;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.manager.ManagerProcess;
 import dev.torc.manager.ManagerSettings;
 import dev.torc.server.MachineMemory;
@@ -53,7 +53,7 @@ interface TryPart extends AutoCloseable {
 
     private static TryPart node(TryPlan plan, int number) throws IOException {
         Path directory = Files.createDirectories(plan.directory("node-" + number));
-        CommandRegistry commands = CommandFamilies.all();
+        CommandRegistry commands = CommandGroups.all();
         Settings settings = new Settings(directory.toString());
         String lines = """
                 port %s

@@ -5,7 +5,7 @@ import dev.torc.app.logging.Logging;
 import dev.torc.app.process.LocalPorts;
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.app.process.Signals;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.postgres.LocalPostgres;
@@ -109,7 +109,7 @@ public final class FollowTryCommand extends TerminalCommand {
         Settings settings = new Settings(folder.toString());
         String lines = "bind " + HOST + "\nport " + orFree(port) + "\nsave \"\"\nevent-loops 1\nmaxmemory 100mb";
         settings.load(lines, _ -> "", _ -> true);
-        return new TorcServer(settings, CommandFamilies.all(), new ReplicatedServer());
+        return new TorcServer(settings, CommandGroups.all(), new ReplicatedServer());
     }
 
     private static int orFree(int given) throws IOException {

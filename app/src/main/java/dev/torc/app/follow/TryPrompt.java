@@ -1,5 +1,6 @@
 package dev.torc.app.follow;
 
+import dev.torc.text.Plural;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.follow.apply.FollowStatus;
@@ -139,7 +140,7 @@ final class TryPrompt {
             if (hasRows) {
                 print(rows(statement.getResultSet()));
             } else if (statement.getUpdateCount() > 0) {
-                out.println("  " + statement.getUpdateCount() + (statement.getUpdateCount() == 1 ? " row" : " rows"));
+                out.println("  " + Plural.of(statement.getUpdateCount(), "row"));
             }
         } catch (SQLException e) {
             if (connection.isClosed()) {

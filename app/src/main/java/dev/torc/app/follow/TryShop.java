@@ -4,7 +4,7 @@ import dev.torc.follow.postgres.Database;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package dev.torc.app.warmup;
 
 import dev.torc.app.process.ReplicatedServer;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.server.ServerCluster;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
@@ -79,7 +79,7 @@ final class Stage implements AutoCloseable {
         try {
             server = new TorcServer(
                     settings(real),
-                    CommandFamilies.all(),
+                    CommandGroups.all(),
                     new Backstage(inCluster, hasTls ? folder.resolve(TLS_SOCKET) : null));
         } catch (IOException | RuntimeException e) {
             remove(folder);

@@ -23,7 +23,7 @@ import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.AskedNodes;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
 import java.io.Closeable;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.torc.app.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
@@ -42,7 +42,7 @@ class ConsoleCertificateTest {
     private HttpResponse<String> query(String setting) throws Exception {
         HttpServer admin = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         try (TorcServer server =
-                        new TorcServer(settings(setting), CommandFamilies.all(), TorcServer.Surroundings.none());
+                        new TorcServer(settings(setting), CommandGroups.all(), TorcServer.Surroundings.none());
                 ServerConsole console = new ServerConsole(server);
                 HttpClient http = HttpClient.newHttpClient()) {
             server.start();

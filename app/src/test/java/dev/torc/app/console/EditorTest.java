@@ -3,7 +3,7 @@ package dev.torc.app.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
 import dev.torc.console.users.Trusted;
@@ -58,7 +58,7 @@ class EditorTest {
                         + "\nevent-loops 1\nsave \"\"\ndir " + directory,
                 pattern -> "",
                 name -> true);
-        server = new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none());
+        server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
         server.start();
         node = new Node("server", 1, "127.0.0.1", server.port(), 0, "", "");
         console = consoleOf(node);

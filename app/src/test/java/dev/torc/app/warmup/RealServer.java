@@ -1,7 +1,7 @@
 package dev.torc.app.warmup;
 
 import dev.torc.app.process.ReplicatedServer;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.server.TorcServer;
@@ -20,7 +20,7 @@ record RealServer(TorcServer server, int adminPort) implements AutoCloseable {
                 "bind 127.0.0.1\nport %d\nadmin-port %d\nsave \"\"\n%s".formatted(FreePort.find(), adminPort, more),
                 _ -> "",
                 _ -> false);
-        TorcServer server = new TorcServer(settings, CommandFamilies.all(), new ReplicatedServer() {
+        TorcServer server = new TorcServer(settings, CommandGroups.all(), new ReplicatedServer() {
             @Override
             public boolean isWarm() {
                 return warmUp.isWarm();

@@ -1,7 +1,7 @@
 package dev.torc.client;
 
 import dev.torc.commands.call.client.Pause;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.replication.ReplicationNode;
@@ -28,7 +28,7 @@ final class LocalServer implements AutoCloseable {
                 "bind 127.0.0.1\nport " + port + "\nevent-loops 1\nsave \"\"\nadmin-port 0",
                 pattern -> "",
                 name -> true);
-        TorcServer made = new TorcServer(settings, CommandFamilies.all(), new TorcServer.Surroundings() {
+        TorcServer made = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
             @Override
             public ServerReplication replication(TorcServer of) {
                 return new ReplicationNode(of, new SocketConnector(of));

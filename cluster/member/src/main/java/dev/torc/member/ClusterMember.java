@@ -1,5 +1,6 @@
 package dev.torc.member;
 
+import dev.torc.text.Plural;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.LateAnswer;
@@ -223,9 +224,8 @@ public final class ClusterMember implements ServerCluster {
         long keys = server.persistence().loadedKeys();
         if (keys > 0 && !Objects.requireNonNull(stored).read().isFormed()) {
             log.warn(
-                    "This folder has {} keys that were never in a cluster. If this node leads a shard, it keeps those of the"
-                            + " shard's slots; all others are deleted",
-                    keys);
+                    "This folder has {} never in a cluster. If this node leads a shard, it keeps those of the"
+                            + " shard's slots; all others are deleted", Plural.of(keys, "key that was", "keys that were"));
         }
         slots.awaitView(); // the last wait may have ended while files were loaded
         decisions.submit(() -> {

@@ -18,7 +18,7 @@ import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.server.session.HeldReplies;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

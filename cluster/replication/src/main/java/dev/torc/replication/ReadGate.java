@@ -9,7 +9,7 @@ import dev.torc.links.MetadataVersion;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.replication.replica.Target;
 import dev.torc.settings.BooleanSetting;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import dev.torc.replication.replica.Target;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

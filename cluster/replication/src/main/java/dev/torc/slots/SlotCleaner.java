@@ -2,8 +2,8 @@ package dev.torc.slots;
 
 import dev.torc.persistence.LoopLog;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.text.Plural;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,5 +1,6 @@
 package dev.torc.slots;
 
+import dev.torc.text.Plural;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.stats.SourceMarks;
@@ -20,11 +21,11 @@ import dev.torc.replication.ClusterRole;
 import dev.torc.server.TorcServer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MarkNotes;
-import dev.torc.store.SlotSet;
 import dev.torc.store.SsdTier;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.marks.MarkNotes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -219,7 +220,7 @@ final class SlotFetch implements Runnable {
                 report(changes, out);
             }
             case COPIED -> {
-                server.log().info("Copied slots {}: {} keys", what.slots(), target().keys());
+                server.log().info("Copied slots {}: {}", what.slots(), Plural.of(target().keys(), "key"));
                 home.reached("target-copied");
             }
             case HOLD -> confirm(HoldNumber.read(body, length), out);
@@ -246,11 +247,7 @@ final class SlotFetch implements Runnable {
         if (start.mode() == Start.Mode.RESUME && target != null) {
             server.log()
                     .info(
-                            "Copying slots {} from {}:{} goes on, {} keys are left",
-                            what.slots(),
-                            what.host(),
-                            what.port(),
-                            start.keys());
+                            "Copying slots {} from {}:{} goes on, {} left", what.slots(), what.host(), what.port(), Plural.of(start.keys(), "key is", "keys are"));
             problem = "";
             return;
         }
@@ -262,12 +259,10 @@ final class SlotFetch implements Runnable {
         long deleted = to.delete(what.slots(), (_, _) -> true);
         server.log()
                 .info(
-                        "Copying slots {}, {} keys, from {}:{}{}",
-                        what.slots(),
-                        start.keys(),
+                        "Copying slots {}, {}, from {}:{}{}", what.slots(), Plural.of(start.keys(), "key"),
                         what.host(),
                         what.port(),
-                        deleted == 0 ? "" : "; " + deleted + " keys of an earlier attempt are gone");
+                        deleted == 0 ? "" : "; " + Plural.of(deleted, "key of an earlier attempt is gone", "keys of an earlier attempt are gone"));
         problem = "";
         home.reached("target-begun");
         target = new RangeTarget(keyspace, start.seed(), this::make);

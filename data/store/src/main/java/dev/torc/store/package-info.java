@@ -18,7 +18,7 @@
  * <p>The classes here share raw addresses of records and index slots. A wrong write to one crashes the process, so the
  * methods that write are not public, and their users stay in one package. It is divided into rooms. A room may use the
  * {@code shared} classes of the rooms that it names under {@code uses}. No other room uses its {@code own} classes,
- * though other packages use the public ones. {@code StoreRoomsTest} compares this table with the compiled classes.
+ * though other packages use the public ones. {@code RoomsTest} compares this table with the compiled classes.
  *
  * <pre>
  * records: the bytes of an entry

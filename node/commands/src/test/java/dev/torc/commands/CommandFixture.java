@@ -7,7 +7,7 @@ import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.execution.Dispatcher;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LoopStats;
@@ -65,7 +65,7 @@ public final class CommandFixture implements AutoCloseable {
 
     /** Creates a server with all commands. */
     public CommandFixture() {
-        this(CommandFamilies.all());
+        this(CommandGroups.all());
     }
 
     public CommandFixture(CommandRegistry registry) {

@@ -2,15 +2,15 @@ package dev.torc.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Cut;
-import dev.torc.store.Key;
 import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.TakenMemory;
+import dev.torc.store.hashing.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -89,7 +89,7 @@ class ExhaustedMemoryTest {
     @EnumSource
     @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // short stack traces
     void aRefusedCommandLeavesItsKeysWhole(Family family) {
-        try (CommandFixture origin = new CommandFixture(CommandFamilies.all(), 1, HEAP_BYTES);
+        try (CommandFixture origin = new CommandFixture(CommandGroups.all(), 1, HEAP_BYTES);
                 CommandFixture replica = new CommandFixture();
                 TakenMemory most = new TakenMemory(origin.keyspace().pages())) {
             most.giveBackLast(FREE_PAGES);

@@ -1,7 +1,7 @@
 package dev.torc.server;
 
 import dev.torc.commands.call.CommandRegistry;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.settings.Settings;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public final class RunningServer implements AutoCloseable {
     /** Creates a server without starting it. */
     public static TorcServer create(Path directory, TorcServer.Surroundings surroundings, String... lines)
             throws IOException {
-        CommandRegistry commands = CommandFamilies.all();
+        CommandRegistry commands = CommandGroups.all();
         Settings settings = new Settings("/");
         String text = "bind 127.0.0.1\nport " + FreePort.find()
                 + "\nenable-debug-command yes\nenable-protected-configs yes\n" + "event-loops 2\ndir " + directory

@@ -1,5 +1,6 @@
 package dev.torc.follow;
 
+import dev.torc.terminal.UsageException;
 import dev.torc.follow.postgres.Database;
 import dev.torc.nodes.NodeAccess;
 import java.io.IOException;
@@ -42,10 +43,10 @@ final class DatabaseOptions {
         return url != null;
     }
 
-    /** @throws IllegalArgumentException if the address is missing or wrong */
+    /** @throws UsageException if the address is missing or wrong */
     Database database() throws IOException {
         if (url == null) {
-            throw new IllegalArgumentException("--database is missing (expected: postgresql://USER@HOST/DATABASE)");
+            throw new UsageException("--database is missing (expected: postgresql://USER@HOST/DATABASE)");
         }
         return Database.at(url, NodeAccess.firstLine(passwordFile));
     }
@@ -74,7 +75,7 @@ final class DatabaseOptions {
     @Nullable String nameIfAny(String database) {
         try {
             return name(database);
-        } catch (IllegalArgumentException e) {
+        } catch (UsageException e) {
             if (name != null) {
                 throw e;
             }
@@ -94,7 +95,7 @@ final class DatabaseOptions {
                         .replaceAll("[^a-z0-9]+", "-")
                         .replaceAll("^-|-$", "");
         if (!chosen.matches("[a-z0-9][a-z0-9-]*") || chosen.length() > NAME_MAX) {
-            throw new IllegalArgumentException(
+            throw new UsageException(
                     "--name '" + chosen + "' (expected: 1 to " + NAME_MAX + " small letters, digits and hyphens)");
         }
         return chosen;

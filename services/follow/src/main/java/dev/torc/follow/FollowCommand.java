@@ -1,5 +1,6 @@
 package dev.torc.follow;
 
+import dev.torc.terminal.UsageException;
 import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
@@ -163,7 +164,7 @@ public final class FollowCommand extends TerminalCommand {
     private static AdminServer serve(String address, FollowStatus status) throws IOException {
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches() || Integer.parseInt(parts.group(2)) > PORT_MAX) {
-            throw new IllegalArgumentException("--metrics " + address + " (expected: PORT or HOST:PORT)");
+            throw new UsageException("--metrics " + address + " (expected: PORT or HOST:PORT)");
         }
         return new AdminServer(
                 Objects.requireNonNullElse(parts.group(1), "127.0.0.1"),

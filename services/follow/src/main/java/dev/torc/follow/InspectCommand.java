@@ -1,5 +1,6 @@
 package dev.torc.follow;
 
+import dev.torc.text.Plural;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.inspect.Findings;
 import dev.torc.follow.inspect.Inspector;
@@ -126,7 +127,7 @@ final class InspectCommand extends TerminalCommand {
 
     private static String text(Inspector.Progress progress) {
         return VisibleText.of(progress.table()) + ": " + progress.step().name().toLowerCase(Locale.ROOT) + ", "
-                + progress.keys() + " keys";
+                + Plural.of(progress.keys(), "key");
     }
 
     private int conclude(List<Rule> rules, List<Findings> all) {

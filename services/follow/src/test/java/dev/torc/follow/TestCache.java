@@ -7,7 +7,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.server.RunningServer;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;

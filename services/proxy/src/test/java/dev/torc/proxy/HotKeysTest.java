@@ -3,7 +3,7 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RedisServer;
 import dev.torc.proxy.topology.NodeAddress;
@@ -64,7 +64,7 @@ class HotKeysTest {
                         + directory,
                 _ -> "",
                 _ -> true);
-        TorcServer server = opened(new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none()));
+        TorcServer server = opened(new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none()));
         server.start();
         return server.port();
     }

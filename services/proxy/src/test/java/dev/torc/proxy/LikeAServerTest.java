@@ -2,7 +2,7 @@ package dev.torc.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
@@ -34,7 +34,7 @@ class LikeAServerTest {
                 "bind 127.0.0.1\nport " + FreePort.find() + "\nevent-loops 1\nsave \"\"\nadmin-port 0\n",
                 _ -> "",
                 _ -> true);
-        server = new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none());
+        server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
         server.start();
         proxy = TestProxy.to(server.port());
     }
@@ -140,7 +140,7 @@ class LikeAServerTest {
     void everySubcommandIsServed() {
         // These are about one node's journal.
         Set<String> ofNodes = Set.of("client|missed", "client|position");
-        CommandFamilies.all().table().all().stream()
+        CommandGroups.all().table().all().stream()
                 .filter(container -> Set.of("client", "slowlog", "commandlog").contains(container.name()))
                 .flatMap(container -> container.subcommands().stream())
                 .forEach(spec -> {

@@ -2,7 +2,7 @@ package dev.torc.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.ClusterPlacement.Range;
@@ -35,7 +35,7 @@ class MultiFetchTest {
         settings.load("bind 127.0.0.1\nport " + port + "\nevent-loops 1\nsave \"\"\nadmin-port 0", _ -> "", _ -> true);
         // Like a node of a cluster, the server says OK to READONLY.
         settings.load("rename-command readonly \"\"\nrename-command unwatch readonly", _ -> "", _ -> true);
-        servers.add(new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none()));
+        servers.add(new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none()));
         servers.getLast().start();
         try (TestClient client = new TestClient(port)) {
             assertThat(client.say(command)).isEqualTo("+OK ");

@@ -15,7 +15,7 @@ import dev.torc.proxy.topology.ClusterPlacement.Range;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.session.NetworkMemory;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -3,7 +3,7 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
@@ -27,7 +27,7 @@ class ToldVersionTest {
         LinkSettings links = new LinkSettings(null, null, false, 10_000, 30_000);
         ClientSettings clients = new ClientSettings(Tenants.open(), 10, 0, 30_000, 0, 0, 0, "6.2.14", links);
         ProxySettings ofProxy = new ProxySettings("127.0.0.1", -1, 0, -1, -1, 1, 64 << 20, null, null, clients);
-        try (TorcServer server = new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none())) {
+        try (TorcServer server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none())) {
             server.start();
             try (ProxyServer proxy = TestProxy.start(ofProxy, TestProxy.asking(server.port()));
                     TestClient direct = new TestClient(server.port());

@@ -4,7 +4,7 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RateLimit;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package dev.torc.relay;
 
-import dev.torc.store.Marks;
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
 import dev.torc.store.TagHistory;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 package dev.torc.relay;
 
-import dev.torc.store.SlotSet;
+import dev.torc.text.Plural;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.Map;
@@ -92,7 +93,7 @@ final class Publishers implements ShardAssignment.Work, ShardChanges.Listener {
 
     @Override
     public void forgetting(String shard, SlotSet slots, String reason) {
-        LOG.warn("Other regions forget {} slots of shard {}. {}", slots.count(), shard, reason);
+        LOG.warn("Other regions forget {} of shard {}. {}", Plural.of(slots.count(), "slot"), shard, reason);
     }
 
     @Override

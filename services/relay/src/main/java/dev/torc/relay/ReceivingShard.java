@@ -2,8 +2,8 @@ package dev.torc.relay;
 
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Marks;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.marks.Marks;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;

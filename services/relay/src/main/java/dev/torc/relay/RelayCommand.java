@@ -81,14 +81,15 @@ public final class RelayCommand extends TerminalCommand {
             requireWithin("--copies", copies, 1, COPIES_MAX);
         }
         TopicSetup.Shape shape = new TopicSetup.Shape(partitions, copies == null ? 0 : copies);
-        CountDownLatch end = new CountDownLatch(1);
+        long mendBytes = terminal.bytes("--mend-rate", mendRate);
+ CountDownLatch end = new CountDownLatch(1);
         try (Interruption _ = new Interruption(end::countDown)) {
             Topics topics = new Topics(prefix, region);
             Home home = new Home(server.cluster());
             home.checkRegion(region);
             ProgressLine line = terminal.progress();
             try (Relay relay =
-                    new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), shape, Quantity.bytes(mendRate))) {
+                    new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), shape, mendBytes)) {
                 while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                     relay.checkWorking();
                     line.showIfDue(() -> "Shards " + String.join(" ", relay.shards()) + ": "

@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
-import dev.torc.store.SlotSet;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.Slots;
 import dev.torc.terminal.UsageException;
 import java.util.ArrayList;
 import java.util.List;

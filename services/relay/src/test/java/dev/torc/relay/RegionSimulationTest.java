@@ -3,8 +3,8 @@ package dev.torc.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.relay.rule.OneRule;
-import dev.torc.store.Slots;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

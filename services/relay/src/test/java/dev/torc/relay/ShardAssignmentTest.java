@@ -3,7 +3,7 @@ package dev.torc.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.torc.relay;
 
 import dev.torc.nodes.RateLimit;
 import dev.torc.relay.Event.Digests.Scope;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.Replication;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.cluster.FixedCluster;
 import dev.torc.feed.Bookmark;
@@ -27,10 +27,10 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.nearcache.OwnChanges;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
-import dev.torc.store.Key;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
 import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -80,7 +80,7 @@ final class SimulatedServer implements AutoCloseable {
 
     /** @param allShards runs a command on all shards, and returns a line of RESP without its end */
     SimulatedServer(ClusterView view, long seed, Function<String[], String> allShards) {
-        this.commands = new CommandFixture(CommandFamilies.all(), seed);
+        this.commands = new CommandFixture(CommandGroups.all(), seed);
         this.keyspace = commands.keyspace();
         this.ssd = new SimulatedSsd(keyspace, commands::nowMs, seed);
         this.user = commands.newClient();

@@ -1,5 +1,6 @@
 package dev.torc.backup;
 
+import dev.torc.text.Plural;
 import dev.torc.backup.Sources.Source;
 import dev.torc.nodes.FeedReader;
 import dev.torc.nodes.NoFeedException;
@@ -11,8 +12,8 @@ import dev.torc.objects.ObjectStore;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.text.Digests;
 import dev.torc.storage.WholeFile;
-import dev.torc.store.SlotSet;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import java.io.EOFException;
@@ -77,7 +78,7 @@ public final class Backup {
                 throw new IOException("slots have moved to other shards meanwhile: try again");
             }
             Manifest manifest = new Manifest(cluster, Instant.now(), files, whole);
-            manifest.readAll(folder, progress, "checking", (file, passed) -> file.check(_ -> {}, passed))
+            manifest.readAll(folder, progress, "checking", (file, passed) -> file.check(_ -> {}, key -> manifest.counts(key, file.entry()), passed))
                     .forEach(notes -> keys.addAndGet(notes.dumpedKeys()));
             manifest.write(folder);
             done = true;
@@ -131,7 +132,7 @@ public final class Backup {
             byte[] piece = client.input().readNBytes((int) Math.min(left, PIECE));
             if (piece.length == 0) {
                 throw new EOFException(
-                        String.format(Locale.ROOT, "%s: the dump ended %,d bytes early", client.address(), left));
+                        String.format(Locale.ROOT, "%s: the dump ended %s early", client.address(), Plural.grouped(left, "byte")));
             }
             out.write(piece);
             left -= piece.length;

@@ -7,12 +7,12 @@ import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.Change;
-import dev.torc.store.MarkNotes;
-import dev.torc.store.Marks;
-import dev.torc.store.Notes;
-import dev.torc.store.SlotSet;
-import dev.torc.store.SparedKeys;
-import dev.torc.store.SparedNotes;
+import dev.torc.store.hashing.SlotSet;
+import dev.torc.store.marks.MarkNotes;
+import dev.torc.store.marks.Marks;
+import dev.torc.store.notes.Notes;
+import dev.torc.store.notes.SparedKeys;
+import dev.torc.store.notes.SparedNotes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -134,7 +134,7 @@ final class ShardNotes implements RdbWalk.Visitor {
         return texts;
     }
 
-    /** Returns the users' lines of ACL LIST, by name. Release 10c41fa3 also notes users that are deleted. */
+    /** Returns the users' lines of ACL LIST, by name. Format level 2 also notes users that are deleted. */
     static Map<String, String> users(List<ShardNotes> shards) {
         Map<String, String> lines = new TreeMap<>();
         shards.stream()

@@ -8,7 +8,7 @@ import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Change;
 import dev.torc.store.MisfitException;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;

@@ -147,7 +147,7 @@ public final class Losses {
                 .limit(NAMED_MAX)
                 .toList();
         long count = count(reason);
-        String line = String.format(Locale.ROOT, "Not copied: %,d %s", count, reason.description());
+        String line = "Not copied: " + reason.counted(count);
         String more = count > names.size() ? String.format(Locale.ROOT, " and %,d more", count - names.size()) : "";
         return names.isEmpty() ? line : line + ": " + String.join(", ", names) + more;
     }

@@ -10,7 +10,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.sync.Progress.Phase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -77,10 +77,7 @@ final class Progress {
         bytes.addAndGet(size);
     }
 
-    void copied(int count, long size) {
-        keys.addAndGet(count);
-        read(count, size);
-    }
+    
 
     /** Counts a key that the target has taken. */
     void copied() {

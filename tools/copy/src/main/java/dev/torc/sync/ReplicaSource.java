@@ -109,8 +109,9 @@ final class ReplicaSource {
             if (copy.job().filter().has(key)) {
                 byte[] payload = DumpPayload.ofEntry(reader);
                 long bytes = (long) key.name().length() + payload.length;
-                copy.copier().restore(key, Math.max(0, reader.expireAtMs()), payload);
-                progress.copied(1, bytes);
+                copy.announce(key);
+ copy.copier().restore(key, Math.max(0, reader.expireAtMs()), payload);
+ progress.read(1, bytes);
                 copy.pace(bytes);
             }
         }

@@ -14,7 +14,7 @@ import dev.torc.objects.ObjectStore;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.terminal.CommandRunner;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.topology.Node;

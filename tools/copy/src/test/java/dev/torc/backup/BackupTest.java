@@ -13,7 +13,7 @@ import dev.torc.objects.S3Store;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.S3Server;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.topology.Node;
 import java.io.IOException;

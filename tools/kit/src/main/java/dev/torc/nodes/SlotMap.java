@@ -1,8 +1,8 @@
 package dev.torc.nodes;
 
 import dev.torc.protocol.client.RespValue;
-import dev.torc.store.Slots;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.torc.nodes;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
@@ -32,7 +32,7 @@ public final class LocalServers implements AutoCloseable {
                         + "\nevent-loops 1\nsave \"\"\nadmin-port 0\nenable-debug-command local\ndir " + home,
                 pattern -> "",
                 name -> true);
-        TorcServer server = new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none());
+        TorcServer server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
         servers.add(server);
         server.start();
         return new Node(Integer.toString(servers.size()).repeat(40), 1, "127.0.0.1", server.port(), 0, "", "");

@@ -7,7 +7,7 @@ import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.User;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import dev.torc.text.Plural;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

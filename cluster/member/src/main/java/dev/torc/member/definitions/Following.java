@@ -8,7 +8,7 @@ import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.store.FormatLevel;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;

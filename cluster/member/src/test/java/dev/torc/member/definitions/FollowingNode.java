@@ -4,7 +4,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.commands.call.environment.Definitions;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.links.SocketConnector;
@@ -68,7 +68,7 @@ final class FollowingNode implements Membership, ServerCluster {
                         + "\nevent-loops 1\nsave \"\"\nadmin-port 0\ndir " + folder + "\n" + start.settings,
                 pattern -> "",
                 name -> true);
-        server = new TorcServer(settings, CommandFamilies.all(), new TorcServer.Surroundings() {
+        server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
             @Override
             public ServerCluster cluster(TorcServer created) {
                 definitions = new ClusterDefinitions(created.state(), FollowingNode.this, start.patience);

@@ -1,5 +1,6 @@
 package dev.torc.replication.primary;
 
+import dev.torc.text.Plural;
 import dev.torc.commands.call.ServerState;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
@@ -17,7 +18,7 @@ import dev.torc.links.Start;
 import dev.torc.links.Start.Mode;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
-import dev.torc.store.SlotSet;
+import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -159,7 +160,7 @@ final class ReplicaSender implements AutoCloseable {
                             delayNs / 1_000_000);
             out.pause(delayNs);
         }
-        server.log().info("Replica {} copies everything, {} keys", replica, keys);
+        server.log().info("Replica {} copies everything, {}", replica, Plural.of(keys, "key"));
         return start(Mode.COPY, journal.endIfOpen(), keys);
     }
 
@@ -188,14 +189,14 @@ final class ReplicaSender implements AutoCloseable {
             copiedKeys = keys;
             if (System.nanoTime() - nextProgressNs >= 0) {
                 nextProgressNs = System.nanoTime() + PROGRESS_NS;
-                server.log().info("Replica {} copies: {} keys so far", replica, keys);
+                server.log().info("Replica {} copies: {} so far", replica, Plural.of(keys, "key"));
             }
         });
         connectedReplicas.hasAll(replica);
         send(MessageType.COPIED, body);
         out.flush();
         long tookMs = (System.nanoTime() - startNs) / 1_000_000;
-        server.log().info("Replica {} has everything: {} keys in {} ms", replica, copiedKeys, tookMs);
+        server.log().info("Replica {} has everything: {} in {} ms", replica, Plural.of(copiedKeys, "key"), tookMs);
     }
 
     // ---- frames

@@ -13,7 +13,7 @@ import dev.torc.links.Start;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.storage.FileNames;
 import dev.torc.store.Keyspace;
-import dev.torc.store.Notes;
+import dev.torc.store.notes.Notes;
 import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.file.Path;

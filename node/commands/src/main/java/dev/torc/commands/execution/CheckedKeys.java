@@ -8,9 +8,9 @@ import dev.torc.commands.call.spec.SortOptions;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Memory;
-import dev.torc.store.Hasher;
-import dev.torc.store.Key;
 import dev.torc.store.KeyGuard;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Key;
 import java.util.Arrays;
 import java.util.BitSet;
 

@@ -7,7 +7,7 @@ import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TextTooLongException;
 import dev.torc.commands.call.TurnWrites;
-import dev.torc.commands.call.ValueAwayException;
+import dev.torc.commands.call.ValueOffloadedException;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
@@ -198,7 +198,7 @@ final class Execution {
         } catch (TextTooLongException e) {
             reply.truncate(mark);
             reply.error(Errors.ARGUMENTS_TOO_LONG);
-        } catch (ValueAwayException e) {
+        } catch (ValueOffloadedException e) {
             reply.truncate(mark);
             SsdTier tier = Objects.requireNonNull(keyspace.ssd());
             ValueFetches.of(server).fetch(tier, call.client(), List.of(e.place()));

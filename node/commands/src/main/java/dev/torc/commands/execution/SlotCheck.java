@@ -14,9 +14,9 @@ import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.ClusterSettings;
-import dev.torc.store.Hasher;
-import dev.torc.store.Slots;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import org.jspecify.annotations.Nullable;
 
 /**

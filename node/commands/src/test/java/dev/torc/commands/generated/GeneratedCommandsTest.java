@@ -10,7 +10,7 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.generated.Sample.Role;
 import dev.torc.memory.CheckedMode;
 import java.util.ArrayList;
@@ -30,13 +30,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Plays every command in the checked mode: for a user with narrow rights and in a cluster, each alone, in MULTI and in
  * scripts. Beside the mode's assertions, the test sees for itself that guarded keys are neither shown nor changed.
  *
- * <p>Also plays every command between two writes of a transaction, and in a script, beside a {@link Rival}.
+ * <p>Also plays every command between two writes of a transaction, and in a script, beside a {@link LockContender}.
  *
  * <p>{@code -Dtorc.samples} says how many forms a command gets in each of these ways.
  */
 class GeneratedCommandsTest {
     static final long SEED = Long.getLong("torc.seed", 1);
-    static final CommandRegistry REGISTRY = CommandFamilies.all();
+    static final CommandRegistry REGISTRY = CommandGroups.all();
 
     private static final int SAMPLES = Integer.getInteger("torc.samples", 16);
 
@@ -157,13 +157,13 @@ class GeneratedCommandsTest {
                     stage.commands.run("config", "set", "cluster-multi-slot-commands", "yes");
                     stage.joinCluster();
                 }
-                try (Rival rival = new Rival(stage.commands)) {
+                try (LockContender contender = new LockContender(stage.commands)) {
                     int forms = hasKeys(spec) ? SAMPLES / 4 : SAMPLES;
                     for (int i = 0; i < forms; i++) {
                         Sample sample = samples.next();
                         stage.reset(stage.names(sample), _ -> true);
-                        executed += playBetweenWrites(stage.commands, rival, spec, sample.texts()) ? 1 : 0;
-                        playInScript(stage.commands, rival, sample);
+                        executed += playBetweenWrites(stage.commands, contender, spec, sample.texts()) ? 1 : 0;
+                        playInScript(stage.commands, contender, sample);
                     }
                 }
             }
@@ -194,7 +194,7 @@ class GeneratedCommandsTest {
     void aChosenFormKeepsItsTransactionAtomic(String form) {
         CommandSpec spec = REGISTRY.table().lookupFullName(form.split(" ")[0]);
         try (Stage stage = new Stage(REGISTRY, spec, new Random(SEED));
-                Rival rival = new Rival(stage.commands)) {
+                LockContender contender = new LockContender(stage.commands)) {
             CommandFixture commands = stage.commands;
             commands.server().settings().load("enable-debug-command yes", _ -> "", _ -> false);
             commands.run("set", "big", "x".repeat(1 << 20));
@@ -205,23 +205,23 @@ class GeneratedCommandsTest {
             }
             List<String> words =
                     List.of(form.replace("BLOCKED", Long.toString(blocked.id())).split(" "));
-            assertThat(playBetweenWrites(commands, rival, spec, words)).isTrue();
+            assertThat(playBetweenWrites(commands, contender, spec, words)).isTrue();
             commands.disconnect(blocked);
         }
     }
 
     /** Returns whether the transaction ran. */
     private static boolean playBetweenWrites(
-            CommandFixture commands, Rival rival, CommandSpec spec, List<String> words) {
+            CommandFixture commands, LockContender contender, CommandSpec spec, List<String> words) {
         Client client = commands.newClient();
         commands.run(client, "multi");
         commands.run(client, "incrby", "{a}first", "7001");
         commands.run(client, words.toArray(String[]::new));
         commands.run(client, "incrby", "{a}last", "7002");
-        String reply = rival.during(() -> commands.run(client, "exec"));
+        String reply = contender.during(() -> commands.run(client, "exec"));
 
         String form = "%s with seed %d".formatted(words, SEED);
-        assertThat(rival.faults()).as(form).isEmpty();
+        assertThat(contender.faults()).as(form).isEmpty();
         assertThat(client.postponed()).as("%s postpones EXEC halfway", form).isFalse();
         boolean ran = !reply.startsWith("-");
         if (ran && !spec.fullName().equals("client|reply")) { // as in Redis, it leaves gaps in the array
@@ -233,10 +233,10 @@ class GeneratedCommandsTest {
         return ran;
     }
 
-    private static void playInScript(CommandFixture commands, Rival rival, Sample sample) {
+    private static void playInScript(CommandFixture commands, LockContender contender, Sample sample) {
         Client client = commands.newClient();
-        rival.during(() -> send(commands, client, Way.SCRIPT_WITH_KEYS, sample));
-        assertThat(rival.faults())
+        contender.during(() -> send(commands, client, Way.SCRIPT_WITH_KEYS, sample));
+        assertThat(contender.faults())
                 .as("%s in a script with seed %d", sample, SEED)
                 .isEmpty();
         commands.disconnect(client);

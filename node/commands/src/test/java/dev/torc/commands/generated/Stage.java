@@ -11,7 +11,7 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.cluster.FixedCluster;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

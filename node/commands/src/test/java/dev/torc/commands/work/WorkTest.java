@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +35,8 @@ class WorkTest {
     private static final int SLACK = 20;
 
     @Test
-    void eachFamilyHasACase() throws Exception {
-        var table = CommandFamilies.all().table();
+    void eachGroupHasACase() throws Exception {
+        var table = CommandGroups.all().table();
         Stream<String> played = WorkCase.all().stream()
                 .flatMap(each -> each.lines().stream())
                 .filter(WorkCase.Line::grows)

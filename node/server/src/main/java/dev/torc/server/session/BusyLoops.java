@@ -2,7 +2,7 @@ package dev.torc.server.session;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.scripting.RunningScripts;
-import dev.torc.store.LongWait;
+import dev.torc.store.lock.LongWait;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.Transport;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.torc.console.live;
 
 import dev.torc.console.live.Members.Member;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package dev.torc.follow.apply;
 
 import dev.torc.follow.rules.Rule;
 import dev.torc.nodes.Cluster;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.time.Duration;

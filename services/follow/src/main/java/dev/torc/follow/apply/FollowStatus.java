@@ -1,5 +1,6 @@
 package dev.torc.follow.apply;
 
+import dev.torc.text.Plural;
 import dev.torc.server.admin.Exposition;
 import dev.torc.terminal.VisibleText;
 import java.util.Locale;
@@ -90,13 +91,7 @@ public final class FollowStatus {
                 : heardMs == 0 ? "catching up" : String.format(Locale.ROOT, "%,d ms behind", nowMs - heardMs);
         return String.format(
                 Locale.ROOT,
-                "%s: %s; %,d rows have invalidated %,d keys and %,d tags; %,d whole tables",
-                source,
-                state,
-                rows.get(),
-                keys.get(),
-                tags.get(),
-                tables.get());
+                "%s: %s; %s invalidated %s and %s; %s", source, state, Plural.grouped(rows.get(), "row has", "rows have"), Plural.grouped(keys.get(), "key"), Plural.grouped(tags.get(), "tag"), Plural.grouped(tables.get(), "whole table"));
     }
 
     /** Returns the page for Prometheus. */

@@ -6,7 +6,7 @@ import dev.torc.follow.apply.ChangedException;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.LogName;
 import dev.torc.nodes.Work;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.rules.Rule;
 import dev.torc.relay.KafkaAccess;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

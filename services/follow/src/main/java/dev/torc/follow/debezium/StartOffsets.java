@@ -2,7 +2,7 @@ package dev.torc.follow.debezium;
 
 import dev.torc.follow.apply.LogName;
 import dev.torc.nodes.Work;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

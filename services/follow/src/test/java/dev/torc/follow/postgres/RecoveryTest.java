@@ -11,7 +11,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Signals;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

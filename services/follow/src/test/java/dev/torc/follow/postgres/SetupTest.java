@@ -11,7 +11,7 @@ import dev.torc.follow.TestPostgres;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.rules.RulesFile;
 import dev.torc.peers.Programs;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

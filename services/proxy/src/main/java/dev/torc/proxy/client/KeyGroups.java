@@ -7,8 +7,8 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.topology.Placement;
-import dev.torc.store.Slots;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.Slots;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.Arrays;
 
 /** Finds the groups that a command's keys belong to. One object serves all commands of a loop. */

@@ -7,7 +7,7 @@ import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.KeylessProcess;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -10,7 +10,7 @@ import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Shard;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.WholeDatabases;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -84,10 +84,15 @@ class ArchitectureTest {
         commands().check(main);
     }
 
-    /** {@code StoreRoomsTest} holds the arrows within {@code dev.torc.store} itself. */
+    /** {@code RoomsTest} holds the arrows within {@code dev.torc.store} itself. */
     @Test
     void arrowsBetweenPackagesOfTheStoreRunDownward() {
         store().check(main);
+    }
+
+    @Test
+    void arrowsBetweenPartsOfTheProxyRunDownward() {
+        proxy().check(main);
     }
 
     /** A start opens the jars of the class path, and Calcite brings dozens. */
@@ -169,6 +174,14 @@ class ArchitectureTest {
             assertThat(RawAddresses.users(offenders, methods, List.of())).containsExactly(offender);
         }
         assertThat(RawAddresses.droppedBuffers(offenders)).containsExactly(offender + ".dropBuffer()");
+    }
+
+    @Test
+    void thePartsOfTheClientsStoreDoNotUseIt() {
+        for (String part : List.of("MultiFetch", "Lookup", "ValueReader")) {
+            assertThat(main.get("dev.torc.client." + part).getDirectDependenciesFromSelf())
+                    .noneMatch(use -> use.getTargetClass().getName().startsWith("dev.torc.client.RemoteStore"));
+        }
     }
 
     /** A setting that is said to do something, and that nothing reads, would be the worst kind of undocumented. */
@@ -457,6 +470,32 @@ class ArchitectureTest {
                 .whereLayer("relay")
                 .mayNotAccessAnyLayer()
                 .whereLayer("proxy")
+                .mayNotAccessAnyLayer();
+    }
+
+    private static LayeredArchitecture proxy() {
+        return packages(
+                        "proxy.client",
+                        "proxy.memcached",
+                        "proxy.merge",
+                        "proxy.hotkeys",
+                        "proxy.tenant",
+                        "proxy.resp",
+                        "proxy.link",
+                        "proxy.topology")
+                .whereLayer("proxy.memcached")
+                .mayOnlyAccessLayers("proxy.merge", "proxy.resp", "proxy.link", "proxy.topology")
+                .whereLayer("proxy.merge")
+                .mayOnlyAccessLayers("proxy.resp", "proxy.link")
+                .whereLayer("proxy.hotkeys")
+                .mayOnlyAccessLayers("proxy.resp", "proxy.link", "proxy.topology")
+                .whereLayer("proxy.tenant")
+                .mayNotAccessAnyLayer()
+                .whereLayer("proxy.resp")
+                .mayOnlyAccessLayers("proxy.link")
+                .whereLayer("proxy.link")
+                .mayOnlyAccessLayers("proxy.topology")
+                .whereLayer("proxy.topology")
                 .mayNotAccessAnyLayer();
     }
 

@@ -1,6 +1,6 @@
 package dev.torc.acceptance.clients;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.replication.ReplicationNode;
@@ -25,7 +25,7 @@ public final class LocalServer implements AutoCloseable {
         Files.writeString(configuration, text);
         Settings settings = new Settings("/");
         settings.load(text, pattern -> "", name -> true);
-        server = new TorcServer(settings, CommandFamilies.all(), new TorcServer.Surroundings() {
+        server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
             @Override
             public String configFile() {
                 return configuration.toString();

@@ -10,7 +10,7 @@ import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Replication;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.server.info.InfoCommand;
 import dev.torc.commands.feature.stats.LoopStats;
@@ -30,7 +30,7 @@ import dev.torc.server.ServerCluster;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class ThreeNodes implements AutoCloseable {
                     name -> true);
             Told cluster = new Told();
             told.add(cluster);
-            TorcServer server = new TorcServer(settings, CommandFamilies.all(), new TorcServer.Surroundings() {
+            TorcServer server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
                 @Override
                 public ServerReplication replication(TorcServer server) {
                     return new ReplicationNode(server, new SocketConnector(server));

@@ -1,7 +1,7 @@
 package dev.torc.acceptance.crash;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.server.TorcServer;
@@ -29,7 +29,7 @@ final class EmbeddedServer implements AutoCloseable {
                     throw new AssertionError("include " + pattern);
                 },
                 name -> true);
-        server = new TorcServer(settings, CommandFamilies.all(), new Around(disk, clockMs));
+        server = new TorcServer(settings, CommandGroups.all(), new Around(disk, clockMs));
         try {
             server.start();
         } catch (IOException e) {

@@ -3,7 +3,7 @@ package dev.torc.acceptance.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.server.TorcServer;
@@ -86,7 +86,7 @@ class SsdScriptsTest {
                     ssd-min-value 1
                     """.formatted(FreePort.find(), directory);
             settings.load(lines, pattern -> "", name -> true);
-            server = new TorcServer(settings, CommandFamilies.all(), TorcServer.Surroundings.none());
+            server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
             server.start();
             keyspace().hold(Keyspace.Hold.REPLICA, true);
             mover.start();

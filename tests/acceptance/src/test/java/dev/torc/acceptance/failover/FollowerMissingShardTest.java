@@ -8,7 +8,7 @@ import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

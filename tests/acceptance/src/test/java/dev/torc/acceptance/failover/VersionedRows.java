@@ -4,7 +4,7 @@ import dev.torc.follow.postgres.Database;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
-import dev.torc.store.Marks;
+import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;

@@ -15,7 +15,7 @@ import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.WatchedManagers;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.sync.SyncCommand;
 import dev.torc.warm.WarmCommand;
 import java.io.IOException;

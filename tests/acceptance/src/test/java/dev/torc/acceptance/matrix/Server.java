@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.ssd.SsdValues;
 import dev.torc.app.process.ReplicatedServer;
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -12,7 +12,7 @@ import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Keyspace.Hold;
-import dev.torc.store.WholeDatabases;
+import dev.torc.store.hashing.WholeDatabases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ final class Server implements AutoCloseable {
         Settings loaded = new Settings(folder.toString());
         String pressure = "\nmaxmemory 1" + (hasSsd ? "" : "\nmaxmemory-policy noeviction");
         loaded.load(settings + (isShortOfMemory ? pressure : ""), pattern -> "", name -> true);
-        TorcServer next = new TorcServer(loaded, CommandFamilies.all(), new ReplicatedServer());
+        TorcServer next = new TorcServer(loaded, CommandGroups.all(), new ReplicatedServer());
         // An SSD needs a policy that evicts. The hold keeps it from rightly evicting everything after the load.
         next.state().keyspace().hold(Hold.HANDOVER, isShortOfMemory && hasSsd);
         try {

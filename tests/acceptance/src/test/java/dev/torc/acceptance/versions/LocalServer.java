@@ -1,6 +1,6 @@
 package dev.torc.acceptance.versions;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.server.TorcServer;
@@ -22,7 +22,7 @@ final class LocalServer implements AutoCloseable {
                     throw new AssertionError("include " + pattern);
                 },
                 name -> true);
-        server = new TorcServer(settings, CommandFamilies.all(), new TorcServer.Surroundings() {});
+        server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {});
         server.start();
         client = new RespConnection(Program.HOST, server.port());
     }

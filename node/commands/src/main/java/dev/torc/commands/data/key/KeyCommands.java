@@ -5,8 +5,8 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.spec.SortOptions;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
+import dev.torc.store.hashing.Key;
 import dev.torc.store.types.ValueType;
 
 /** Attaches the commands on keys of any type, and runs the short ones. */

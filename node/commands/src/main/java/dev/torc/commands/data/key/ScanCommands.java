@@ -9,7 +9,7 @@ import dev.torc.protocol.text.Glob;
 import dev.torc.store.Keyspace;
 import dev.torc.store.KeyspaceWalks;
 import dev.torc.store.Record;
-import dev.torc.store.Slots;
+import dev.torc.store.hashing.Slots;
 import dev.torc.store.types.ValueType;
 import java.util.ArrayList;
 import java.util.List;

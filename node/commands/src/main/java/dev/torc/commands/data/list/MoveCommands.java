@@ -6,9 +6,9 @@ import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.Key;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 
 /** LMOVE, RPOPLPUSH, BLMOVE and BRPOPLPUSH: move an element between lists; the last two wait for one. */

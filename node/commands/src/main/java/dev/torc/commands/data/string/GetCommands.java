@@ -2,9 +2,9 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
-import dev.torc.store.Key;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /** GET, GETDEL, GETEX and STRLEN. */
 final class GetCommands {

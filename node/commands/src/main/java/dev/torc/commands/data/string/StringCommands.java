@@ -4,8 +4,8 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.Key;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 
 /** Attaches the commands on strings, and has what their handlers share. */
 public final class StringCommands {

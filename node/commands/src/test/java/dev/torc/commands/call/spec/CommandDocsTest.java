@@ -3,7 +3,7 @@ package dev.torc.commands.call.spec;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.execution.CommandFamilies;
+import dev.torc.commands.execution.CommandGroups;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
@@ -100,7 +100,7 @@ class CommandDocsTest {
     @Test
     void thePageOfAllCommandsIsCurrent() throws IOException {
         Path file = Path.of("../../docs/commands.md");
-        String page = CommandsPage.of(CommandFamilies.all().table());
+        String page = CommandsPage.of(CommandGroups.all().table());
         if (Boolean.getBoolean("torc.docs.write")) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, page);

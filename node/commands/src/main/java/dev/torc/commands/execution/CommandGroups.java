@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** All commands of this server. */
-public final class CommandFamilies {
-    /** The families. A new one is one more line. */
-    private static final List<Consumer<CommandRegistry.Builder>> FAMILIES = List.of(
+public final class CommandGroups {
+    /** The groups. A new one is one more line. */
+    private static final List<Consumer<CommandRegistry.Builder>> GROUPS = List.of(
             StringCommands::register,
             BitmapCommands::register,
             HyperLogLogCommands::register,
@@ -53,12 +53,12 @@ public final class CommandFamilies {
             FormatCheck::register,
             Transactions::register);
 
-    private CommandFamilies() {}
+    private CommandGroups() {}
 
     /** Creates the registry of all commands. */
     public static CommandRegistry all() {
         CommandRegistry.Builder commands = CommandRegistry.builder();
-        FAMILIES.forEach(family -> family.accept(commands));
+        GROUPS.forEach(group -> group.accept(commands));
         return commands.build();
     }
 }

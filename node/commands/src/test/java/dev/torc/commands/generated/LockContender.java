@@ -28,10 +28,10 @@ import java.util.function.Supplier;
 
 /**
  * Stands for all other threads of a server while a transaction or a script holds its locks. From the beginning of the
- * journal's group to its end, the rival holds every other partition, and the settings as CONFIG SET does. On a real
+ * journal's group to its end, the contender holds every other partition, and the settings as CONFIG SET does. On a real
  * server, a command that waits for any of these can be in a deadlock. Here it is noted as a fault, and goes on.
  */
-final class Rival implements WriteLog, LongWait, AutoCloseable {
+final class LockContender implements WriteLog, LongWait, AutoCloseable {
     /** The methods of a server's surroundings that wait for threads which need partitions. */
     private static final Set<String> WAITING = Set.of(
             "Persistence.save",
@@ -58,7 +58,7 @@ final class Rival implements WriteLog, LongWait, AutoCloseable {
     private boolean inGroup;
     private int groups;
 
-    Rival(CommandFixture commands) {
+    LockContender(CommandFixture commands) {
         server = commands.server();
         keyspace = commands.keyspace();
         commands.log(this);
@@ -77,7 +77,7 @@ final class Rival implements WriteLog, LongWait, AutoCloseable {
         }
     }
 
-    /** Runs one transaction or script beside the rival, and returns its reply. */
+    /** Runs one transaction or script beside the contender, and returns its reply. */
     String during(Supplier<String> request) {
         groups = 0;
         watches = true;
