@@ -3,7 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.torc</groupId>
   <artifactId>torc</artifactId>
-  <version>${revision}</version> <!-- set in .mvn/maven.config -->
+  <!-- Set in .mvn/maven.config: a property here would not reach the modules whose parent is Spring Boot's. Maven
+       reads only the nearest .mvn, so client/.mvn links to that file, and has its own options in jvm.config. -->
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Torc</name>
   <licenses>
@@ -100,6 +102,8 @@
         </exclusions>
       </dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
+      <!-- The client must work with any Lettuce from 6.6 on, because an application's Spring Boot chooses the
+           version. -->
       <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>7.7.0.RELEASE</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
       <!-- 3.2 needs annotations that Spring Boot 3.5 does not have. -->

@@ -8,6 +8,7 @@ work=$home/.torc # logs and the lock of a build
 # ---- building --------------------------------------------------------------------------------------------------------
 
 # Whether there is nothing to run, or a source is newer than it. Folders count too: a deleted file touches its folder.
+# One `find` takes 2 ms. Maven would take 4 s to see that there is nothing to do.
 stale() {
     [ -f "$runtime/stamp" ] || return 0
     [ -n "$(find "$home/.mvn/maven.config" "$home/pom.xml" "$home"/*/pom.xml "$home"/*/*/pom.xml \
@@ -132,6 +133,7 @@ build() {
     trap - INT TERM HUP
 }
 
+# The jars that run are a copy: Maven writes its own in place, and a JVM whose jar changes fails at the next class.
 install_jars() {
     rm -rf "$runtime.new" "$runtime.old"
     mkdir -p "$runtime.new" && cp "$home/app/target/unchecked/torc-app.jar" "$runtime.new/torc.jar" &&

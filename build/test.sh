@@ -77,6 +77,8 @@ add_name() {
 # ---- running ---------------------------------------------------------------------------------------------------------
 
 # Starts Spotless, Error Prone and NullAway, which get the processor time that the tests leave. Sets $analysis.
+# They run in a second Maven. A module waits for those that it uses, so checks within the build would leave one of two
+# cores idle for minutes.
 start_analysis() {
     # Without mdep.skip, both runs would copy Kafka's jars into one folder.
     nice -n 19 "$maven" -B -ntp -T1C -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile "$@" \

@@ -85,6 +85,7 @@ public final class ConsoleCommand extends TerminalCommand {
         Set<String> names = new HashSet<>();
         hosts.forEach(host -> names.add(host.toLowerCase(Locale.ROOT)));
         names.add(bind.toLowerCase(Locale.ROOT));
+        // With --host there may be a reverse proxy on this machine, and it need not send any header that shows it.
         Trusted who = trustsNetwork ? Trusted.NETWORK : hosts.isEmpty() ? Trusted.THIS_MACHINE : Trusted.NOBODY;
         Console console = new Console(new Console.Options(
                 nodes.cluster(), names, isReadOnly, () -> who, environment, ConsoleControl::open, backups));

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * reaches no disk. Its sockets lie in a temporary folder that no other user can enter.
  *
  * <p>A thread with a group of its own makes and closes the stage, so that the group has all the stage's threads.
+ *
+ * <p>The rehearsal does not use hidden keys in the real server, because every feature would have to leave them out.
  */
 final class Stage implements AutoCloseable {
     private static final String FOLDER_PREFIX = "torc-rehearsal-";

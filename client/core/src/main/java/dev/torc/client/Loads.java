@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Threads that have waited take only what was stored; otherwise they ask again.
  *
  * <p>Without a server each process loads for itself, still once for all of its threads.
+ *
+ * <p>A process asks again instead of waiting at the server, because a command that waits would delay all others on its
+ * connection.
  */
 final class Loads<K, V> {
     private static final long PAUSE_MS_MIN = 2;

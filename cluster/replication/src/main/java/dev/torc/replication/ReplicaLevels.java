@@ -17,6 +17,9 @@ import org.slf4j.Logger;
 /**
  * Finds the format level of a replica's link. Replicas of levels 1 and 2 send the very same request, so they are asked
  * at their own address. One that does not answer there has level 1, which is safe for both. Thread-safe.
+ *
+ * <p>Only level 2 can hold streams. To take both for level 1 without asking would stop XADD during each upgrade from
+ * level 2.
  */
 final class ReplicaLevels {
     /** The result of {@link #of} while the client is postponed. */

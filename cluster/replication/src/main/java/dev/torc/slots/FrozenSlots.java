@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The slots whose commands wait because their owner changes or is unknown. Several parts of the program may freeze the
  * same slot. Thread-safe.
+ *
+ * <p>Both shards of a move freeze its slots. Otherwise a redirected client could reach the target before the target
+ * knows that it is the owner, and would be sent back.
  */
 final class FrozenSlots {
     /** Commands that have waited this long get an error. Clients would time out soon anyway. */

@@ -33,6 +33,9 @@ import java.util.regex.Pattern;
  *
  * <p>In files of version 1 the header ends at 32, with the CRC32C of the 28 bytes before; there are no epochs. Version
  * 2 differs only in the effects that it may have.
+ *
+ * <p>Each header has all epochs, and is on the disk before any of its frames. With an older table of epochs, a replica
+ * would take one epoch's frames for another's.
  */
 public record LogSegment(long firstPosition, int attempt) {
     /** Size of a header in this version. It is one block, so a longer file has a complete header. */

@@ -12,6 +12,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>The file is cut into ranges of one size, and a range owns the frames that begin in it. Only the range before it
  * knows where the first one begins. So a worker reads its range, waits for that place, steps from length to length and
  * passes the next place on. Then it checks its frames. Only the steps are done one after the other.
+ *
+ * <p>Damage is found twice, by a worker and then by the scan. In return, the rules that tell it from a torn tail exist
+ * only once.
  */
 final class SegmentReplay {
     /**

@@ -11,6 +11,9 @@ import dev.torc.values.LongQueue;
  *
  * <p>The mark is a bit of the slot and moves with the entry. So growth, splits and compaction need no special care, and
  * a change checks only the slot that it has read anyway.
+ *
+ * <p>A set of the keys that are still to be saved would take 16 to 32 bytes a key. The bit costs half of the address
+ * space instead: a process holds 512 GiB, not 1 TiB.
  */
 final class IndexCut {
     private static final int SEGMENT_COST = 64;

@@ -45,7 +45,9 @@ public record TagHistory(Keyspace keyspace) {
 
     /**
      * Returns the number up to which the parts may lack invalidations: the data is a copy, or they were dropped for
-     * their age or for lack of memory. Ask after reading the parts.
+     * their age or for lack of memory. Ask after reading the parts. A copy gets only this number, because the
+     * invalidated tags can take a sixteenth of the memory. The price is a miss for a tagged value that was on its way
+     * from another region during the copy.
      */
     public long floor() {
         return Math.max(

@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Nobody reports the end of an entry. Instead each round of {@link TagSweeps} adds the tags of all living entries
  * again. A row has one reach for even rounds and one for odd rounds. After a round, the other one is dropped.
  *
+ * <p>The table is exact, because the false hits of a filter would empty near caches in BCAST mode many times a second.
+ * It counts no entries, because that would need a hook wherever a record ends.
+ *
  * <p>Thread-safe: each part is its own lock.
  */
 final class UsedTags {

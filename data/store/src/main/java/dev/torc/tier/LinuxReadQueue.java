@@ -6,7 +6,11 @@ import dev.torc.memory.NativeCall;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
-/** Reads by Linux's asynchronous I/O, see {@code io_submit(2)}. The end of each read signals an event descriptor. */
+/**
+ * Reads by Linux's asynchronous I/O, see {@code io_submit(2)}. The end of each read signals an event descriptor.
+ *
+ * <p>A read by io_uring costs the same, and containers often forbid io_uring.
+ */
 final class LinuxReadQueue implements ReadQueue {
     /** Numbers of the system calls. The C library has no functions for them. */
     private record Calls(int setup, int destroy, int submit, int events) {}

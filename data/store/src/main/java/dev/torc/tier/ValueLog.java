@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Errors of the drive are never thrown. A value that cannot be read, or not as it was written, is missing. After a
  * failed write the log accepts no values for {@link #PAUSE_MS}.
  *
+ * <p>There is one log, and values are not grouped by their expiry times. EXPIRE, DEL and tags would spoil the groups,
+ * and each open segment would need memory of its own. Live values are written again instead, at most one byte for five
+ * new ones.
+ *
  * <p>Any thread may append and read.
  */
 public final class ValueLog implements AutoCloseable {

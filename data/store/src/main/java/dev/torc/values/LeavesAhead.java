@@ -9,6 +9,9 @@ import dev.torc.memory.PageHeap;
  * for memory five times in a row: for an inner node, its child, the child's address, the leaf's {@link LeafBuckets} and
  * the bucket. Here all searches take each of these steps together, so the processor waits once a step.
  *
+ * <p>Buckets and reading ahead need each other. Buckets alone leave the five waits, and a whole leaf has too many cache
+ * lines to read ahead.
+ *
  * <p>Takes no lock, so any word that it reads may be garbage. It follows only addresses that can be read, bounds every
  * loop, and discards all results. Each thread needs its own object.
  */

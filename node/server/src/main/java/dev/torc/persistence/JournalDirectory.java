@@ -24,6 +24,8 @@ import java.util.regex.Pattern;
  *
  * <p>The newest base and the journal from its position on are the data. Whatever a crash leaves half done,
  * {@link #settle} finishes or undoes.
+ *
+ * <p>Even an empty server writes a base snapshot. So a journal without one has lost a file, and the start is refused.
  */
 final class JournalDirectory {
     static final String TEMPORARY = "base.tmp";
@@ -59,6 +61,10 @@ final class JournalDirectory {
         return storage;
     }
 
+    /**
+     * Returns a name that ends in {@code .rdb}, although the file is no RDB file. So an older version finds it and
+     * refuses it. Under another name it would find none, and might start from an old dump.
+     */
     static String baseName(long position) {
         return String.format(Locale.ROOT, "base-%019d.rdb", position);
     }

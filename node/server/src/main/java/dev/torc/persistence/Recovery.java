@@ -68,6 +68,7 @@ final class Recovery {
         }
         OptionalLong base = directory.newestBase();
         if (base.isEmpty()) {
+            // Redis 7 would start empty here, and its next save would overwrite the dump.
             loadSnapshot(snapshots, nowMs);
             return null;
         }

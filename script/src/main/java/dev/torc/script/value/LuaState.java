@@ -173,7 +173,8 @@ public final class LuaState {
 
     /**
      * Takes stack for a call. Called by the interpreter. {@link #leave} returns the stack. After an error, the function
-     * that catches it must do that.
+     * that catches it must do that. The stack is counted because an overflow of Java's own, in the middle of a command,
+     * could leave half a change.
      */
     public void enter(int bytes) {
         if (stackLeft < bytes) {

@@ -5,6 +5,8 @@ package dev.torc.script.value;
  * ({@link LuaState#view}), so no other script changes its settings while it runs. Its changes count for all scripts
  * that begin after its end.
  *
+ * <p>A lock in place of the views would let all scripts that use the state run only one at a time.
+ *
  * @param <V> the view
  */
 public interface Shared<V> {

@@ -254,7 +254,9 @@ sealed interface Event {
     }
 
     /**
-     * INVALIDATE MATCH: keys of some slots whose names match a pattern are out of date.
+     * INVALIDATE MATCH: keys of some slots whose names match a pattern are out of date. Relays of format level 2 pass
+     * over this event, and get only the keys that the pattern's region had. If they forgot its slots instead, each
+     * pattern would empty their region during an upgrade.
      *
      * @param asOfMs replicated values that were written after this time stay
      * @param slots at least one. In a record they are all of one partition

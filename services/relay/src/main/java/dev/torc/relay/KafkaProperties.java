@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads the properties of Kafka's clients. These ignore names that they do not know, and speak plain text unless told
  * otherwise. So a file must set {@value #PROTOCOL} if any of its lines may have been meant to.
+ *
+ * <p>Any other unknown name gets only a warning, because Kafka's clients do not list the names that plug-ins and
+ * configuration providers use.
  */
 final class KafkaProperties {
     static final String PROTOCOL = "security.protocol";

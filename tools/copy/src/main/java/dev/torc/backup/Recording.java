@@ -11,7 +11,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 
-/** Writes a feed into a file of entries, up to the end of its copy. */
+/**
+ * Writes a feed into a file of entries, up to the end of its copy.
+ *
+ * <p>The stamps of regions are left out. With its old stamps a restored value would lose against the very write that
+ * the restore is to undo, and the regions would differ until they compare their keys.
+ */
 final class Recording implements FeedListener {
     private final EntryFileWriter file;
     private final Runnable countKey;

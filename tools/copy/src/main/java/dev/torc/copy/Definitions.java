@@ -16,7 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Carries what a server has beside its keys to a target: libraries of functions, and users. One thread uses it. */
+/**
+ * Carries what a server has beside its keys to a target: libraries of functions, and users. One thread uses it.
+ *
+ * <p>Users are carried only with {@code --users}, because a copy of data must not open the target to new passwords
+ * unasked.
+ */
 public final class Definitions {
     private static final String DEFAULT_FLAG = " sanitize-payload ";
 

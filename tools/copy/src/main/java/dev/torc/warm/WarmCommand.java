@@ -37,7 +37,12 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code torc warm}: copies the keys of a server or cluster once, one primary after the other, by SCAN. */
+/**
+ * {@code torc warm}: copies the keys of a server or cluster once, one primary after the other, by SCAN.
+ *
+ * <p>It shares the copier, the audit and the state file with {@code torc sync}, but has a short loop of its own. It
+ * must not make the source fork, must never overwrite or delete a key unasked, and must go on in the middle of a copy.
+ */
 @Command(
         name = "warm",
         description = "Fill a server or a cluster with the keys of another one, Torc or Redis, while both are used.",

@@ -6,6 +6,10 @@ import java.util.Set;
 
 /** Thrown when a node replies with an error. */
 public final class RefusedException extends IOException {
+    /**
+     * Errors after which a tool tries again. UNCERTAIN and PARTIAL are among them, because tools send only commands
+     * that may run twice. The proxy has its own list: it repeats a client's command only if it has certainly not run.
+     */
     private static final Set<String> FOR_THE_MOMENT = Set.of(
             "MOVED",
             "ASK",

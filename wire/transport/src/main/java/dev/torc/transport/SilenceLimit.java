@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * <p>Keep-alive probes watch an idle connection. One with unacknowledged data needs Linux's {@code TCP_USER_TIMEOUT},
  * which Java does not offer. It is set if the JVM's flags export the JDK's internal {@code Unsafe}, as those of
  * {@code torc} do. Otherwise only the caller's time limit for a reply ends such a connection.
+ *
+ * <p>A time limit for replies is no substitute, because it cannot tell a cut from a slow command. Backups and the
+ * writes of copies do without this class, because their readers may pause.
  */
 final class SilenceLimit {
     private static final Logger LOG = LoggerFactory.getLogger(SilenceLimit.class);

@@ -15,6 +15,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A replica that refuses a read or does not answer is avoided. Once a second it gets a copy of a read, for which no
  * caller waits. When it answers one, the reads return to it.
+ *
+ * <p>The trial is a copy of a real read, because no other command needs the same rights and meets the same checks.
  */
 final class Replica {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);

@@ -21,6 +21,8 @@ import tools.jackson.databind.type.TypeFactory;
  * JSON of an object's fields, with the name of its class. It fits objects that were made for Java's serialisation:
  * without getters, without a constructor for JSON, or of a class that nobody has named to the cache. Where the class is
  * known, {@link ValueCodec#json} makes shorter text that other languages read more easily.
+ *
+ * <p>JCache and Spring's caches use this form, because they ask for objects without naming their classes.
  */
 public final class FieldJson {
     private final JsonMapper values;

@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
  * The value that decides what a cluster's definitions are. It names a base, which never changes, and has the changes
  * since. So a change costs little, however many definitions there are.
  *
+ * <p>One value could not hold everything: ZooKeeper takes less than 1 MB at once, and libraries may have 4 MB.
+ *
  * @param origin random word, chosen when the value was created; versions of different origins cannot be compared
  * @param count number of changes so far; unlike the version in the tree, it outlasts a restore of the managers
  * @param isComplete whether all shards have handed in their notes

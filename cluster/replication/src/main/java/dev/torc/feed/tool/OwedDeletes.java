@@ -7,6 +7,9 @@ import dev.torc.store.TagSweeps;
  * Knows whether a feed has passed the deletes of all keys that its invalidations have ended. While a tool wants them,
  * the store journals a DELETE for each dead key that it frees. So they are all in the journal after a sweep that began
  * behind the invalidation. Not thread-safe.
+ *
+ * <p>While no tool wants them, the journal has no deletes of dead keys: replicas need none, and one invalidation may
+ * end millions of keys. A list beside the journal would not outlive a broken link.
  */
 final class OwedDeletes {
     /** Stands for the position of an invalidation if there is none. */

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each shard gives an invalidation of tags its own number, and passes it on to the targets of its slot moves and to
  * other regions. So all shards learn the highest number before the client gets its answer. Whatever the client writes
  * afterwards outlives all these numbers, wherever it meets them.
+ *
+ * <p>Telling the highest number may take a second round trip. One number chosen beforehand would miss an old value
+ * whose number TAG has raised meanwhile.
  */
 public final class ShardCommands implements AllShards, AutoCloseable {
     /** How long a command is repeated. Most failovers take less. */

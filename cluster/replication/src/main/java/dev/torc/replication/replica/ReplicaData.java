@@ -214,6 +214,8 @@ final class ReplicaData {
             long common = EpochTable.commonPosition(
                     journal.epochs(), journal.endPosition(), start.epochs(), start.position());
             if (common != EpochTable.GONE && common < journal.endPosition()) {
+                // A former primary copies everything. If it fetched only the keys of its own late writes, their values
+                // would be newer than the position from which the journal goes on.
                 saveDiverged(journal, common);
             }
         }

@@ -326,6 +326,7 @@ final class PrimaryRole implements Role {
         long repliesUntil = Math.min(leaseUntilNanos, inSync.deadlineNanos());
         control.acknowledgeUntil(repliesUntil, Math.min(leaseUntilWallMillis, sleep.wallMillisAt(repliesUntil, now)));
         // A primary that leaves asks for no promises, because they would hold its successor up.
+        // Any other asks only when its lease is about to end, so that the failover after a crash meets no promise.
         control.askForPromises(!over && handover == null && leaseUntilNanos - now < timing.renewalNanos());
         long readsUntil = Math.max(leaseUntilNanos, over ? 0 : noRivalLeadsUntilNanos(now));
         control.serveReadsUntil(readsUntil, sleep.wallMillisAt(readsUntil, now));

@@ -7,6 +7,9 @@ import java.util.function.LongPredicate;
 /**
  * The sampled keys that a server of one size would hold. It has no names and no values, only sizes and expiry times.
  * The store's own {@link Evictor} chooses the victims, so every policy is modelled as it is.
+ *
+ * <p>A real store in its place would hold the values too. All sizes together would then take 13 times the sample's
+ * share of {@code maxmemory}.
  */
 final class ScaledCache {
     /** The expiry time of a key that has none. */

@@ -18,6 +18,10 @@ import dev.torc.memory.Memory;
  * <p>A family has a hash too, and is invalidated like a tag. An entry counts as having the families of its tags. All
  * families share one lower half. So the family of a narrow hash, which is unknown, is a narrow hash that stands for
  * all.
+ *
+ * <p>The lower half alone is too short: ten million invalidations would end 0.23 % of all other tags. The family is a
+ * part of the hash so that a table's TRUNCATE finds the values with its rows' tags, and no entry grows. The price is
+ * that one in 4,096 other families is invalidated with it.
  */
 public final class TagHash {
     private static final long MARK = 1L << 32;

@@ -116,7 +116,8 @@ public record Marks(String log, int partitions, SortedMap<Integer, Mark> byParti
 
     /**
      * Returns these marks after a gap, with the first {@code count} partitions mending. News with the time 0 says that
-     * events are lost. All times become 0 then, so that every later reader knows that.
+     * events are lost. All times become 0 then, so that every later reader knows that. A new word in the stored text
+     * could say the same, but nodes of lower format levels would then discard it all.
      */
     public Marks afterGap(Marks news, int count) {
         Marks after = with(news).mending(count);

@@ -8,6 +8,8 @@ import dev.torc.values.stream.StreamId;
 /**
  * 64 bits that tell whether two servers have the same value for a key. Encodings do not count, and neither does the
  * order of sets and hashes. Regions send {@link #of} to each other, so its results must stay as they are.
+ *
+ * <p>DEBUG DIGEST has a second digest over the same walk, because it must equal Redis's, which is SHA-1.
  */
 public final class ValueDigest extends ValueVisitor {
     private static final long FIRST_PRIME = 0x9E3779B185EBCA87L;

@@ -6,7 +6,12 @@ import dev.torc.values.Kind;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A type of value: the string, or a {@link CollectionType}. Each type has one object, which any thread may use. */
+/**
+ * A type of value: the string, or a {@link CollectionType}. Each type has one object, which any thread may use.
+ *
+ * <p>A type does not read or write RDB. Most of that code is for the encodings of other programs, of which hashes alone
+ * have 13. The plain RDB form follows from a collection's {@code Kind}.
+ */
 public abstract sealed class ValueType permits StringType, CollectionType {
     private final int number;
     private final String name;

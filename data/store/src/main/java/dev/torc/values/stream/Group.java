@@ -361,7 +361,10 @@ public final class Group {
         return hasQueue;
     }
 
-    /** Gives the group a claim queue, if it has none. This visits each pending entry. */
+    /**
+     * Gives the group a claim queue, if it has none. This visits each pending entry. Servers of format level 2 cannot
+     * keep a group that has a queue.
+     */
     public void beginQueue(long name, int length) {
         if (!hasQueue) {
             hasQueue = true;

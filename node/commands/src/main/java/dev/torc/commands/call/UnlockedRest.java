@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A command that only reads ends with this work ({@link Call#finish}). A command that stores its result then runs a
  * second time under its locks ({@link Call#build}). It uses the result only if its inputs still equal the copies. So it
  * acts as if all of it had happened in the second run.
+ *
+ * <p>The inputs are compared with their copies so that no write has to keep a version.
  */
 final class UnlockedRest {
     /** With fewer entries the work takes a few milliseconds and is done under the locks. */

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After WATCH the locked part begins with the first command, because nothing may run if a watched key has changed. A
  * cluster's change of functions moves ahead of the locked part if a command there uses the functions afterwards.
+ *
+ * <p>A moved command keeps the place of its reply. To run it in its turn, EXEC would have to release its locks, and
+ * other clients could write in between: updates would be lost.
  */
 final class TransactionPlan {
     /** Most moved commands of a transaction. Each takes some heap until its reply is sent. */

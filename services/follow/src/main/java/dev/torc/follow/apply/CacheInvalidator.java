@@ -15,7 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Turns changes into commands. Each method returns when all shards that still take part have run them, or throws. */
+/**
+ * Turns changes into commands. Each method returns when all shards that still take part have run them, or throws.
+ *
+ * <p>A whole table is invalidated by the families of its tags, and by patterns too. Plain keys have no tags, and the
+ * staleness bound must hold for them as well.
+ */
 final class CacheInvalidator {
     private static final int NAMES_A_COMMAND = 1_000;
     private static final long ROOM_PAUSE_MS = 100;

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The shards that a reading has left out. A thread of its own looks for them, and the reading ends when one is back.
  * The follower's thread calls all methods.
+ *
+ * <p>A shard that is back catches up in the one stream of all shards. A stream of its own would need another
+ * replication slot. Changes kept in memory would not be enough, because a shard mostly comes back with older source
+ * offsets than it had.
  */
 final class MissingShards {
     /** How far a shard may be behind, and still catch up from the log. The other shards wait while it does. */

@@ -94,6 +94,8 @@ final class TableEvents {
         if (kind == Kind.UPDATE || kind == Kind.DELETE) {
             addNames(event.oldRow(columns), batch);
         }
+        // Made-up old values would name the wrong keys. An update with old values proves that the table has REPLICA
+        // IDENTITY FULL, so the blank columns of a delete are believed from then on.
         if (kind == Kind.DELETE && !updatesHaveOldValues && event.mayHaveFillers(columns)) {
             batch.addTable(rule);
         }

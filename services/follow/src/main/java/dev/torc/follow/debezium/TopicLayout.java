@@ -39,7 +39,11 @@ record TopicLayout(String prefix, SortedMap<String, Topic> topics) {
                 .toList();
     }
 
-    /** Returns a text that changes whenever the offsets of some topics would mean something else. */
+    /**
+     * Returns a text that changes whenever the offsets of some topics would mean something else. Shards store offsets
+     * by the partitions' numbers, without the topics' names, and a new topic shifts these numbers. So it invalidates
+     * all tables, which happens once in a table's life.
+     */
     String origin(List<String> names) {
         StringBuilder origin = new StringBuilder(prefix);
         topics.forEach((name, topic) -> {

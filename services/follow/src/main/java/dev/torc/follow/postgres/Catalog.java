@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param relations by a rule's table: the table itself, its partitions and its children
  */
 record Catalog(@Nullable Publication publication, Map<String, List<Relation>> relations) {
+    /**
+     * Asks for a publication's version, and whether it has all changes. With {@code publish_via_partition_root} it does
+     * not, because that option hides the TRUNCATE of a partition.
+     */
     private static final String PUBLICATION = """
             SELECT oid || '/' || xmin, pubinsert AND pubupdate AND pubdelete AND pubtruncate AND NOT pubviaroot
             FROM pg_publication WHERE pubname = ?""";

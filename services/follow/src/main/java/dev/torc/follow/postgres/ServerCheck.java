@@ -33,6 +33,7 @@ final class ServerCheck {
                     "wal_level is " + level + " (expected: logical)",
                     "ALTER SYSTEM SET wal_level = logical; -- takes effect when PostgreSQL has been restarted");
         }
+        // Only PostgreSQL itself can bound the slot of a follower that is dead.
         if (is(connection, "current_setting('max_slot_wal_keep_size') = '-1'")) {
             needs.add(
                     "max_slot_wal_keep_size has no limit, so the slot of a stopped follower would fill the disk",

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>XREAD's {@code $} means "behind the last entry", and the next node may have more entries by then. So XREVRANGE
  * goes ahead of the command, in the same request, and a later attempt names the id that it has found.
+ *
+ * <p>The proxy has to ask beforehand, because a node's refusal does not tell which id {@code $} stood for.
  */
 final class BlockingCommand {
     /** The timeout of FETCH without WAIT. */

@@ -14,6 +14,9 @@ import java.util.stream.IntStream;
 
 /**
  * Writes the reply to INFO, which describes the proxy, not its nodes. It has a server's fields, and one more section.
+ *
+ * <p>The fields are those of an empty server, so the reply needs no node. The section {@code keyspace} is left out,
+ * because tools would take an empty one for an empty cluster.
  */
 record InfoText(ClientLoop loop) {
 

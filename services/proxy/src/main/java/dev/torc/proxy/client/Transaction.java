@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>WATCH needs a connection of its own until EXEC, DISCARD or UNWATCH, because a node keeps the watched keys for each
  * connection.
+ *
+ * <p>The proxy itself answers MULTI and QUEUED, so a command that the node refuses shows only at EXEC.
  */
 final class Transaction {
     /** Most bytes of commands that a client may queue. */

@@ -43,6 +43,9 @@ import org.apache.calcite.util.mapping.Mappings;
  * Rewrites a plan so that a DOUBLE becomes the text that it was read from: {@code 1.10}, not {@code 1.1}. Column i of
  * each node moves to 2i, and its stored text travels beside it at 2i + 1. That text is NULL for computed numbers and
  * for other types. The planner later removes the columns that nothing reads.
+ *
+ * <p>A DOUBLE alone would find {@code 1.1} for the version {@code '1.10'}, and text alone would sort 9.00 behind 12.50.
+ * A DECIMAL would break JDBC programs, which expect a {@code Double}.
  */
 final class StoredTexts extends RexShuttle {
     /** For aggregates that pick one of their numbers, the function that picks its text. */

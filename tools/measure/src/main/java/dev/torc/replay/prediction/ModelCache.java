@@ -16,7 +16,11 @@ import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A server's store, used by one thread. Its values consist of zeros, and its SSD is never too slow. */
+/**
+ * A server's store, used by one thread. Its values consist of zeros, and its SSD is never too slow.
+ *
+ * <p>This is the real store, because a separate model would have to follow every change of eviction.
+ */
 final class ModelCache implements AutoCloseable {
     private static final long START_MS = 1_800_000_000_000L;
     private static final long ADDRESS_BYTES = 8L << 30;

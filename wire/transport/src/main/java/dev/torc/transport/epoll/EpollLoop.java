@@ -46,6 +46,9 @@ import org.slf4j.LoggerFactory;
  * first announces that it will sleep, then checks the queue once more. The other thread first adds to the queue, then
  * checks whether the loop sleeps. So one of them always notices the other. The descriptor is polled edge-triggered, so
  * it is never read.
+ *
+ * <p>Connections are served one after the other. A batch over several would gain nothing, because a turn has only two
+ * or three ready ones.
  */
 final class EpollLoop extends AbstractLoop implements Runnable {
     /** Marks a listener's event, in the bits above the descriptor. */

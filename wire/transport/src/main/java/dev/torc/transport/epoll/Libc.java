@@ -277,7 +277,8 @@ final class Libc {
     /**
      * Makes a call that rarely fails and can be repeated. Fetching the error number costs a call into the JVM, so only
      * the repetition after a failure does it. A socket reports some errors only once; the repetition then fails with
-     * their consequence: the end of the input, or EPIPE.
+     * their consequence: the end of the input, or EPIPE. A call that fetches the number also allocates 40 bytes, unless
+     * the JIT compiler happens to inline all of it.
      */
     private int frequentCall(MemorySegment function, long a, long b, long c, long d) {
         try {

@@ -56,7 +56,11 @@ final class BoringSsl {
         context = made;
     }
 
-    /** Returns why BoringSSL cannot serve these settings as Java does, to follow its name in a sentence; or null. */
+    /**
+     * Returns why BoringSSL cannot serve these settings as Java does, to follow its name in a sentence; or null.
+     * BoringSSL takes no client's key of Ed25519, P-521 or RSA-PSS, and a server cannot know its clients' keys. So with
+     * certificates of clients it serves only if the settings ask for it.
+     */
     static @Nullable String obstacle(TlsConfig settings, TlsRules rules, PrivateKey key) {
         if (settings.clientCertificates() != ClientCertificates.NO) {
             if (settings.library() != Library.BORINGSSL) {

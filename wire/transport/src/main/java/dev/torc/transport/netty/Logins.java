@@ -12,6 +12,9 @@ import java.util.function.LongSupplier;
  * <p>So the steps of logins wait here. They run in slices, and the loop polls its sockets after each. While connected
  * clients have requests, these get as much time as the last slice took. Time that they leave goes to logins.
  *
+ * <p>Netty could run handshakes on other threads. But their results would wait for a loop that a script holds up, and
+ * so would the client that wants to send SCRIPT KILL.
+ *
  * <p>Only the loop's thread, or the thread that attends in its place, uses this object.
  */
 final class Logins {

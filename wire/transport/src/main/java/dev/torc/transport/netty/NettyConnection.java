@@ -33,7 +33,8 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 
     /**
      * Most output that Netty holds at a time. The next piece follows once the kernel has this one. So a slow reader
-     * ties up no more memory than this.
+     * ties up no more memory than this. Netty's own water marks are not enough: with them, 4,000 slow readers stop
+     * every event loop.
      */
     private static final int CHUNK_BYTES = 64 << 10;
 

@@ -30,7 +30,8 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
 
     /**
      * Java heap that the JDK's TLS takes for a connection: 7.5 KB, during the handshake twice that, and up to 16 KB for
-     * an incomplete message. BoringSSL takes about as much outside the heap, so the same limit bounds both.
+     * an incomplete message. BoringSSL takes about as much outside the heap, so the same limit bounds both. The worst
+     * case counts, because any client may stop in the middle of a handshake.
      */
     private static final long TLS_HEAP_BYTES = 24L << 10;
 

@@ -71,7 +71,10 @@ public interface ChangesSince {
         }
     }
 
-    /** Whether this server is the first to know of changes: a primary that may answer reads. */
+    /**
+     * Whether this server is the first to know of changes: a primary that may answer reads. A replica never is, because
+     * it may be cut off for a minute before it notices.
+     */
     boolean isKnownHere(long nowMs);
 
     /**

@@ -20,7 +20,9 @@ public enum Trait {
     RETAGS,
     /**
      * The command only takes, fills in or keeps what is there: it pops, stores if missing, or sets a time to live.
-     * Without an effect it tells other regions nothing, unless its handler makes a {@code Declaration}.
+     * Without an effect it tells other regions nothing, unless its handler makes a {@code Declaration}. Clients poll
+     * locks and queues and renew sessions with such commands, so each miss would otherwise end the value in all other
+     * regions.
      */
     TENTATIVE,
     /** The command's last, repeated argument names elements. Regions stamp them whether or not they are here. */

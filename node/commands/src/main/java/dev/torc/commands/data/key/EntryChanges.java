@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies the checked effects of one ENTRY APPLY to its key. If one fails after the key was changed, the key is
  * deleted: a miss is better than half a value.
+ *
+ * <p>To undo the effects instead would need a copy of the value.
  */
 final class EntryChanges {
     private final Call call;

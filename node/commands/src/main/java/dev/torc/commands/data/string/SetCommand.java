@@ -9,7 +9,12 @@ import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
-/** SET with its options, and the commands that it replaces: SETNX, SETEX, PSETEX and GETSET. */
+/**
+ * SET with its options, and the commands that it replaces: SETNX, SETEX, PSETEX and GETSET.
+ *
+ * <p>Even a large value is copied, from the request into its record. The socket cannot fill the record directly,
+ * because the record's header depends on options that come behind the value.
+ */
 final class SetCommand {
     private SetCommand() {}
 

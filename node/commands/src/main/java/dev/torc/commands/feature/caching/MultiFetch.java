@@ -13,6 +13,9 @@ import dev.torc.store.hashing.Key;
  *
  * <p>A key that gets two nils counts neither as hit or miss nor as a use, because the client's next command counts it.
  * Leases, waiting, errors of single keys and the SSD are left to that command too.
+ *
+ * <p>A missing value thus takes a second round trip, which costs far less than its load, and MFETCH only reads. The
+ * reply is flat because nested pairs take a third of the time of the Java client's {@code getAll} to parse.
  */
 final class MultiFetch {
     /** The most bytes of values in one reply. They are copied while the partitions of all keys are locked. */

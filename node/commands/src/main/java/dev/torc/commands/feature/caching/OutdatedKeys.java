@@ -61,6 +61,8 @@ public final class OutdatedKeys {
             return false;
         }
         if (writes && patterns.spare(walk, key)) {
+            // This record in the journal tells replicas that the key's later values are newer than the pattern. The
+            // write itself cannot: a loaded value looks like an old one that comes with a moving slot.
             partition.reportIfMissing(walk.note.db(), key);
         }
         return true;

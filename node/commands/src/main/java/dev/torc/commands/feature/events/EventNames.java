@@ -20,6 +20,8 @@ import java.util.Objects;
  * The key-space events of the commands that write, with Redis's names and in Redis's order. They are published only if
  * the command has changed a key. Most commands have their event in their spec ({@link EventSpec}). The others have a
  * rule here, because their events depend on their arguments.
+ *
+ * <p>An event that comes from a spec or a rule needs no code in the handler, which could forget it.
  */
 final class EventNames {
     /** Publishes a command's events. */

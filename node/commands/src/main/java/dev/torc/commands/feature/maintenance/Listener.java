@@ -24,7 +24,11 @@ record Listener(Client client, String endpointType, int db, String user) {
         return new Listener(client, NO_ADDRESS, db, user);
     }
 
-    /** Returns whether the client can follow MOVING to this server, and loses nothing by it. */
+    /**
+     * Returns whether the client can follow MOVING to this server, and loses nothing by it. The limits come from the
+     * libraries' sources: redis-py ignores the port of the new address, and node-redis repeats only its handshake there
+     * and never comes back.
+     */
     boolean canMove(Destination to) {
         return client.protocol() == 3 && !client.followsRedirects() && reaches(to) && !hasSession();
     }

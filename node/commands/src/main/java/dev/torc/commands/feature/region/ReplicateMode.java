@@ -171,7 +171,7 @@ final class ReplicateMode {
 
     /**
      * Whether an event only brings back a value that this region has had, and has evicted, flushed or invalidated by a
-     * tag since then.
+     * tag since then. Such a value stays away, or a late or repeated event could undo INVALIDATE TAG and FLUSHALL.
      */
     private static boolean isGoneHere(KeyState known, KeyState event) {
         return known.base() != Stamp.NONE

@@ -128,7 +128,8 @@ public record KeyState(
 
     /**
      * Returns this state, or that of a deleted key if it has expired. A new value may then begin. Every region finds
-     * the same stamp for it.
+     * the same stamp for it. The stamp follows from the expiry time, so the regions' first increments of an expired
+     * counter add up.
      */
     public KeyState current(long nowMs) {
         return expiry.isOver(nowMs) ? deleted(Math.max(Stamp.of(expiry.atMs(), 0), base + 1)) : this;

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * setting, the mark 2, and its bytes as the value. A reader that knows no counts keeps the later of the two, which has
  * the total and the stamp of the last increment. A counter whose parts are no integers of 64 bits is written in the
  * same way: as a string with its total, and a count with an empty name.
+ *
+ * <p>An event is not in the journal's form of an entry. Regions merge elements, each with its stamp, and compare lists
+ * and streams by their bytes, while the journal's bytes differ with a value's history. Kafka also keeps events for
+ * days, for readers of unknown versions, so a second form could never replace this one.
  */
 public final class StateFormat {
     /** First byte of such an event. */
