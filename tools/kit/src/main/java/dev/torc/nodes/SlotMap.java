@@ -30,10 +30,8 @@ public final class SlotMap {
         this.bySlot = new Node[Slots.COUNT];
         this.isCluster = isCluster;
         Arrays.setAll(bySlot, primary);
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
-            if (slot == 0 || !bySlot[slot].equals(bySlot[slot - 1])) {
-                replicas.putIfAbsent(bySlot[slot], replicasOf.getOrDefault(bySlot[slot], List.of()));
-            }
+        for (int slot = 0; slot < Slots.COUNT; slot = endOfRun(slot)) {
+            replicas.putIfAbsent(bySlot[slot], replicasOf.getOrDefault(bySlot[slot], List.of()));
         }
     }
 
@@ -137,10 +135,21 @@ public final class SlotMap {
 
     public BitSet slotsOf(Node primary) {
         BitSet slots = new BitSet(Slots.COUNT);
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
-            slots.set(slot, bySlot[slot].equals(primary));
+        for (int first = 0, end = 0; first < Slots.COUNT; first = end) {
+            end = endOfRun(first);
+            slots.set(first, end, bySlot[first].equals(primary));
         }
         return slots;
+    }
+
+    /** Returns the first later slot that has another object as its primary. */
+    @SuppressWarnings("ReferenceEquality") // slots of one range share an object, and equals is slow
+    private int endOfRun(int first) {
+        int end = first + 1;
+        while (end < Slots.COUNT && bySlot[end] == bySlot[first]) {
+            end++;
+        }
+        return end;
     }
 
     public boolean isCluster() {
