@@ -20,12 +20,12 @@ final class Duel implements AutoCloseable {
     private final Side redis;
     private final Side tested;
     private final ReplyRules rules;
-    private long startedMs;
+    private final Lag lag = new Lag(System::currentTimeMillis);
 
     Duel(ServerUnderTest redis, ServerUnderTest tested, Differences differences) {
         this.redis = new Side(redis);
         this.tested = new Side(tested);
-        this.rules = new ReplyRules(differences, this::lagMs);
+        this.rules = new ReplyRules(differences, lag::ms);
     }
 
     /** Step by step; all mismatches, and those of the key space afterwards. */
@@ -34,6 +34,7 @@ final class Duel implements AutoCloseable {
         List<Mismatch> mismatches = new ArrayList<>();
         long nowMs = System.currentTimeMillis();
         for (Step step : steps) {
+            lag.beginStep();
             switch (step) {
                 case Step.Call call -> call(call, session, nowMs, mismatches);
                 case Step.Wait wait -> await(wait, session, nowMs, mismatches);
@@ -107,6 +108,7 @@ final class Duel implements AutoCloseable {
             if (words.size() == 1 || waiting.containsKey(call.client())) {
                 continue;
             }
+            lag.beginStep();
             post(call.client(), call.words(), session, nowMs);
             waiting.put(call.client(), call);
             boolean expected = redis.awaitReplyOrBlock(call.client(), session);
@@ -165,14 +167,9 @@ final class Duel implements AutoCloseable {
     }
 
     private void start() {
+        lag.beginRun();
         redis.reset();
         tested.reset();
-        startedMs = System.currentTimeMillis();
-    }
-
-    /** Returns the most by which one server may have run a command later than the other: the time of this run. */
-    private long lagMs() {
-        return System.currentTimeMillis() - startedMs;
     }
 
     private void call(Step.Call call, Script.Session session, long nowMs, List<Mismatch> mismatches) {
@@ -286,13 +283,15 @@ final class Duel implements AutoCloseable {
     }
 
     private void compareKeys(List<Mismatch> mismatches) {
-        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control()), lagMs()));
+        long lagMs = lag.ms();
+        mismatches.addAll(KeyspaceDump.of(redis.control()).compare(KeyspaceDump.of(tested.control()), lagMs));
     }
 
     @SuppressWarnings("ThreadSleep")
-    private static void sleep(int ms) {
+    private void sleep(int ms) {
         try {
             Thread.sleep(ms);
+            lag.skip(ms);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

@@ -13,7 +13,6 @@ import java.util.TreeSet;
 /** All that a client can see of a server's keys. */
 final class KeyspaceDump {
     private static final int DATABASES = 16;
-    private static final long EXPIRY_APART_MS = 2000;
 
     /** Encodings that Redis keeps for good after a command, each with the one that Torc tells. */
     private static final Set<List<String>> CONVERTED = Set.of(
@@ -29,9 +28,8 @@ final class KeyspaceDump {
     private record Entry(String type, String encoding, String value, long expiresAtMs) {
         boolean agrees(Entry other, long lagMs) {
             boolean bothExpire = expiresAtMs >= 0 && other.expiresAtMs >= 0;
-            boolean sameExpiry = bothExpire
-                    ? Math.abs(expiresAtMs - other.expiresAtMs) <= EXPIRY_APART_MS + lagMs
-                    : expiresAtMs == other.expiresAtMs;
+            boolean sameExpiry =
+                    bothExpire ? Math.abs(expiresAtMs - other.expiresAtMs) <= lagMs : expiresAtMs == other.expiresAtMs;
             return sameExpiry
                     && type.equals(other.type)
                     && (encoding.equals(other.encoding) || CONVERTED.contains(List.of(encoding, other.encoding)))

@@ -38,8 +38,9 @@ final class ReplyRules {
             Set.of("age-seconds", "client-info", "entry-id", "timestamp-created", "timestamp-last-updated");
 
     private static final int DUMP_FOOTER = 10;
-    private static final long SECONDS_APART = 2;
-    private static final long MS_APART = 2000;
+
+    /** Both servers count idle time by clocks that tick once a second. */
+    private static final long IDLE_SECONDS_APART = 2;
 
     /** LFU counters grow at random. */
     private static final long COUNTS_APART = 20;
@@ -72,13 +73,16 @@ final class ReplyRules {
                 "xinfo|consumers")) {
             rules.put(command, shape);
         }
-        for (String command : List.of("ttl", "expiretime", "httl", "hexpiretime", "object|idletime")) {
-            rules.put(command, numbersApart(() -> SECONDS_APART + lagMs.getAsLong() / 1000));
+        // A time that remains depends on two commands: the one that set it, and the one that asks.
+        LongSupplier bothLagsMs = () -> 2 * lagMs.getAsLong();
+        for (String prefix : List.of("", "h")) {
+            rules.put(prefix + "pexpiretime", numbersApart(lagMs));
+            rules.put(prefix + "expiretime", numbersApart(() -> Math.ceilDiv(lagMs.getAsLong(), 1000)));
+            rules.put(prefix + "pttl", numbersApart(bothLagsMs));
+            rules.put(prefix + "ttl", numbersApart(() -> Math.ceilDiv(bothLagsMs.getAsLong(), 1000)));
         }
+        rules.put("object|idletime", numbersApart(() -> IDLE_SECONDS_APART + bothLagsMs.getAsLong() / 1000));
         rules.put("object|freq", numbersApart(() -> COUNTS_APART));
-        for (String command : List.of("pttl", "pexpiretime", "hpttl", "hpexpiretime")) {
-            rules.put(command, numbersApart(() -> MS_APART + lagMs.getAsLong()));
-        }
         for (String command : List.of(
                 "keys",
                 "command|list",
