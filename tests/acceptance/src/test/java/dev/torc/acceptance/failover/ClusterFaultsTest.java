@@ -146,23 +146,27 @@ class ClusterFaultsTest {
         }
     }
 
+    /** The simulation's ReadsTest shows the same for a minute, with clocks that never stall. */
     @Test
     void withoutManagersReadsGoOnAndWritesWaitForThem() throws Exception {
         cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);
         int primary = cluster.primary();
         long epoch = cluster.epoch();
         try (UniqueWrites writes = new UniqueWrites(cluster);
-                RespConnection reader = cluster.connect(primary)) {
+                RespConnection writer = cluster.connect(primary)) {
             writes.awaitSuccessAfter(System.nanoTime());
             TestCluster.await("a write")
-                    .until(() -> !reader.call("SET", "read", "me").isError());
-            cluster.manager().kill();
-            TestCluster.await("writes are refused").until(() -> isRefused(primary));
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
-            while (System.nanoTime() - end < 0) {
-                TestCluster.await("a read, which needs a replica that has answered in the last second")
-                        .until(() -> reader.call("GET", "read").text().equals("me"));
-                assertThat(isRefused(primary)).isTrue();
+                    .until(() -> !writer.call("SET", "read", "me").isError());
+            try (SteadyReads reads = new SteadyReads(cluster, primary, "read", "me")) {
+                cluster.manager().kill();
+                TestCluster.await("writes are refused").until(() -> isRefused(primary));
+                long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
+                while (System.nanoTime() - end < 0) {
+                    long before = reads.answered();
+                    TestCluster.await("more reads").until(() -> reads.answered() > before);
+                    assertThat(isRefused(primary)).isTrue();
+                }
+                assertThat(reads.stopAndFindWrong()).isEmpty();
             }
             cluster.startManager();
             writes.awaitSuccessAfter(System.nanoTime());
