@@ -3,6 +3,7 @@ package dev.torc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.channels.Pipe;
 import java.util.ArrayList;
@@ -12,11 +13,11 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** How connections end: by either side, in order or not, and by the end of the transport. */
 @ParameterizedClass
-@MethodSource("dev.torc.transport.TransportKind#tested")
+@EnumSource
 @Timeout(180)
 class EndingsTest {
     private final TransportKind kind;
@@ -97,6 +98,7 @@ class EndingsTest {
                 Peer killer = server.connect();
                 Peer idle = server.connect();
                 Peer busy = server.connect()) {
+            server.budget(2); // most requests of the busy one still wait when it is closed
             assertThat(killer.ask("echo ready")).isEqualTo("ready");
             assertThat(idle.ask("echo ready")).isEqualTo("ready");
             busy.sendInBackground("big 1000000\n".repeat(100));
@@ -169,7 +171,7 @@ class EndingsTest {
     @Test
     void aPeerThatGoesAwayWithRepliesPendingIsForgotten() throws IOException {
         try (LineServer server = new LineServer(kind, 1)) {
-            for (int i = 0; i < 8; i++) {
+            for (int i = 0; i < 20; i++) {
                 Peer peer = server.connect();
                 peer.send("big 3000000\nbig 3000000\n");
                 assertThat(peer.read(1000)).hasSize(1000);
@@ -183,11 +185,12 @@ class EndingsTest {
         }
     }
 
+    @Large
     @Test
     void survivesThousandsOfQuickConnects() throws IOException {
         try (LineServer server = new LineServer(kind, 2)) {
             Listener listener = server.listen("127.0.0.1");
-            int rounds = kind.isTls() ? 100 : 1500;
+            int rounds = kind.isTls() ? 200 : 3000;
             for (int i = 0; i < rounds; i++) {
                 Peer peer = server.connect(listener);
                 switch (i % 4) {

@@ -2,6 +2,7 @@ package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +15,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * get every byte of their replies; the handlers watch that the transport keeps the contract with all of them.
  */
 @ParameterizedClass
-@MethodSource("dev.torc.transport.TransportKind#tested")
+@EnumSource
 @Timeout(120)
 class FuzzTest {
     private static final int CLIENTS = 6;
@@ -38,9 +40,19 @@ class FuzzTest {
         this.kind = kind;
     }
 
+    @Test
+    void survivesRandomClients(@TempDir Path folder) throws Exception {
+        play(1, folder);
+    }
+
+    @Large
     @ParameterizedTest
-    @ValueSource(longs = {1, 20_260, 4_711_000})
-    void survivesRandomClients(long seed, @TempDir Path folder) throws Exception {
+    @ValueSource(longs = {20_260, 4_711_000})
+    void survivesMoreRandomClients(long seed, @TempDir Path folder) throws Exception {
+        play(seed, folder);
+    }
+
+    private void play(long seed, Path folder) throws Exception {
         Random random = new Random(seed);
         try (LineServer server = new LineServer(kind, 2);
                 ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
@@ -139,9 +151,7 @@ class FuzzTest {
             if (random.nextInt(20) == 0) {
                 int letters = random.nextInt(random.nextInt(10) == 0 ? 1_000_000 : 5_000);
                 script.append("big ").append(letters).append('\n');
-                for (int i = 0; i < letters; i++) {
-                    expected.write(LineHandler.letter(i));
-                }
+                expected.writeBytes(LineHandler.letters(letters).getBytes(StandardCharsets.ISO_8859_1));
                 expected.write('\n');
             } else {
                 String text = Long.toString(random.nextLong(), 36).repeat(1 + random.nextInt(random.nextInt(1, 300)));

@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class LineHandler implements ConnectionHandler {
+    /** The letters of a big reply, up to where they repeat. */
+    private static final String PERIOD = IntStream.range(0, 251 * 26)
+            .mapToObj(i -> Character.toString(letter(i)))
+            .collect(Collectors.joining());
+
     static final int OUTPUT_LIMIT = 256 << 10;
 
     /** The buffers of one loop. */
@@ -58,6 +65,11 @@ final class LineHandler implements ConnectionHandler {
 
     static int letter(long index) {
         return 'a' + (int) ((index * 7 + index / 251) % 26);
+    }
+
+    /** Returns the first letters of a big reply. */
+    static String letters(int count) {
+        return PERIOD.repeat(count / PERIOD.length()) + PERIOD.substring(0, count % PERIOD.length());
     }
 
     Connection connection() {
@@ -147,13 +159,7 @@ final class LineHandler implements ConnectionHandler {
         String rest = space < 0 ? "" : line.substring(space + 1);
         switch (word) {
             case "echo" -> reply(rest);
-            case "big" -> {
-                byte[] letters = new byte[Integer.parseInt(rest)];
-                for (int i = 0; i < letters.length; i++) {
-                    letters[i] = (byte) letter(i);
-                }
-                reply(new String(letters, StandardCharsets.ISO_8859_1));
-            }
+            case "big" -> reply(letters(Integer.parseInt(rest)));
             case "spin" -> {
                 long end = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(Long.parseLong(rest));
                 while (System.nanoTime() < end) {

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.opentest4j.TestAbortedException;
 
 /** Binding, several listeners, and their end. */
 @ParameterizedClass
-@MethodSource("dev.torc.transport.TransportKind#tested")
+@EnumSource
 @Timeout(60)
 class ListenersTest {
     private final TransportKind kind;

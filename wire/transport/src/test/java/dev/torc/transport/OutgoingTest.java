@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Connections that a loop opens to other servers. */
 @ParameterizedClass
-@MethodSource("dev.torc.transport.TransportKind#tested")
+@EnumSource
 @Timeout(60)
 class OutgoingTest {
     private final TransportKind kind;

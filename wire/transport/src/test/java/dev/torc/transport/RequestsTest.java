@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.opentest4j.TestAbortedException;
 
 /** Bytes in, bytes out: order, pieces, sizes, back-pressure, fairness. */
 @ParameterizedClass
-@MethodSource("dev.torc.transport.TransportKind#tested")
+@EnumSource
 @Timeout(180)
 class RequestsTest {
     private final TransportKind kind;
@@ -95,7 +95,7 @@ class RequestsTest {
     @Test
     void requestsMayBeCutAtEveryByte() throws IOException {
         String script = "echo one\necho two\nbig 30\necho four\n";
-        String expected = "one\ntwo\n" + letters(30) + "\nfour\n";
+        String expected = "one\ntwo\n" + LineHandler.letters(30) + "\nfour\n";
         try (LineServer server = new LineServer(kind, 1)) {
             for (int cut = 1; cut < script.length(); cut++) {
                 try (Peer peer = server.connect()) {
@@ -115,17 +115,9 @@ class RequestsTest {
         return server.handlers().stream().skip(count - 1L).findFirst().orElseThrow();
     }
 
-    private static String letters(int count) {
-        StringBuilder letters = new StringBuilder();
-        for (int i = 0; i < count; i++) {
-            letters.append((char) LineHandler.letter(i));
-        }
-        return letters.toString();
-    }
-
     @Test
     void requestsLargerThanTheSharedBufferArriveWhole() throws IOException {
-        String text = letters(3_000_000);
+        String text = LineHandler.letters(3_000_000);
         try (LineServer server = new LineServer(kind, 1);
                 Peer peer = server.connect()) {
             peer.sendInBackground("echo " + text + "\n");

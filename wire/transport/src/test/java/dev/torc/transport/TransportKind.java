@@ -6,12 +6,8 @@ import dev.torc.transport.epoll.PausingEpoll;
 import dev.torc.transport.netty.NettySockets;
 import dev.torc.transport.netty.NettyTransport;
 import java.io.IOException;
-import java.util.stream.Stream;
 
-/**
- * The transports that the contract's suite runs on. All of them with {@code -Dtorc.transports=all}; else those that
- * have every part of them: Netty's two kinds of sockets, without TLS and with each of its two libraries.
- */
+/** The transports that the contract's suite runs on. The two with TLS each have another library. */
 public enum TransportKind {
     EPOLL,
     EPOLL_PAUSING,
@@ -19,12 +15,6 @@ public enum TransportKind {
     NETTY_NIO,
     TLS_EPOLL,
     TLS_NIO;
-
-    private static final boolean ALL = "all".equals(System.getProperty("torc.transports"));
-
-    static Stream<TransportKind> tested() {
-        return Stream.of(values()).filter(kind -> ALL || kind != NETTY_EPOLL);
-    }
 
     Transport open(TransportConfig config) throws IOException {
         return switch (this) {
