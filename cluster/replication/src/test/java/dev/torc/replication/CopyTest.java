@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CopyTest {
-    private static final int KEYS = Integer.getInteger("torc.replication.keys", 20_000);
+    private static final int KEYS = Integer.getInteger("torc.replication.keys", 60_000);
 
     @TempDir
     Path directory;

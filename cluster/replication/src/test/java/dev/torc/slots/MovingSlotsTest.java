@@ -74,7 +74,7 @@ class MovingSlotsTest {
     void clientsNoticeNothingOfSlotsThatMove() throws Exception {
         long seed = Long.getLong("torc.seed", 1);
         System.out.println("seed " + seed);
-        int moves = Integer.getInteger("torc.moves", 6);
+        int moves = Integer.getInteger("torc.moves", 12);
         Random random = new Random(seed);
         try (TwoShards shards = new TwoShards(directory);
                 RunningServer alone = new RunningServer();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.storage.MemoryStorage;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;
@@ -129,9 +130,20 @@ class ReplicaAppenderTest {
 
     @Test
     void whatIsNotRefusedCanBeReadBack() throws Exception {
+        assertThat(takenOfDamagedFrames(0, 500)).isBetween(20, 480);
+    }
+
+    @Large
+    @Test
+    void whatIsNotRefusedCanBeReadBackWithMoreSeeds() throws Exception {
+        assertThat(takenOfDamagedFrames(500, 3000)).isBetween(100, 2400);
+    }
+
+    /** Damages a frame by each seed. Returns how many of them a replica takes. */
+    private int takenOfDamagedFrames(long firstSeed, long endSeed) throws Exception {
         byte[] good = frame();
         int taken = 0;
-        for (long seed = 0; seed < 500; seed++) {
+        for (long seed = firstSeed; seed < endSeed; seed++) {
             Random random = new Random(seed);
             byte[] effects = new byte[Effects.HEADER + "keyvalue".length()];
             System.arraycopy(good, Frame.HEADER, effects, 0, effects.length);
@@ -140,7 +152,7 @@ class ReplicaAppenderTest {
             }
             taken += tryAppend(effects) ? 1 : 0;
         }
-        assertThat(taken).isBetween(20, 480);
+        return taken;
     }
 
     /** Takes bytes for the effects of a frame whose rest is right. */

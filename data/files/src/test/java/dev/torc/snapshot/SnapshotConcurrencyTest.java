@@ -2,6 +2,7 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.snapshot.Data.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,11 +25,21 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SnapshotConcurrencyTest {
     private static final int KEYS = 60_000;
-    private static final int ROUNDS = Integer.getInteger("torc.rounds", 3);
+    private static final int ROUNDS = Integer.getInteger("torc.rounds", 4);
 
+    @Test
+    void holdsExactlyTheDataOfTheCut() throws Exception {
+        play(1);
+    }
+
+    @Large
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
-    void holdsExactlyTheDataOfTheCut(long seed) throws Exception {
+    @ValueSource(longs = {2, 3})
+    void holdsTheDataOfTheCutWithMoreSeeds(long seed) throws Exception {
+        play(seed);
+    }
+
+    private static void play(long seed) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(7);
         AtomicBoolean stop = new AtomicBoolean();
         AtomicBoolean rest = new AtomicBoolean();

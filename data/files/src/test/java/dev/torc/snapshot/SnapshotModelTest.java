@@ -2,6 +2,7 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.snapshot.Data.Entry;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -11,8 +12,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Random changes between the slices of a snapshot: what comes out is what stood there when it began. */
 class SnapshotModelTest {
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    @ValueSource(longs = {1, 2, 3, 4, 5})
     void holdsExactlyTheDataOfItsBeginning(long seed) throws Exception {
+        play(seed);
+    }
+
+    @Large
+    @ParameterizedTest
+    @ValueSource(longs = {6, 7, 8, 9, 10, 11, 12})
+    void holdsTheDataOfItsBeginningWithMoreSeeds(long seed) throws Exception {
+        play(seed);
+    }
+
+    private static void play(long seed) throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
         int keys = 1 << random.nextInt(3, 16);
         try (Data data = new Data(seed)) {

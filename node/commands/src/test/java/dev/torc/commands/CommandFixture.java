@@ -42,6 +42,9 @@ public final class CommandFixture implements AutoCloseable {
     /** The clock's time at first, Unix milliseconds. */
     public static final long START_MS = 1_700_000_000_000L;
 
+    /** All commands. Fixtures share them, because reading their specs takes longer than most tests. */
+    public static final CommandRegistry ALL_COMMANDS = CommandFamilies.all();
+
     private static final long HEAP_BYTES = 2L << 30;
     private static final int LOOP_CHUNK = 256 << 10;
     private static final int PARTITIONS = 16;
@@ -65,7 +68,7 @@ public final class CommandFixture implements AutoCloseable {
 
     /** Creates a server with all commands. */
     public CommandFixture() {
-        this(CommandFamilies.all());
+        this(ALL_COMMANDS);
     }
 
     public CommandFixture(CommandRegistry registry) {

@@ -1,9 +1,10 @@
 package dev.torc.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.peers.Large;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Cut;
 import dev.torc.store.Key;
@@ -26,11 +27,19 @@ import org.junit.jupiter.params.provider.EnumSource;
  * several may stop halfway, and the replica gets the same changes. {@code -Dtorc.rounds} plays more rounds.
  */
 class ExhaustedMemoryTest {
-    private static final int ROUNDS = Integer.getInteger("torc.rounds", 7);
+    private static final int ROUNDS = Integer.getInteger("torc.rounds", 14);
     private static final int STEPS = 60;
     private static final long HEAP_BYTES = 64 << 20;
-    private static final int FREE_PAGES = 400;
+    private static final int PAGES_FOR_FILLING = 400;
+
+    /** Each step takes all free pages, and the checked mode reads them. So only a few are free between steps. */
+    private static final int PAGES_FOR_READING = 16;
+
     private static final int[] SIZES = {0, 1, 5, 8, 30, 130, 600};
+
+    /** The quick run plays one round of each size. */
+    private static final int FIRST_ROUNDS = Math.min(ROUNDS, SIZES.length);
+
     private static final String FOR_KEYS = "del A, unlink A, rename A B, copy A B replace, pexpire A 9999N, persist A";
 
     /** Commands on the keys A and B. Each E becomes an element, and each N a number. */
@@ -81,7 +90,7 @@ class ExhaustedMemoryTest {
         }
     }
 
-    private final SplittableRandom random = new SplittableRandom(Long.getLong("torc.seed", 1));
+    private SplittableRandom random = new SplittableRandom(Long.getLong("torc.seed", 1));
     private int size;
     private int refused;
 
@@ -89,23 +98,38 @@ class ExhaustedMemoryTest {
     @EnumSource
     @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // short stack traces
     void aRefusedCommandLeavesItsKeysWhole(Family family) {
-        try (CommandFixture origin = new CommandFixture(CommandFamilies.all(), 1, HEAP_BYTES);
+        playRounds(family, FIRST_ROUNDS);
+    }
+
+    @Large
+    @ParameterizedTest
+    @EnumSource
+    @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void keysStayWholeInMoreRounds(Family family) {
+        assumeTrue(ROUNDS > FIRST_ROUNDS, "the short form has played all rounds");
+        random = random.split();
+        playRounds(family, ROUNDS - FIRST_ROUNDS);
+    }
+
+    private void playRounds(Family family, int rounds) {
+        try (CommandFixture origin = new CommandFixture(CommandFixture.ALL_COMMANDS, 1, HEAP_BYTES);
                 CommandFixture replica = new CommandFixture();
                 TakenMemory most = new TakenMemory(origin.keyspace().pages())) {
-            most.giveBackLast(FREE_PAGES);
             origin.keyspace().sink(change -> {
                 KeyGuard guard = KeyGuard.replace(null); // the running command's rights do not apply to the copy
                 ChangeReplay.apply(replica.keyspace(), change, new Key(), 0);
                 KeyGuard.replace(guard);
             });
-            for (int round = 0; round < ROUNDS; round++) {
+            for (int round = 0; round < rounds; round++) {
                 size = SIZES[round % SIZES.length];
+                most.leavePages(PAGES_FOR_FILLING);
                 origin.run("del", "a", "b");
                 for (int i = 0; i < 2 * size; i++) {
                     origin.run(words(family.add));
                 }
                 Cut snapshot = random.nextBoolean() ? beginSnapshot(origin.keyspace()) : null;
                 for (int step = 0; step < STEPS; step++) {
+                    most.leavePages(PAGES_FOR_READING);
                     play(family, origin, replica);
                 }
                 if (snapshot != null) {
@@ -115,7 +139,7 @@ class ExhaustedMemoryTest {
                 origin.keyspace().check();
             }
         }
-        assertThat(refused).isBetween(ROUNDS, ROUNDS * (STEPS - 1));
+        assertThat(refused).isBetween(rounds, rounds * (STEPS - 1));
     }
 
     private void play(Family family, CommandFixture origin, CommandFixture replica) {

@@ -12,11 +12,24 @@ public final class TakenMemory implements AutoCloseable {
     /** Up to this size in bytes, chunks of each size have slabs of their own. */
     private static final int SMALL = 1024;
 
+    private final PageHeap pages;
+
     /** Each gives back one piece of memory. */
     private final List<Runnable> taken = new ArrayList<>();
 
     /** Takes all free pages. */
     public TakenMemory(PageHeap pages) {
+        this.pages = pages;
+        takePages();
+    }
+
+    /** Takes or gives back pages, so that this many are free. */
+    public void leavePages(int free) {
+        takePages();
+        giveBackLast(free);
+    }
+
+    private void takePages() {
         takeAll(() -> {
             long page = pages.allocate(1);
             return () -> pages.free(page, 1);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Clients that wait for keys, on several event loops at a time. */
 class BlockedClientsTest extends PersistenceFixture {
     /** Elements that the racing test pushes; more of them take longer. */
-    private static final int ELEMENTS = Integer.getInteger("torc.blocked.elements", 2000);
+    private static final int ELEMENTS = Integer.getInteger("torc.blocked.elements", 4000);
 
     private static void awaitBlocked(TestClient control, int count) {
         await().until(() -> control.info("blocked_clients").equals(Integer.toString(count)));

@@ -2,11 +2,10 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys die while a snapshot is written, or memory is built anew. The next start has the same data all the same. */
 class DeadKeysRestartTest extends PersistenceFixture {
@@ -120,10 +119,18 @@ class DeadKeysRestartTest extends PersistenceFixture {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
-    void randomLivesAreTheSameAfterARestart(long fixed) throws IOException {
-        long seed = Long.getLong("torc.seed", 0) + fixed;
+    @Test
+    void randomLivesAreTheSameAfterARestart() throws IOException {
+        playRandomLives(Long.getLong("torc.seed", 0) + 1);
+    }
+
+    @Large
+    @Test
+    void moreRandomLivesAreTheSameAfterARestart() throws IOException {
+        playRandomLives(Long.getLong("torc.seed", 0) + 2);
+    }
+
+    private void playRandomLives(long seed) throws IOException {
         Random random = new Random(seed);
         RandomLives lives = new RandomLives(random, 2);
         String before = "";

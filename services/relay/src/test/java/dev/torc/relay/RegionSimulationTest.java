@@ -1,7 +1,9 @@
 package dev.torc.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.peers.Large;
 import dev.torc.relay.rule.OneRule;
 import dev.torc.store.Slots;
 import dev.torc.store.eviction.EvictionPolicy;
@@ -19,7 +21,14 @@ import org.junit.jupiter.api.Test;
  * {@code -Dtorc.seeds=2000}.
  */
 class RegionSimulationTest {
-    private static final int SEEDS = Integer.getInteger("torc.seeds", 16);
+    private static final int SEEDS = Integer.getInteger("torc.seeds", 40);
+
+    /** The quick run plays the first seeds. Each fourth life has three regions. */
+    private static final int FIRST_SEEDS = Math.min(SEEDS, 4);
+
+    /** Lives with gaps take longer, so there are fewer. */
+    private static final int GAP_SEEDS = Math.ceilDiv(SEEDS, 2);
+
     private static final int ROUNDS = 4;
     private static final int STEPS = 100;
 
@@ -32,26 +41,46 @@ class RegionSimulationTest {
 
     @Test
     void noOldValueIsServedAndNewOnesLive() throws IOException {
-        play(SEEDS, random -> 1 + random.nextInt(2), Life::withAllFaults);
+        playAllFaults(0, FIRST_SEEDS);
+    }
 
-        assertThat(afterOthers).as("reads after another region's change").isGreaterThan(50L * SEEDS);
-        assertThat(promised).as("reads of values that had to be there").isGreaterThan(10L * SEEDS);
-        assertThat(fromSsd).as("values that came back from an SSD").isGreaterThanOrEqualTo(SEEDS);
+    @Large
+    @Test
+    void noOldValueIsServedInMoreLives() throws IOException {
+        playAllFaults(FIRST_SEEDS, SEEDS - FIRST_SEEDS);
     }
 
     @Test
     void aGapEndsTheReplicatedValuesThatWereInvalidatedAndNoOthers() throws IOException {
-        int seeds = Math.ceilDiv(SEEDS, 2);
+        playGaps(0, 1);
+    }
 
-        play(seeds, _ -> 3, Life::withGaps);
+    @Large
+    @Test
+    void aGapEndsTheRightValuesInMoreLives() throws IOException {
+        playGaps(1, GAP_SEEDS - 1);
+    }
+
+    private void playAllFaults(int skipped, int seeds) throws IOException {
+        play(skipped, seeds, random -> 1 + random.nextInt(2), Life::withAllFaults);
+
+        assertThat(afterOthers).as("reads after another region's change").isGreaterThan(50L * seeds);
+        assertThat(promised).as("reads of values that had to be there").isGreaterThan(10L * seeds);
+        assertThat(fromSsd).as("values that came back from an SSD").isGreaterThanOrEqualTo(seeds);
+    }
+
+    private void playGaps(int skipped, int seeds) throws IOException {
+        play(skipped, seeds, _ -> 3, Life::withGaps);
 
         assertThat(afterOthers).as("reads after another region's change").isGreaterThan(50L * seeds);
         assertThat(promised).as("reads of values that had to be there").isGreaterThan(50L * seeds);
     }
 
     /** @param numbers chooses how many keys there are of each form */
-    private void play(int seeds, ToIntFunction<SplittableRandom> numbers, Consumer<Life> how) throws IOException {
-        long first = Long.getLong("torc.seed", 1);
+    private void play(int skipped, int seeds, ToIntFunction<SplittableRandom> numbers, Consumer<Life> how)
+            throws IOException {
+        assumeTrue(seeds > 0, "the short form has played all seeds");
+        long first = Long.getLong("torc.seed", 1) + skipped;
         List<AssertionError> failures = new ArrayList<>();
         for (long seed = first; seed < first + seeds; seed++) {
             SplittableRandom random = new SplittableRandom(seed);

@@ -7,7 +7,6 @@ import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.Replication;
-import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.cluster.FixedCluster;
 import dev.torc.feed.Bookmark;
@@ -80,7 +79,7 @@ final class SimulatedServer implements AutoCloseable {
 
     /** @param allShards runs a command on all shards, and returns a line of RESP without its end */
     SimulatedServer(ClusterView view, long seed, Function<String[], String> allShards) {
-        this.commands = new CommandFixture(CommandFamilies.all(), seed);
+        this.commands = new CommandFixture(CommandFixture.ALL_COMMANDS, seed);
         this.keyspace = commands.keyspace();
         this.ssd = new SimulatedSsd(keyspace, commands::nowMs, seed);
         this.user = commands.newClient();

@@ -1,7 +1,9 @@
 package dev.torc.topology.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.simulation.Chaos.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,11 @@ import org.junit.jupiter.api.Test;
  * prints its trace.
  */
 class SimulationTest {
+    private static final int SEEDS = Integer.getInteger("torc.seeds", 2000);
+
+    /** The quick run plays the first seeds. */
+    private static final int FIRST_SEEDS = Math.min(SEEDS, 100);
+
     private static final int TRACE_LINES = 400;
 
     @Test
@@ -22,9 +29,20 @@ class SimulationTest {
             explain(seed);
             return;
         }
-        long first = Long.getLong("torc.first-seed", 1);
+        play(0, FIRST_SEEDS);
+    }
+
+    @Large
+    @Test
+    void theClusterKeepsItsPromisesInMoreLives() {
+        assumeTrue(Long.getLong("torc.seed") == null && SEEDS > FIRST_SEEDS, "the short form has played all seeds");
+        play(FIRST_SEEDS, SEEDS - FIRST_SEEDS);
+    }
+
+    private static void play(int skipped, int seeds) {
+        long first = Long.getLong("torc.first-seed", 1) + skipped;
         long began = System.nanoTime();
-        long end = first + Integer.getInteger("torc.seeds", 300);
+        long end = first + seeds;
         Result total = LongStream.range(first, end)
                 .parallel()
                 .mapToObj(SimulationTest::run)
@@ -55,8 +73,8 @@ class SimulationTest {
             return Chaos.run(seed, null);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "Seed " + seed + ": " + e.getMessage() + "\nIts trace: ./torc test -pl cluster/topology -am"
-                            + " -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false -Dtorc.seed=" + seed,
+                    "Seed " + seed + ": " + e.getMessage() + "\nIts trace: ./torc test "
+                            + SimulationTest.class.getName() + " -Dtorc.seed=" + seed,
                     e);
         }
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * nothing crashes, and no more memory is taken than a small value needs.
  */
 class CollectionEncodingsTest {
-    private static final int MUTATIONS = Integer.getInteger("torc.rdb.mutations", 10_000);
+    private static final int MUTATIONS = Integer.getInteger("torc.rdb.mutations", 60_000);
     private static final long MEMORY_MAX = 64 << 20;
 
     /** Type, value as hexadecimal, elements. A value in one string begins with the string's length. */

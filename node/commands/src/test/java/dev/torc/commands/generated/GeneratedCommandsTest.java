@@ -1,6 +1,7 @@
 package dev.torc.commands.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandRegistry;
@@ -10,9 +11,9 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.commands.execution.CommandFamilies;
 import dev.torc.commands.generated.Sample.Role;
 import dev.torc.memory.CheckedMode;
+import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,15 +37,23 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class GeneratedCommandsTest {
     static final long SEED = Long.getLong("torc.seed", 1);
-    static final CommandRegistry REGISTRY = CommandFamilies.all();
+    static final CommandRegistry REGISTRY = CommandFixture.ALL_COMMANDS;
 
-    private static final int SAMPLES = Integer.getInteger("torc.samples", 16);
+    private static final int SAMPLES = Integer.getInteger("torc.samples", 40);
+
+    /** The quick run plays a few of the samples. */
+    private static final Forms FIRST = new Forms(SEED, Math.min(SAMPLES, 2));
+
+    /** The other samples have a seed of their own, so that they do not repeat the first. */
+    private static final Forms MORE = new Forms(~SEED, SAMPLES - FIRST.samples);
 
     /** Most forms that are tried until a command has succeeded with each of its keywords. */
     private static final int SEARCHED_MAX = 20_000;
 
     /** As in Redis, the right to read a key is enough for these commands, although they leave traces in it. */
     private static final Set<String> LEAVE_TRACES = Set.of("xreadgroup", "pfcount", "pfdebug");
+
+    private record Forms(long seed, int samples) {}
 
     /** What keeps the client from some keys. */
     private enum Guard {
@@ -69,9 +78,13 @@ class GeneratedCommandsTest {
 
     /** The commands on keys that a server runs without a cluster or regions. */
     static Stream<CommandSpec> commandsOnKeys() {
-        return commands()
-                .filter(spec -> hasKeys(spec) && !spec.group().equals("region"))
-                .filter(spec -> !spec.fullName().equals("torc|spread"));
+        return commands().filter(GeneratedCommandsTest::isOnKeys);
+    }
+
+    private static boolean isOnKeys(CommandSpec spec) {
+        return hasKeys(spec)
+                && !spec.group().equals("region")
+                && !spec.fullName().equals("torc|spread");
     }
 
     private static boolean hasKeys(CommandSpec spec) {
@@ -87,7 +100,18 @@ class GeneratedCommandsTest {
     @ParameterizedTest
     @MethodSource("commandsOnKeys")
     void aCommandSucceedsWithEachOfItsOptions(CommandSpec spec) {
-        Random random = new Random(SEED);
+        playUntilEachOptionSucceeds(spec, FIRST);
+    }
+
+    @Large
+    @ParameterizedTest
+    @MethodSource("commandsOnKeys")
+    void aCommandSucceedsInMoreForms(CommandSpec spec) {
+        playUntilEachOptionSucceeds(spec, MORE);
+    }
+
+    private static void playUntilEachOptionSucceeds(CommandSpec spec, Forms of) {
+        Random random = new Random(of.seed);
         try (Stage stage = new Stage(REGISTRY, spec, random)) {
             stage.commands.run("config", "set", "notify-keyspace-events", "KEA");
             stage.commands.run(
@@ -95,7 +119,7 @@ class GeneratedCommandsTest {
             Samples samples = new Samples(spec, random, stage.values());
             Set<String> open = new TreeSet<>(Samples.tokensOf(spec));
             open.add(spec.fullName());
-            for (int i = 0; i < SAMPLES || !open.isEmpty() && i < SEARCHED_MAX; i++) {
+            for (int i = 0; i < of.samples || !open.isEmpty() && i < SEARCHED_MAX; i++) {
                 Sample sample = samples.next();
                 stage.reset(stage.names(sample), _ -> true);
                 Client client = stage.commands.newClient();
@@ -113,9 +137,21 @@ class GeneratedCommandsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("commands")
+    @MethodSource("commandsOnKeys")
     void aCommandStaysWithinRightsSlotsAndLocks(CommandSpec spec) {
-        Random random = new Random(SEED);
+        playAgainstGuards(spec, FIRST);
+    }
+
+    /** Also plays the commands that the short form leaves out. */
+    @Large
+    @ParameterizedTest
+    @MethodSource("commands")
+    void aCommandStaysWithinItsGuardsInMoreForms(CommandSpec spec) {
+        playAgainstGuards(spec, isOnKeys(spec) ? MORE : new Forms(SEED, SAMPLES));
+    }
+
+    private static void playAgainstGuards(CommandSpec spec, Forms of) {
+        Random random = new Random(of.seed);
         for (Guard guard : Guard.values()) {
             try (Stage stage = new Stage(REGISTRY, spec, random)) {
                 Samples samples = new Samples(spec, random, stage.values());
@@ -124,8 +160,9 @@ class GeneratedCommandsTest {
                             "config", "set", "cluster-multi-slot-commands", guard == Guard.SLOTS ? "no" : "yes");
                     stage.joinCluster();
                 }
-                int forms =
-                        hasKeys(spec) ? SAMPLES * (1 + Samples.tokensOf(spec).size() / 2) : SAMPLES / 8;
+                int forms = hasKeys(spec)
+                        ? of.samples * (1 + Samples.tokensOf(spec).size() / 2)
+                        : Math.ceilDiv(of.samples, 8);
                 for (int i = 0; i < forms * Way.values().length; i++) {
                     Way way = Way.values()[i % Way.values().length];
                     Sample sample = samples.next();
@@ -148,7 +185,19 @@ class GeneratedCommandsTest {
     @ParameterizedTest
     @MethodSource("queuedCommands")
     void aCommandKeepsItsTransactionAtomic(CommandSpec spec) {
-        Random random = new Random(SEED);
+        playBesideRival(spec, FIRST);
+    }
+
+    @Large
+    @ParameterizedTest
+    @MethodSource("queuedCommands")
+    void aCommandKeepsItsTransactionAtomicInMoreForms(CommandSpec spec) {
+        assumeTrue(MORE.samples > 0, "the short form has played all samples");
+        playBesideRival(spec, MORE);
+    }
+
+    private static void playBesideRival(CommandSpec spec, Forms of) {
+        Random random = new Random(of.seed);
         int executed = 0;
         for (boolean inCluster : List.of(false, true)) {
             try (Stage stage = new Stage(REGISTRY, spec, random)) {
@@ -158,7 +207,7 @@ class GeneratedCommandsTest {
                     stage.joinCluster();
                 }
                 try (Rival rival = new Rival(stage.commands)) {
-                    int forms = hasKeys(spec) ? SAMPLES / 4 : SAMPLES;
+                    int forms = hasKeys(spec) ? Math.ceilDiv(of.samples, 4) : of.samples;
                     for (int i = 0; i < forms; i++) {
                         Sample sample = samples.next();
                         stage.reset(stage.names(sample), _ -> true);

@@ -70,11 +70,13 @@ final class Stage implements AutoCloseable {
     /** Returns valid values for arguments that have a syntax of their own, by the arguments' names. */
     Map<String, List<String>> values() {
         String script = "return redis.call('type', KEYS[1])";
-        commands.run("function", "load", """
-                #!lua name=types
-                redis.register_function{
-                  function_name = '1', flags = {'no-writes'},
-                  callback = function(keys) return redis.call('type', keys[1]) end}""");
+        if (!GROUPS.contains(spec.group())) { // commands of a data type see no function, and loading one is slow
+            commands.run("function", "load", """
+                    #!lua name=types
+                    redis.register_function{
+                      function_name = '1', flags = {'no-writes'},
+                      callback = function(keys) return redis.call('type', keys[1]) end}""");
+        }
         commands.run("set", "dumped", "1");
         List<String> bounds = List.of("1", "(1", "-", "+");
         return Map.ofEntries(
