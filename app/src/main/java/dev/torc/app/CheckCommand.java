@@ -1,9 +1,9 @@
 package dev.torc.app;
 
-import dev.torc.persistence.RedisFiles;
 import dev.torc.persistence.DirectoryCheck;
 import dev.torc.persistence.DirectoryReport;
 import dev.torc.persistence.DirectoryReport.Found;
+import dev.torc.persistence.RedisFiles;
 import dev.torc.storage.FileStorage;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.TerminalCommand;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Inspect snapshot and journal (AOF) of a server that is not running, and say what a start would do.",
         exitCodeOnInvalidInput = CheckCommand.NOT_CHECKED,
- exitCodeOnExecutionException = CheckCommand.NOT_CHECKED,
+        exitCodeOnExecutionException = CheckCommand.NOT_CHECKED,
         footer = {
             "",
             "Loads the files as a start would, and changes nothing. It needs memory for all keys and collections, but",
@@ -60,7 +60,7 @@ final class CheckCommand extends TerminalCommand {
 
     @Override
     protected int work() {
- requireAtLeast("--databases", databases, 1);
+        requireAtLeast("--databases", databases, 1);
         try {
             DirectoryReport report = check(terminal.progress());
             print(report, terminal.out());
@@ -99,7 +99,10 @@ final class CheckCommand extends TerminalCommand {
         print(directory.resolve(journalDirectory).toString(), report.journal(), out);
         out.println("with appendonly yes, a start " + report.withJournal().text());
         out.println("with appendonly no, a start " + report.withoutJournal().text());
- if (report.hasFilesOfRedis()) { out.println(); out.println("No start loads Redis's append-only file. It " + RedisFiles.ADVICE + "."); }
+        if (report.hasFilesOfRedis()) {
+            out.println();
+            out.println("No start loads Redis's append-only file. It " + RedisFiles.ADVICE + ".");
+        }
         out.flush();
     }
 

@@ -1,8 +1,7 @@
 package dev.torc.app;
 
-import dev.torc.coordination.CoordinationSettings;
-import dev.torc.terminal.UsageException;
 import dev.torc.app.process.Signals;
+import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.Managers;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ManagerProcess;
@@ -10,6 +9,7 @@ import dev.torc.manager.ManagerSettings;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.terminal.UsageException;
 import dev.torc.topology.SharedSettings;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
@@ -137,7 +137,7 @@ final class ManagerCommand extends TerminalCommand {
         TlsFiles tls = TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
         Managers all = Managers.parse(managers);
         all.get(id);
- CoordinationSettings.open(zookeeper == null ? all.connectString() : zookeeper, cluster); // refuses wrong ones
+        CoordinationSettings.open(zookeeper == null ? all.connectString() : zookeeper, cluster); // refuses wrong ones
         return new ManagerSettings(
                 id,
                 all,

@@ -2,6 +2,7 @@ package dev.torc.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares {@code cjson}, {@code cmsgpack}, {@code struct} and {@code bit} with those of redis-server. */
+@Large
 class FormatsTest {
     /** What Redis puts behind the text of an error: the script's digest and where it was. */
     private static final Pattern PLACE = Pattern.compile(" script: [0-9a-f]{40}, on @user_script:(\\d+)\\.$");

@@ -2,6 +2,7 @@ package dev.torc.script;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Scripts reply as in redis-server, to the last digit and word. {@code -Dtorc.programs=10000} tries more random ones,
  * and {@code -Dtorc.seed=2} others.
  */
+@Large
 class RedisTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int PROGRAMS = Integer.getInteger("torc.programs", 300);

@@ -1,6 +1,5 @@
 package dev.torc.app.follow;
 
-import dev.torc.text.Plural;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.follow.apply.FollowStatus;
@@ -8,6 +7,7 @@ import dev.torc.follow.postgres.Database;
 import dev.torc.terminal.Terminal;
 import dev.torc.terminal.TextTable;
 import dev.torc.terminal.VisibleText;
+import dev.torc.text.Plural;
 import dev.torc.text.TextStream;
 import java.io.BufferedReader;
 import java.io.IOException;

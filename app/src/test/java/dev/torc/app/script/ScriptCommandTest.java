@@ -3,6 +3,7 @@ package dev.torc.app.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.nodes.LocalServers;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -109,6 +110,7 @@ class ScriptCommandTest {
                 .isZero();
     }
 
+    @Large
     @Test
     void repliesLookAsInRedisCli() throws Exception {
         Programs.require("redis-cli", "redis-tools");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.client.error.ServerException;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import io.lettuce.core.RedisClient;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class RedisTest {
     @Test
     void redisServesWithoutLeasesAndTags(@TempDir Path directory) throws Exception {

@@ -11,6 +11,7 @@ import dev.torc.client.error.TorcException;
 import dev.torc.client.error.UnavailableException;
 import dev.torc.client.error.UnknownOutcomeException;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.sync.RedisCommands;
@@ -102,6 +103,7 @@ class TroubleTest {
     }
 
     /** While a connection to one node is being made, reads of many keys still get what the other one has. */
+    @Large
     @Test
     void aNodeThatHangsTakesNoTimeFromOthers() throws IOException {
         AtomicReference<String> slots = new AtomicReference<>("");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.client.error.UnavailableException;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -121,6 +122,7 @@ class WaitingTest {
         }
     }
 
+    @Large
     @Test
     void putOnRedisNeedsNoGetBefore(@TempDir Path directory) throws Exception {
         try (RedisServer server = RedisServer.start(directory);

@@ -2,12 +2,14 @@ package dev.torc.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class SlowTicksTest {
     /** ZooKeeper's example configuration has a tick of 2000 ms. */
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
@@ -133,6 +134,7 @@ class ZooKeeperCoordinationTest {
         }
     }
 
+    @Large
     @Test
     void unreachableServersAreNamed() {
         String nobody = "127.0.0.1:" + FreePort.find();
@@ -210,6 +212,7 @@ class ZooKeeperCoordinationTest {
         }
     }
 
+    @Large
     @Test
     void aManagerWhoseCertificateLacksItsNameIsNotUsed(@TempDir Path directory) throws Exception {
         TestCertificates.Identity nameless = TestCertificates.shared().get("ca");

@@ -1,6 +1,5 @@
 package dev.torc.member;
 
-import dev.torc.text.Plural;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.LateAnswer;
@@ -28,6 +27,7 @@ import dev.torc.settings.NumberSetting;
 import dev.torc.settings.Setting;
 import dev.torc.slots.MovingSlots;
 import dev.torc.storage.FileNames;
+import dev.torc.text.Plural;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
@@ -225,7 +225,8 @@ public final class ClusterMember implements ServerCluster {
         if (keys > 0 && !Objects.requireNonNull(stored).read().isFormed()) {
             log.warn(
                     "This folder has {} never in a cluster. If this node leads a shard, it keeps those of the"
-                            + " shard's slots; all others are deleted", Plural.of(keys, "key that was", "keys that were"));
+                            + " shard's slots; all others are deleted",
+                    Plural.of(keys, "key that was", "keys that were"));
         }
         slots.awaitView(); // the last wait may have ended while files were loaded
         decisions.submit(() -> {

@@ -1,6 +1,5 @@
 package dev.torc.slots;
 
-import dev.torc.text.Plural;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.stats.SourceMarks;
@@ -26,6 +25,7 @@ import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.MarkNotes;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -247,7 +247,11 @@ final class SlotFetch implements Runnable {
         if (start.mode() == Start.Mode.RESUME && target != null) {
             server.log()
                     .info(
-                            "Copying slots {} from {}:{} goes on, {} left", what.slots(), what.host(), what.port(), Plural.of(start.keys(), "key is", "keys are"));
+                            "Copying slots {} from {}:{} goes on, {} left",
+                            what.slots(),
+                            what.host(),
+                            what.port(),
+                            Plural.of(start.keys(), "key is", "keys are"));
             problem = "";
             return;
         }
@@ -259,10 +263,18 @@ final class SlotFetch implements Runnable {
         long deleted = to.delete(what.slots(), (_, _) -> true);
         server.log()
                 .info(
-                        "Copying slots {}, {}, from {}:{}{}", what.slots(), Plural.of(start.keys(), "key"),
+                        "Copying slots {}, {}, from {}:{}{}",
+                        what.slots(),
+                        Plural.of(start.keys(), "key"),
                         what.host(),
                         what.port(),
-                        deleted == 0 ? "" : "; " + Plural.of(deleted, "key of an earlier attempt is gone", "keys of an earlier attempt are gone"));
+                        deleted == 0
+                                ? ""
+                                : "; "
+                                        + Plural.of(
+                                                deleted,
+                                                "key of an earlier attempt is gone",
+                                                "keys of an earlier attempt are gone"));
         problem = "";
         home.reached("target-begun");
         target = new RangeTarget(keyspace, start.seed(), this::make);

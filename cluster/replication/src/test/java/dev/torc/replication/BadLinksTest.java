@@ -3,6 +3,7 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.server.TestClient;
 import java.io.IOException;
@@ -58,6 +59,7 @@ class BadLinksTest {
         }
     }
 
+    @Large
     @Test
     void redisCannotBeThePrimary() throws IOException {
         try (RedisServer redis = RedisServer.start(directory, "--save", "");

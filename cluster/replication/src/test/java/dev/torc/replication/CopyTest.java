@@ -4,6 +4,7 @@ import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
@@ -103,6 +104,7 @@ class CopyTest {
         };
     }
 
+    @Large
     @Test
     void aBrokenCopyResumes() throws Exception {
         BreakingNetwork network = new BreakingNetwork(KEYS * 200L); // within the first quarter of the copy

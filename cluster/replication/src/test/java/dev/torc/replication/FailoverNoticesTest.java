@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,6 +71,7 @@ class FailoverNoticesTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"abort", "time-out", "no word from the primary"})
     void clientsAreSentBackIfTheReplicaDoesNotLead(String end) throws IOException {

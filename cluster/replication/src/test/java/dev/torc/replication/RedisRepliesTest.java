@@ -3,6 +3,7 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replies about replication have the same form as those of redis-server. */
+@Large
 class RedisRepliesTest {
     private static final Pattern NUMBERS = Pattern.compile("\\d+");
 

@@ -2,6 +2,7 @@ package dev.torc.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,6 +89,7 @@ class RegionClocksTest {
         }
     }
 
+    @Large
     @Test
     void invalidateNamesTheRegionThatDoesNotConfirm() throws IOException {
         node.ask("region clock ap " + (now() + LATER_MS) + " 1");

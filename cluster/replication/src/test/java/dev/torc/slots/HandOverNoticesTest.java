@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.store.hashing.Slots;
 import java.io.IOException;
@@ -85,6 +86,7 @@ class HandOverNoticesTest {
         }
     }
 
+    @Large
     @Test
     void theTopologyWaitsTwoSecondsForAClientThatWasHeldUp() throws Exception {
         try (TestClient told = listening(named("node-redis", shards.connect(0)));

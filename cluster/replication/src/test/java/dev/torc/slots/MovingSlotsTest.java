@@ -4,6 +4,7 @@ import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TestClient;
@@ -40,6 +41,7 @@ class MovingSlotsTest {
     Path directory;
 
     /** Moves change many keys on all nodes at once, and save points would make all nodes save at the same time. */
+    @Large
     @Test
     void savePointsWaitLongerWhileSlotsMove() throws Exception {
         try (TwoShards shards = new TwoShards(directory, "save 2 1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.NativeBuffer;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A value goes from one server to another in each form, and the servers themselves say whether it is the same. */
+@Large
 class HeldValueRedisTest {
     private static final String FAR = "4102444800000";
     private static final String GROUP = "XADD k 1-1 f 1; XADD k 2-1 f 2 g 3; XADD k 3-1 f 4; XADD k 4-1 f 5;"

@@ -2,6 +2,7 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.store.Record;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class HiddenEntriesTest {
     private static final int MEMBERS = 20_000;
 

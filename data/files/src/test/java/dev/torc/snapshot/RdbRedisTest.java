@@ -2,6 +2,7 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.Data.Entry;
@@ -50,6 +51,7 @@ class RdbRedisTest {
         return entries;
     }
 
+    @Large
     @Test
     void redisSkipsExtensionsAndTorcKeepsThem() throws Exception {
         int tag = 12345;
@@ -97,6 +99,7 @@ class RdbRedisTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({"yes, yes, 1", "no, no, 2", "yes, no, 3", "no, yes, 4"})
     void loadsWhatRedisWrites(String compression, String checksum, long seed) throws Exception {
@@ -127,6 +130,7 @@ class RdbRedisTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void redisLoadsWhatWeWrite(boolean checksum) throws Exception {
@@ -173,6 +177,7 @@ class RdbRedisTest {
         return output;
     }
 
+    @Large
     @Test
     void keepsIdleTimesBothWays() throws Exception {
         try (RedisServer redis = start("--maxmemory-policy", "allkeys-lru")) {
@@ -207,6 +212,7 @@ class RdbRedisTest {
         return seconds[0];
     }
 
+    @Large
     @Test
     void keepsFrequenciesBothWays() throws Exception {
         try (RedisServer redis = start("--maxmemory-policy", "allkeys-lfu", "--lfu-decay-time", "0")) {

@@ -2,6 +2,7 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Streams with their groups come from redis-server's files, and go back into them, as they are. */
+@Large
 class StreamsRedisTest {
     private static final int STREAMS = 12;
 

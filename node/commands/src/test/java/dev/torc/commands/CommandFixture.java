@@ -43,7 +43,7 @@ public final class CommandFixture implements AutoCloseable {
     public static final long START_MS = 1_700_000_000_000L;
 
     /** All commands. Fixtures share them, because reading their specs takes longer than most tests. */
-    public static final CommandRegistry ALL_COMMANDS = CommandFamilies.all();
+    public static final CommandRegistry ALL_COMMANDS = CommandGroups.all();
 
     private static final long HEAP_BYTES = 2L << 30;
     private static final int LOOP_CHUNK = 256 << 10;

@@ -3,6 +3,7 @@ package dev.torc.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the replies to invalid commands with redis-server's, since clients compare error texts. */
+@Large
 class ErrorTextsRedisTest {
     @TempDir
     static Path directory;

@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,6 +74,7 @@ class CollectionFilesRedisTest extends PersistenceFixture {
         }
     }
 
+    @Large
     @Test
     void filesGoToRedisAndComeBack() throws Exception {
         String digest;

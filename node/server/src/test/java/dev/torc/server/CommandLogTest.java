@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -50,6 +51,7 @@ class CommandLogTest {
         }
     }
 
+    @Large
     @Test
     void theLogsAreValkeys() throws IOException {
         assertSame(
@@ -89,6 +91,7 @@ class CommandLogTest {
                 "COMMANDLOG RESET");
     }
 
+    @Large
     @Test
     void entriesAreShortenedAsByRedis() throws IOException {
         assertSame(

@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** HOTKEYS against Redis. */
+@Large
 @Timeout(120)
 class HotKeysCommandTest {
     private static final String TIMES = "(-us|-ms)\r\n(:\\d+|\\*\\d+(\r\n\\$\\d+\r\n\\w+\r\n:\\d+)*)";

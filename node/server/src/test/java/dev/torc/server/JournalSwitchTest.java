@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import dev.torc.peers.Large;
 import dev.torc.persistence.LoopLog;
 import dev.torc.server.TorcServer.Surroundings;
 import java.io.IOException;
@@ -115,6 +116,7 @@ class JournalSwitchTest extends PersistenceFixture {
         }
     }
 
+    @Large
     @Test
     void aFirstBaseThatFailsIsTriedAgain() throws IOException {
         Path obstacle = Files.createDirectories(journal.resolve("base.tmp/full"));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.feature.maintenance.Destination;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.maintenance.Maintenance.Cause;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +90,7 @@ class MaintenanceTest {
         }
     }
 
+    @Large
     @Test
     void aClientThatComesMeanwhileHearsTheBeginningAndTheEndOfAWindowThatLastsTooLong() throws IOException {
         maintenance.note(Cause.FAILOVER, true);

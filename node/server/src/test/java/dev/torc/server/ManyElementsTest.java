@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ class ManyElementsTest extends PersistenceFixture {
         }
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource(Kind.class)
     void aLargeCollectionLivesAndGoesWithoutATrace(Kind kind) throws IOException {

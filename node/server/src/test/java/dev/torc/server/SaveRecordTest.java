@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.server.TorcServer.Surroundings;
@@ -87,6 +88,7 @@ class SaveRecordTest {
         }
     }
 
+    @Large
     @Test
     void whatDebugReloadSavesIsNotCountedAsInRedis() throws IOException {
         Path other = Files.createDirectory(directory.resolve("redis"));

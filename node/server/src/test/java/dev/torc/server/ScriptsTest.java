@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.stats.LoopStats;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -262,6 +263,7 @@ class ScriptsTest extends PersistenceFixture {
         }
     }
 
+    @Large
     @Test
     void functionsGoToRedisAndComeBack() throws IOException {
         Path file = directory.resolve("dump.rdb");

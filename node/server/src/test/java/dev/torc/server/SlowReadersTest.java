@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ class SlowReadersTest {
     private static final int VALUE_BYTES = 1 << 20;
     private static final int ROUNDS = 40;
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"epoll", "netty"})
     void clientsThatReadAreServedWhileOthersDoNot(String transport) throws IOException {

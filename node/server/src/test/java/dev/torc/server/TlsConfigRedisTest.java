@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.transport.OpensslProgram;
 import dev.torc.transport.TestCertificates;
@@ -59,6 +60,7 @@ class TlsConfigRedisTest {
         return words.toArray(String[]::new);
     }
 
+    @Large
     @Test
     void configSetTakesAndRefusesWhatRedisDoes() throws IOException {
         Path junk = Files.writeString(directory.resolve("junk"), "no parameters");
@@ -99,6 +101,7 @@ class TlsConfigRedisTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"auto", "java"})
     void aListLetsTheSameClientsInAsAtRedis(String library) throws IOException {
@@ -142,6 +145,7 @@ class TlsConfigRedisTest {
         }
     }
 
+    @Large
     @Test
     void aKeysPasswordMayHaveAnyLetters() throws IOException {
         Files.writeString(directory.resolve("password"), "ü");

@@ -2,6 +2,7 @@ package dev.torc.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares CONFIG GET and SET with redis-server. */
+@Large
 class ConfigSetDifferentialTest {
     /**
      * Settings that cannot be compared: changing them would move, stop or starve the server, the value depends on the

@@ -3,6 +3,7 @@ package dev.torc.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
@@ -38,6 +39,7 @@ class SettingsLoadTest {
 
     private Settings settings = new Settings("/work");
 
+    @Large
     @Test
     void refusesLinesAsRedisDoes() throws IOException {
         SoftAssertions softly = new SoftAssertions();
@@ -108,6 +110,7 @@ class SettingsLoadTest {
         softly.assertAll();
     }
 
+    @Large
     @Test
     void readsOptionsAsRedisDoes() throws IOException {
         Files.writeString(directory.resolve("a.conf"), "timeout 1");
@@ -225,6 +228,7 @@ class SettingsLoadTest {
                 .hasMessageStartingWith("Torc cannot start with these settings.\n--port \"abc\"\n");
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -250,6 +254,7 @@ class SettingsLoadTest {
         compareWithRedis(text, file);
     }
 
+    @Large
     @Test
     void readsDebiansFile() throws IOException {
         Path debians = Path.of("/etc/redis/redis.conf");

@@ -2,6 +2,7 @@ package dev.torc.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the lines of docs/console.md that begin with curl. Lines below that begin with # are part of the reply. */
+@Large
 class DocumentedCallsTest {
     @Test
     void everyLineOfTheDocsWorks(@TempDir Path directory) throws Exception {

@@ -4,6 +4,7 @@ import static dev.torc.console.RunningConsole.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.topology.Node;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console shows servers of Redis too, with what they know. */
+@Large
 class RedisTest {
     @Test
     void aPrimaryOfRedisIsShownWithItsReplica(@TempDir Path directory) throws Exception {

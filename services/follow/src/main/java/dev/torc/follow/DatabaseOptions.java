@@ -1,8 +1,8 @@
 package dev.torc.follow;
 
-import dev.torc.terminal.UsageException;
 import dev.torc.follow.postgres.Database;
 import dev.torc.nodes.NodeAccess;
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package dev.torc.follow;
 
-import dev.torc.terminal.UsageException;
 import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
@@ -15,6 +14,7 @@ import dev.torc.server.admin.AdminServer;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

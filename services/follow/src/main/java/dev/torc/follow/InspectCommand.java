@@ -1,6 +1,5 @@
 package dev.torc.follow;
 
-import dev.torc.text.Plural;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.inspect.Findings;
 import dev.torc.follow.inspect.Inspector;
@@ -13,6 +12,7 @@ import dev.torc.terminal.Json;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.VisibleText;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

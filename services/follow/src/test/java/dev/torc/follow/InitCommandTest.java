@@ -8,6 +8,7 @@ import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.follow.postgres.PostgresSource;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rules that {@code torc follow init} proposes for a real database. */
+@Large
 class InitCommandTest {
     private static final List<String> ODD = List.of(
             "Order Items",

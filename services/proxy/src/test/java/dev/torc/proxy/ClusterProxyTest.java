@@ -2,6 +2,7 @@ package dev.torc.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster behind the proxy looks like one server. */
+@Large
 @Timeout(60)
 class ClusterProxyTest {
     private static RedisCluster cluster;

@@ -3,6 +3,7 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.proxy.tenant.Tenants;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a budget of the proxy is full, the client that takes the most is closed. */
+@Large
 @Timeout(120)
 class GreedyClientsTest {
     private static final int MB = 1 << 20;

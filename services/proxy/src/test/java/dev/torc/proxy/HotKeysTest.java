@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.OneServer;
@@ -94,6 +95,7 @@ class HotKeysTest {
         });
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis"})
     void aChangeByOthersIsSeenSoon(String kind) throws IOException {
@@ -110,6 +112,7 @@ class HotKeysTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis"})
     void theServerTellsOfChangesBeforeValuesAge(String kind) throws IOException {
@@ -161,6 +164,7 @@ class HotKeysTest {
         assertThat(hits(client)).isEqualTo(before);
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis"})
     void aClientSeesItsOwnWritesAtOnce(String kind) throws IOException {
@@ -218,6 +222,7 @@ class HotKeysTest {
         assertThat(hits(client)).isEqualTo(before);
     }
 
+    @Large
     @Test
     void missingAndLargeValuesAreNotKept() throws IOException {
         int port = startServer("redis");
@@ -234,6 +239,7 @@ class HotKeysTest {
         assertThat(hits(client)).isZero();
     }
 
+    @Large
     @Test
     void withoutTrackingTheServerGetsAllRequests() {
         RedisServer server = opened(RedisServer.start(directory, "--save", "", "--rename-command", "CLIENT", ""));
@@ -309,6 +315,7 @@ class HotKeysTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis"})
     void noValueIsOlderThanTheBoundWhileLinksBreak(String kind) throws Exception {

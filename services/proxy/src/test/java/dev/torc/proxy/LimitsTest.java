@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The proxy limits what each client may do, and shows operators what happens. */
+@Large
 @Timeout(60)
 class LimitsTest {
     private static RedisServer server;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.MemcachedServer;
 import dev.torc.peers.Programs;
 import dev.torc.proxy.topology.KeyHash;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plain memcached servers behind the proxy. */
+@Large
 @Timeout(60)
 class MemcachedPoolTest {
     private static final long PATIENCE_MS = 200;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.NodeLogin;
@@ -17,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class NextRegionTest {
     @Test
     void aReadWaitsForTheFirstRegionThatAnswers(@TempDir Path one, @TempDir Path other) throws IOException {

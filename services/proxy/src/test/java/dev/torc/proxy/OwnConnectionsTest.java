@@ -3,6 +3,7 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Some state belongs to a connection: WAIT, CLIENT REPLY, CLIENT TRACKING and subscriptions. The proxy keeps it
  * although clients share connections to nodes.
  */
+@Large
 @Timeout(60)
 @SuppressWarnings("NullAway.Init")
 class OwnConnectionsTest {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
 import dev.torc.proxy.client.ClientSettings;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers behind the proxy that do not know each other. */
+@Large
 @Timeout(60)
 class PoolTest {
     private final List<RedisServer> servers = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.torc.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server replies in the same way with and without the proxy, even to invalid requests. */
+@Large
 @Timeout(60)
 class SameRepliesTest {
     private static final String[] COMMANDS = {

@@ -3,6 +3,7 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.proxy.SimulatedNode.Copy;
 import dev.torc.proxy.client.ClientLoop;
 import dev.torc.proxy.client.ClientSettings;
@@ -27,6 +28,11 @@ import org.junit.jupiter.api.Test;
  * replicas fall behind and slots move. {@code -Dtorc.proxy.seeds=N} plays more runs. Each run depends only on its seed.
  */
 class SimulationTest {
+    private static final int SEEDS = Integer.getInteger("torc.proxy.seeds", 150);
+
+    /** The quick run plays the first seeds. */
+    private static final int FIRST_SEEDS = Math.min(SEEDS, 30);
+
     private static final int NODES = 3;
     private static final int PARTS = 8;
     private static final int CLIENTS = 4;
@@ -37,8 +43,17 @@ class SimulationTest {
 
     @Test
     void everyReplyBelongsToItsRequestAndNothingRunsTwice() {
-        int seeds = Integer.getInteger("torc.proxy.seeds", 75);
-        long first = Long.getLong("torc.seed", 1);
+        play(0, FIRST_SEEDS);
+    }
+
+    @Large
+    @Test
+    void theSameHoldsInMoreLives() {
+        play(FIRST_SEEDS, SEEDS - FIRST_SEEDS);
+    }
+
+    private static void play(int skipped, int seeds) {
+        long first = Long.getLong("torc.seed", 1) + skipped;
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 new Life(seed).play();

@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
-import dev.torc.text.Plural;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.Map;

@@ -3,7 +3,6 @@ package dev.torc.relay;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Interruption;
 import dev.torc.terminal.ProgressLine;
-import dev.torc.terminal.Quantity;
 import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,14 +81,13 @@ public final class RelayCommand extends TerminalCommand {
         }
         TopicSetup.Shape shape = new TopicSetup.Shape(partitions, copies == null ? 0 : copies);
         long mendBytes = terminal.bytes("--mend-rate", mendRate);
- CountDownLatch end = new CountDownLatch(1);
+        CountDownLatch end = new CountDownLatch(1);
         try (Interruption _ = new Interruption(end::countDown)) {
             Topics topics = new Topics(prefix, region);
             Home home = new Home(server.cluster());
             home.checkRegion(region);
             ProgressLine line = terminal.progress();
-            try (Relay relay =
-                    new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), shape, mendBytes)) {
+            try (Relay relay = new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), shape, mendBytes)) {
                 while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                     relay.checkWorking();
                     line.showIfDue(() -> "Shards " + String.join(" ", relay.shards()) + ": "

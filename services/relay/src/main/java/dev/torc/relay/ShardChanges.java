@@ -1,12 +1,12 @@
 package dev.torc.relay;
 
-import dev.torc.text.Plural;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Forget.Reason;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.TagHash;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -369,7 +369,8 @@ final class ShardChanges {
         now.tags.clear();
         now.keys = refused.keys();
         if (!now.keys.isEmpty()) {
-            throw new IOException("the cluster refuses the events of " + Plural.of(now.keys.size(), "key") + ": " + refused.error());
+            throw new IOException(
+                    "the cluster refuses the events of " + Plural.of(now.keys.size(), "key") + ": " + refused.error());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.torc.relay;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
 import java.io.IOException;
@@ -156,6 +157,7 @@ class GapTest {
         assertThat(run("us", "r:unheard", "info regions")).contains("region_values_in_doubt:" + (1 - left));
     }
 
+    @Large
     @Test
     void aLongListOfLivingValuesComesInPieces() throws IOException {
         int count = KeyResender.LISTED_MAX + 500;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.nodes.Cluster;
+import dev.torc.peers.Large;
 import dev.torc.sql.keys.Limits;
 import dev.torc.sql.keys.QueryException;
 import dev.torc.sql.keys.ShardReader;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SqlCommandTest extends WithShop {
     private static final Limits PATIENT = new Limits(300, 10, 1000, 10);
 
+    @Large
     @Test
     void aResultThatIsCutOffFailsTheCommand() {
         CommandRunner run = CommandRunner.run(
@@ -69,6 +71,7 @@ class SqlCommandTest extends WithShop {
         return text.toString();
     }
 
+    @Large
     @Test
     void aQueryThatTakesTooMuchEndsAndTheNextOneRuns() throws Exception {
         try (SqlProcess process = new SqlProcess(64)) {

@@ -5,6 +5,7 @@ import static dev.torc.packaging.Chart.maps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** What the chart renders for {@code torc follow}. */
+@Large
 class ChartFollowTest {
     private static final String FOLLOW = "Deployment shop-torc-follow";
     private static final String DEBEZIUM = "follow.kafka=broker:9092,follow.topicPrefix=shop";

@@ -2,6 +2,7 @@ package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +53,7 @@ class ReleaseTest {
         assertThat(Commands.fail(List.of(RELEASE, "rpm"))).contains("rpm (expected: ");
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -127,8 +127,7 @@ class TestCommandTest {
                   <skipped message="slow"/>
                   <system-out><![CDATA[log: a line]]></system-out>
                 </testcase>
-                """.formatted(
-                        "org.opentest4j.TestAbortedException: Assumption failed: it's missing"));
+                """.formatted("org.opentest4j.TestAbortedException: Assumption failed: it's missing"));
 
         assertThat(run("CI="))
                 .filteredOn(line -> line.startsWith("torc: skipped"))

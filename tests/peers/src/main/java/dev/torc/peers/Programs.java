@@ -30,8 +30,8 @@ public final class Programs {
      * Skips the calling test if something that it needs is not there.
      *
      * @param lack says what is missing, and where to get it
-     * @throws IllegalStateException instead of skipping in continuous integration, which sets {@code CI=true}; and
-     *     in each quick run, which must pass with a JDK alone
+     * @throws IllegalStateException instead of skipping in continuous integration, which sets {@code CI=true}; and in
+     *     each quick run, which must pass with a JDK alone
      */
     public static void require(boolean present, String lack) {
         if (Boolean.getBoolean("torc.quick")) {

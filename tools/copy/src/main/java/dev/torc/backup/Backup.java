@@ -1,6 +1,5 @@
 package dev.torc.backup;
 
-import dev.torc.text.Plural;
 import dev.torc.backup.Sources.Source;
 import dev.torc.nodes.FeedReader;
 import dev.torc.nodes.NoFeedException;
@@ -16,6 +15,7 @@ import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
+import dev.torc.text.Plural;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -78,7 +78,11 @@ public final class Backup {
                 throw new IOException("slots have moved to other shards meanwhile: try again");
             }
             Manifest manifest = new Manifest(cluster, Instant.now(), files, whole);
-            manifest.readAll(folder, progress, "checking", (file, passed) -> file.check(_ -> {}, key -> manifest.counts(key, file.entry()), passed))
+            manifest.readAll(
+                            folder,
+                            progress,
+                            "checking",
+                            (file, passed) -> file.check(_ -> {}, key -> manifest.counts(key, file.entry()), passed))
                     .forEach(notes -> keys.addAndGet(notes.dumpedKeys()));
             manifest.write(folder);
             done = true;
@@ -131,8 +135,8 @@ public final class Backup {
         for (long left = length; left > 0; ) {
             byte[] piece = client.input().readNBytes((int) Math.min(left, PIECE));
             if (piece.length == 0) {
-                throw new EOFException(
-                        String.format(Locale.ROOT, "%s: the dump ended %s early", client.address(), Plural.grouped(left, "byte")));
+                throw new EOFException(String.format(
+                        Locale.ROOT, "%s: the dump ended %s early", client.address(), Plural.grouped(left, "byte")));
             }
             out.write(piece);
             left -= piece.length;

@@ -77,8 +77,6 @@ final class Progress {
         bytes.addAndGet(size);
     }
 
-    
-
     /** Counts a key that the target has taken. */
     void copied() {
         keys.incrementAndGet();

@@ -110,8 +110,8 @@ final class ReplicaSource {
                 byte[] payload = DumpPayload.ofEntry(reader);
                 long bytes = (long) key.name().length() + payload.length;
                 copy.announce(key);
- copy.copier().restore(key, Math.max(0, reader.expireAtMs()), payload);
- progress.read(1, bytes);
+                copy.copier().restore(key, Math.max(0, reader.expireAtMs()), payload);
+                progress.read(1, bytes);
                 copy.pace(bytes);
             }
         }

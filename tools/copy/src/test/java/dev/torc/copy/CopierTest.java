@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.HeldValue;
 import dev.torc.topology.Node;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Large
 class CopierTest {
     private static final int ELEMENTS = 30_000;
     private static final long EXPIRE_AT_MS = 4_000_000_000_000L;

@@ -8,6 +8,7 @@ import dev.torc.copy.DatabaseKey;
 import dev.torc.copy.scan.KeyFetch;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.SlotMap;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandReplayerTest {
+    @Large
     @Test
     void aCommandThatAFetchedValueContainsIsNotReplayedOverTheNextLink(@TempDir Path directory) throws IOException {
         try (SyncLab lab = new SyncLab(directory)) {

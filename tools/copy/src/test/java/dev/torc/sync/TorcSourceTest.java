@@ -4,6 +4,7 @@ import static dev.torc.sync.SyncLab.ask;
 import static dev.torc.sync.SyncLab.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,6 +53,7 @@ class TorcSourceTest {
         assertThat(lab.messages).isEmpty();
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis7"})
     void anInvalidationEndsItsKeysAtTheTargetWithoutANewCopy(String product) throws IOException {
@@ -69,6 +71,7 @@ class TorcSourceTest {
         assertThat(lab.messages).noneMatch(message -> message.contains("copied again"));
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"--once", "--switch=60"})
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

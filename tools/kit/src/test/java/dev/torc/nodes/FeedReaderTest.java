@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.replication.ReplicationNode;
 import dev.torc.server.RunningServer;
@@ -366,6 +367,7 @@ class FeedReaderTest {
                 .until(() -> source.feed(null).copies());
     }
 
+    @Large
     @Test
     void redisHasNoFeed() throws Exception {
         try (RedisServer redis = RedisServer.start(directory);

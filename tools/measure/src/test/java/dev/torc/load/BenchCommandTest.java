@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FakeServer;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.store.hashing.Slots;
 import dev.torc.terminal.CommandRunner;
@@ -240,6 +241,7 @@ class BenchCommandTest {
         assertThat(run.err()).isEqualToIgnoringNewLines("torc bench: 127.0.0.1:" + free + ": connection refused");
     }
 
+    @Large
     @Test
     void aRealServerIsDrivenOverAUnixSocketInResp3() {
         Path socket = directory.resolve("redis.sock");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FakeServer;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.terminal.CommandRunner;
 import java.io.IOException;
@@ -307,6 +308,7 @@ class ReplayCommandTest {
         }
     }
 
+    @Large
     @Test
     void aRealServerAnswersAsTheModelDoes() throws IOException {
         try (RedisServer server = RedisServer.start(directory, "--save", "")) {

@@ -229,6 +229,7 @@ class EndingsTest {
         }
     }
 
+    @Large
     @Test
     void drainCutsOffWhoDoesNotRead() throws IOException {
         try (LineServer server = new LineServer(kind, 1);

@@ -2,6 +2,7 @@ package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A server that runs out of file descriptors. */
+@Large
 @EnabledOnOs(OS.LINUX)
 @Timeout(180)
 class ResourcesTest {

@@ -3,6 +3,7 @@ package dev.torc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.netty.NettyTransport;
@@ -75,6 +76,7 @@ class TlsLibraryTest {
         assertThat(transport.tlsLibrary()).isEqualTo("BoringSSL");
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({
         "'', '', TLS_AES_128_GCM_SHA256, tls-ciphersuites, -tls1_3, TLS_AES_128_GCM_SHA256",
@@ -96,6 +98,7 @@ class TlsLibraryTest {
         assertThat(new OpensslProgram(folder).negotiate(port, client)).isEqualTo(negotiated);
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource(names = {"BORINGSSL", "JAVA"})
     void onlyTheNamedVersionsAreSpokenAndTheClientsOrderDecides(Library library) throws IOException {
@@ -108,6 +111,7 @@ class TlsLibraryTest {
         assertThat(openssl.negotiate(port, "-cipher ECDHE+SHA1+AES128:AESGCM")).isEqualTo("ECDHE-RSA-AES128-SHA");
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"ed25519", "ec -pkeyopt ec_paramgen_curve:P-521", "rsa-pss"})
     void unusualKeysWorkForServersAndForClients(String kind) throws IOException {
@@ -137,6 +141,7 @@ class TlsLibraryTest {
         return ask(client).getCreationTime() == first;
     }
 
+    @Large
     @Test
     void aSecurityLevelRefusesShortKeysOnEverySide() throws IOException {
         TlsConfig weak = new OpensslProgram(folder).certificate("weak", "-subj /CN=weak -newkey rsa:1024");

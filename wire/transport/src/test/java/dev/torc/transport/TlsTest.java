@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.peers.Large;
 import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.netty.NettySockets;
@@ -335,6 +336,7 @@ class TlsTest {
     }
 
     /** The JDK's way to ask for new keys is another handshake. */
+    @Large
     @Test
     void aClientThatAsksForKeysAndDoesNotReadIsSentAway() throws IOException {
         try (SSLSocket client =

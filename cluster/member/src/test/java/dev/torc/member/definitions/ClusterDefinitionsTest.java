@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.member.definitions.ClusterDefinitions.Patience;
 import dev.torc.member.definitions.MemoryTree.Fault;
+import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.store.FormatLevel;
 import dev.torc.topology.Coordination.Change;
@@ -111,6 +112,7 @@ class ClusterDefinitionsTest {
                 + " end)";
     }
 
+    @Large
     @Test
     void deletedUsersTakeNoRoomAndEachChangeCostsTheSame() throws IOException {
         FollowingNode a = startAlone();

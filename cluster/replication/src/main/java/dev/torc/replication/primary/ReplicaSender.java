@@ -1,6 +1,5 @@
 package dev.torc.replication.primary;
 
-import dev.torc.text.Plural;
 import dev.torc.commands.call.ServerState;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
@@ -19,6 +18,7 @@ import dev.torc.links.Start.Mode;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.text.Plural;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

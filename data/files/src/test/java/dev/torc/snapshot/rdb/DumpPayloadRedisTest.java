@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.snapshot.Native;
 import dev.torc.store.Record;
@@ -20,6 +21,7 @@ class DumpPayloadRedisTest {
     @TempDir
     Path directory;
 
+    @Large
     @Test
     void areTheSameBytesAsRedis() throws Exception {
         SplittableRandom random = new SplittableRandom(3);

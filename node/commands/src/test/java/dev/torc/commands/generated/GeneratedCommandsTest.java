@@ -206,7 +206,7 @@ class GeneratedCommandsTest {
                     stage.commands.run("config", "set", "cluster-multi-slot-commands", "yes");
                     stage.joinCluster();
                 }
-                try (Rival rival = new Rival(stage.commands)) {
+                try (LockContender contender = new LockContender(stage.commands)) {
                     int forms = hasKeys(spec) ? Math.ceilDiv(of.samples, 4) : of.samples;
                     for (int i = 0; i < forms; i++) {
                         Sample sample = samples.next();

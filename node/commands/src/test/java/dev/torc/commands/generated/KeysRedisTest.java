@@ -3,6 +3,7 @@ package dev.torc.commands.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Redis 8.8 finds the same keys in generated commands, and demands the same rights for them. */
+@Large
 class KeysRedisTest {
     private static final int SAMPLES = 40;
 

@@ -6,6 +6,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.users.RefusalLog;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TestClient;
@@ -85,6 +86,7 @@ class CertificateLoginTest {
         return new TestClient(port, certificates.client(certificate).getSocketFactory());
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({"redis, cn, java", "valkey, CN, boringssl", "valkey, uri, java", "redis, off, java"})
     void clientsBecomeTheSameUsersAsThere(String peer, String field, String library) throws IOException {

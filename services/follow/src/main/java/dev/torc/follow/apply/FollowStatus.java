@@ -1,8 +1,8 @@
 package dev.torc.follow.apply;
 
-import dev.torc.text.Plural;
 import dev.torc.server.admin.Exposition;
 import dev.torc.terminal.VisibleText;
+import dev.torc.text.Plural;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -91,7 +91,13 @@ public final class FollowStatus {
                 : heardMs == 0 ? "catching up" : String.format(Locale.ROOT, "%,d ms behind", nowMs - heardMs);
         return String.format(
                 Locale.ROOT,
-                "%s: %s; %s invalidated %s and %s; %s", source, state, Plural.grouped(rows.get(), "row has", "rows have"), Plural.grouped(keys.get(), "key"), Plural.grouped(tags.get(), "tag"), Plural.grouped(tables.get(), "whole table"));
+                "%s: %s; %s invalidated %s and %s; %s",
+                source,
+                state,
+                Plural.grouped(rows.get(), "row has", "rows have"),
+                Plural.grouped(keys.get(), "key"),
+                Plural.grouped(tags.get(), "tag"),
+                Plural.grouped(tables.get(), "whole table"));
     }
 
     /** Returns the page for Prometheus. */

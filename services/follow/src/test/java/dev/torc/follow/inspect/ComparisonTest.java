@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.follow.TestPostgres;
 import dev.torc.follow.rules.Template;
+import dev.torc.peers.Large;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cached values against the rows of a real PostgreSQL. SpringKeysTest holds that the client writes these forms. */
+@Large
 class ComparisonTest {
     /** Forty times the letter a, in version 7. */
     private static final String COMPRESSED = "9e0200000007000000281f6101000f506161616161";

@@ -17,6 +17,7 @@ import dev.torc.follow.rules.RulesFile;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.SlotMap;
+import dev.torc.peers.Large;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which keys the inspector samples, and when it calls a difference too old. */
+@Large
 class InspectorTest {
     private static final String SOURCE = "database:shop";
     private static final Inspector.Options SHORT_GRACE = new Inspector.Options(100, 0, SOURCE, Duration.ofMillis(150));

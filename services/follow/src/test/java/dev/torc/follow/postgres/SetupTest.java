@@ -10,6 +10,7 @@ import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.rules.RulesFile;
+import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.store.marks.Marks;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The checks at the start, and the SQL that they print. */
+@Large
 class SetupTest {
     private final StringWriter printed = new StringWriter();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.torc.follow.TestPostgres;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The SQL that the follower prints never keeps the application from writing. */
+@Large
 class UpdateCheckTest {
     private static final String BY_KEY = "products: {keys: 'product:{id}'}";
     private static final String BY_CATEGORY = "products: {keys: ['product:{id}', 'category:{category}']}";

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Large
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class EvictionKillTest {
-    private static final int KILLS = Integer.getInteger("torc.kills", 10) / 5;
+    private static final int KILLS = Integer.getInteger("torc.kills", 20) / 5;
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int KEYS = 5_000;
     private static final int PIPELINE = 50;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Large
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class KillTest {
-    private static final int KILLS = Integer.getInteger("torc.kills", 12);
+    private static final int KILLS = Integer.getInteger("torc.kills", 20);
     private static final long SEED = Long.getLong("torc.seed", 1);
 
     private static final int CONNECTIONS = 4;

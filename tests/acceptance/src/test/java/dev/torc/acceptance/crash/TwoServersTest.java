@@ -2,12 +2,14 @@ package dev.torc.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 @Timeout(300)
 class TwoServersTest {
     private static final List<String> JOURNAL = List.of("--save", "", "--appendonly", "yes", "--appendfsync", "always");

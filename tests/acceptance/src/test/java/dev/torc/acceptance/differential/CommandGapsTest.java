@@ -2,6 +2,7 @@ package dev.torc.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** What the peers' COMMAND DOCS and COMMAND INFO show and Torc's do not must stand in {@code docs/differences.md}. */
+@Large
 class CommandGapsTest {
     private static final Set<String> LEFT_ASIDE = Set.of("module", "array");
 

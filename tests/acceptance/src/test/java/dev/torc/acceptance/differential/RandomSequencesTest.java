@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Large
 class RandomSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 750);
+    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 1500);
 
     @Test
     void generatedCommandsGetRedissReplies() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 @SuppressWarnings("NullAway.Init") // set before the tests
 class StreamSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 100);
+    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 200);
     private static final int LENGTH = 150;
 
     private static final List<String> AFTER_A_MOVE = List.of(

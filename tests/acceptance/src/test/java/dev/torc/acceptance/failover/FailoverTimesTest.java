@@ -29,7 +29,7 @@ class FailoverTimesTest {
             Written by this command, on %s:
 
             ```
-            ./torc test -pl tests/acceptance -am -Dtest=FailoverTimesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtorc.failovers=%d -Dtorc.seconds=%d
+            ./torc test FailoverTimesTest -Dtorc.failovers=%d -Dtorc.seconds=%d
             ```
 
             One manager, one shard and its replicas run on one machine, each in a process of its own. Four connections

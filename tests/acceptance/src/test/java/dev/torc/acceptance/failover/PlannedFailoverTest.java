@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Large
 class PlannedFailoverTest {
-    private static final int FAILOVERS = Integer.getInteger("torc.planned", 2);
+    private static final int FAILOVERS = Integer.getInteger("torc.planned", 4);
     private static final int CLIENTS = 4;
 
     /** Client libraries give up after five redirects, some after three. */

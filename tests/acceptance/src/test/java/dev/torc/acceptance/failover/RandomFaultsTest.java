@@ -29,7 +29,7 @@ class RandomFaultsTest {
             Written by this command, on %s, with seed %d:
 
             ```
-            ./torc test -pl tests/acceptance -am -Dtest=RandomFaultsTest -Dsurefire.failIfNoSpecifiedTests=false -Dtorc.faults=%d
+            ./torc test RandomFaultsTest -Dtorc.faults=%d
             ```
 
             A cluster of two shards with a replica each, every node and manager a process, has each of these faults alone,

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Large
 @Timeout(3_600)
 class RegionFaultsTest {
-    private static final int STEPS = 100;
+    private static final int STEPS = 200;
 
     /** How long a primary runs without its replica. The replica may still be promoted afterwards. */
     private static final long ALONE_MS = 250;

@@ -117,8 +117,7 @@ final class Server implements AutoCloseable {
                     .takeWhile(reply -> reply.kind() != RespReply.CLOSED)
                     .toList();
             throw new IllegalStateException("the server closed the connection at %s, after the reply %s"
-                    .formatted(
-                            commands.get(answered.size()).getFirst(), answered.isEmpty() ? "" : answered.getLast()));
+                    .formatted(commands.get(answered.size()).getFirst(), answered.isEmpty() ? "" : answered.getLast()));
         }
         return replies;
     }

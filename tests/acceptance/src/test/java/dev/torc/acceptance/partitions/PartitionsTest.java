@@ -23,7 +23,7 @@ class PartitionsTest {
             Written by this command, as root, on %s, with seed %d:
 
             ```
-            ./torc test -pl tests/acceptance -am -Dtest=PartitionsTest -Dsurefire.failIfNoSpecifiedTests=false -Dtorc.partitions=%d
+            ./torc test PartitionsTest -Dtorc.partitions=%d
             ```
 
             """;

@@ -2,6 +2,7 @@ package dev.torc.protocol.reply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the texts that several families of commands share with redis-server's. */
+@Large
 class ErrorsRedisTest {
     @TempDir
     static Path directory;

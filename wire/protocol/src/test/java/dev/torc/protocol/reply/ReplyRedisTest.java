@@ -2,6 +2,7 @@ package dev.torc.protocol.reply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bytes of every reply type beside those of redis-server, whose DEBUG PROTOCOL shows one of each. */
+@Large
 class ReplyRedisTest {
     private static final String SENTINEL = "+PONG\r\n";
 

@@ -2,6 +2,7 @@ package dev.torc.protocol.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The same bytes to the parser and to redis-server. What redis-server understood shows in its replies: ECHO returns an
  * argument, and the error for an unknown command names all of a short command's.
  */
+@Large
 class RequestParserRedisTest {
     private static final int PREVIEW = 128;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
@@ -95,6 +96,7 @@ class GlobTest {
         }
     }
 
+    @Large
     @Test
     void agreesWithRedisOnRandomPatterns(@TempDir Path directory) {
         long seed = System.nanoTime();
@@ -122,6 +124,7 @@ class GlobTest {
         }
     }
 
+    @Large
     @Test
     void agreesWithRedisOnRandomPatternsWhenCaseDoesNotMatter(@TempDir Path directory) {
         long seed = System.nanoTime();

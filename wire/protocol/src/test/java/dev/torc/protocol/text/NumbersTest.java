@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
@@ -118,6 +119,7 @@ class NumbersTest {
         }
     }
 
+    @Large
     @Test
     void readsCursorsThatAnOldOrANewRedisTakes(@TempDir Path directory, @TempDir Path other) {
         try (RedisServer redis = RedisServer.startNewer(directory, "--save", "");
@@ -146,6 +148,7 @@ class NumbersTest {
         }
     }
 
+    @Large
     @Test
     void readsAndWritesDoublesAsRedisDoes(@TempDir Path directory) {
         long seed = System.nanoTime();
@@ -201,6 +204,7 @@ class NumbersTest {
                 .isEqualTo("-inf");
     }
 
+    @Large
     @Test
     void addsLongDoublesAsRedisDoes(@TempDir Path directory) {
         long seed = System.nanoTime();
@@ -226,6 +230,7 @@ class NumbersTest {
         }
     }
 
+    @Large
     @Test
     void countsInSmallStepsAsRedisDoes(@TempDir Path directory) {
         try (RedisServer redis = RedisServer.startNewer(directory, "--save", "")) {

@@ -3,6 +3,7 @@ package dev.torc.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.transport.OpensslProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,6 +66,7 @@ class CipherListTest {
         return ofOpenssl("ALL").stream().sorted().toList();
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -83,6 +85,7 @@ class CipherListTest {
         assertThat(compare(list, all())).isTrue();
     }
 
+    @Large
     @Test
     void soDoesEachWord() throws IOException {
         List<String> all = all();
@@ -91,6 +94,7 @@ class CipherListTest {
         }
     }
 
+    @Large
     @Test
     void soDoRandomLists() throws IOException {
         Random random = new Random(SEED);
@@ -113,6 +117,7 @@ class CipherListTest {
         return words.get(random.nextInt(words.size()));
     }
 
+    @Large
     @Test
     void aListThatOnlyExcludesIsRefusedWithAdvice() throws IOException {
         assertThat(ofOpenssl("!SHA1:!SHA256:!SHA384")).isEmpty();

@@ -3,6 +3,7 @@ package dev.torc.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.transport.OpensslProgram;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
@@ -43,6 +44,7 @@ class PemFilesTest {
                                 + TestCertificates.shared().get(identity).keyFile());
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({
         "rsa -traditional -aes128, DEK-Info: AES-128-CBC",
@@ -64,6 +66,7 @@ class PemFilesTest {
         assertThatThrownBy(() -> PemFiles.privateKey(file, null)).hasMessageContaining("tls-key-file-pass too");
     }
 
+    @Large
     @Test
     void readsTheFirstSchemeOfPkcs8() throws IOException {
         TestCertificates.Identity identity = TestCertificates.shared().get("renewed");
@@ -72,6 +75,7 @@ class PemFilesTest {
         assertThat(PemFiles.privateKey(file, "secret")).isEqualTo(identity.key());
     }
 
+    @Large
     @Test
     void readsATraditionalEcKeyThatIsEncrypted() throws IOException {
         Path file = encrypt("server", "ec -aes256");
@@ -81,6 +85,7 @@ class PemFilesTest {
                         ((ECPrivateKey) TestCertificates.shared().get("server").key()).getS());
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"rsa -traditional -camellia128", "pkcs8 -topk8 -scrypt"})
     void anEncryptionThatJavaLacksIsRefusedWithAdvice(String how) throws IOException {

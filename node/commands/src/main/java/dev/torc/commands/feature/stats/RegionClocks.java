@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * is another region, or has a name of the form {@code KIND:NAME}. Times are Unix milliseconds of the source. Any
  * thread.
  *
- * <p>What was heard lies in the {@link SourceMarks}. Relays of format level 2 write no marks: they tell times by
- * REGION CLOCK, which are kept here, in memory.
+ * <p>What was heard lies in the {@link SourceMarks}. Relays of format level 2 write no marks: they tell times by REGION
+ * CLOCK, which are kept here, in memory.
  */
 public final class RegionClocks {
     /** By how much clocks of one region's machines may differ. */

@@ -3,6 +3,7 @@ package dev.torc.commands.data.geo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares searches among random places with redis-server: the same places in the same order, with the same digits. */
+@Large
 class GeoRedisTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEARCHES = Integer.getInteger("torc.geo.searches", 300);

@@ -3,6 +3,7 @@ package dev.torc.commands.data.hyperloglog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares random HyperLogLogs with redis-server: the same replies, and the same bytes under each key after each
  * command.
  */
+@Large
 class HyperLogLogRedisTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int COMMANDS = Integer.getInteger("torc.hyperloglog.commands", 300);

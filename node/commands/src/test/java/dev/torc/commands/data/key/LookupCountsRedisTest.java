@@ -3,6 +3,7 @@ package dev.torc.commands.data.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares with redis-server which look-ups count as hits and misses. */
+@Large
 class LookupCountsRedisTest {
     private static final Pattern COUNTS = Pattern.compile("keyspace_(?:hits|misses):\\d+");
 

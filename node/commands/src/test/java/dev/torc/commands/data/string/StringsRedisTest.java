@@ -3,6 +3,7 @@ package dev.torc.commands.data.string;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares random string commands with redis-server: the replies byte for byte, then each key's value. */
+@Large
 class StringsRedisTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int SEQUENCES = Integer.getInteger("torc.strings.sequences", 150);

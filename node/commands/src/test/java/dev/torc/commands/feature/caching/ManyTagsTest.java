@@ -3,6 +3,7 @@ package dev.torc.commands.feature.caching;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.peers.Large;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Invalidations;
@@ -82,6 +83,7 @@ class ManyTagsTest {
         }
     }
 
+    @Large
     @Test
     void entriesAndLeasesLiveThroughAHundredThousandInvalidationsASecondForFiveMinutes() {
         commands.keyspace().memory().maxmemory(128 << 20);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares replies byte for byte between a cluster of redis-servers and Torc with the same topology. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class ClusterRedisTest {
     /** Slots: a 15495, b 3300, c 7365, foo 12182. The first server has 0 to 8191. */

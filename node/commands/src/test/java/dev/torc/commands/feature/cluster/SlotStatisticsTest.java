@@ -8,6 +8,7 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.store.hashing.Slots;
@@ -86,6 +87,7 @@ class SlotStatisticsTest {
         return Long.parseLong(lines.get(lines.indexOf(name) + 1).substring(1));
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void answersAsThePeersDo(boolean isValkey, @TempDir Path directory) throws IOException {

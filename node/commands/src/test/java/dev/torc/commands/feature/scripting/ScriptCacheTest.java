@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
+import dev.torc.peers.Large;
 import dev.torc.protocol.text.Digests;
 import dev.torc.script.value.LuaString;
 import java.util.stream.IntStream;
@@ -43,6 +44,7 @@ class ScriptCacheTest {
         return least;
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"a''", "a{}", "a=b", "a.b.c:d()", "a=-b+1^c", "a=b..c", "a=function()end", "a,b=#c,{d=1}"})
     void denseCodeTakesNoMoreThanIsCounted(String statement) {

@@ -6,6 +6,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.server.info.InfoCommand;
+import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ class InfoTest {
                 .toList();
     }
 
+    @Large
     @Test
     void hasEverySectionAndFieldOfRedisInItsOrder(@TempDir Path directory) {
         try (RedisServer redis = RedisServer.start(directory, "--save", "")) {
@@ -63,6 +65,7 @@ class InfoTest {
         }
     }
 
+    @Large
     @Test
     void hasEveryFieldThatBothRedisAndValkeyHave(@TempDir Path directory) {
         try (RedisServer redis = RedisServer.startNewer(directory, "--save", "");

@@ -11,6 +11,7 @@ import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.interest.Leases;
+import dev.torc.peers.Large;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Partition;
 import dev.torc.store.notes.Notes;
@@ -120,6 +121,7 @@ class GreedyClientsTest {
         flood(how, 2_000, few, i -> words("fetch", name(prefix + i, 50_000), "lease", "600000"));
     }
 
+    @Large
     @Test
     void theLeasesOfAClientThatHasLeftMakeRoom() {
         flood(Greed.ONE_CONNECTION, 300_000, 0, i -> words("fetch", "k" + i, "lease", "600000"));
@@ -133,6 +135,7 @@ class GreedyClientsTest {
                 .isEqualTo(300_000);
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource
     void aModestClientKeepsItsLeasesAndGetsNewOnes(Greed how) {
@@ -232,6 +235,7 @@ class GreedyClientsTest {
         return greedy.stream().filter(client -> connection(client).killed()).toList();
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RECONNECTS")
     void aModestClientWatchesKeysAndTheGreedyOnesTransactionFails(Greed how) {
@@ -279,6 +283,7 @@ class GreedyClientsTest {
         assertThat(info("evicted_waiters")).isEqualTo(1);
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RECONNECTS")
     void aModestClientSubscribesAndTheGreedyOneIsClosed(Greed how) {
@@ -364,6 +369,7 @@ class GreedyClientsTest {
 
     // ---- scripts
 
+    @Large
     @ParameterizedTest
     @EnumSource
     void aModestClientKeepsItsScript(Greed how) {
@@ -410,6 +416,7 @@ class GreedyClientsTest {
         assertThat(commands.run("invalidate", "match", "k*")).contains("OK");
     }
 
+    @Large
     @Test
     void aPatternForWhichAnOlderReplicaHasNoRoomGetsTheReason() {
         loadAllLibraries();
