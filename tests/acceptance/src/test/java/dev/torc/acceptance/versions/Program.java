@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** A server, manager or proxy. It keeps its folder and port while one version after the other runs it. */
 final class Program implements AutoCloseable {
     static final String HOST = "127.0.0.1";
-    private static final int PATIENCE_S = Integer.getInteger("torc.patience", 120);
+    static final int PATIENCE_S = Integer.getInteger("torc.patience", 120);
 
     final Path folder;
     final int port = FreePort.find();
@@ -71,6 +71,7 @@ final class Program implements AutoCloseable {
         command.addAll(List.of(more));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("TORC_NO_BUILD", "1");
+        builder.environment().put("TORC_JAVA_OPTS", "-XX:TieredStopAtLevel=1"); // a release lives for seconds
         process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
