@@ -12,6 +12,7 @@ import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.topology.Node;
+import dev.torc.topology.NodeFormats;
 import dev.torc.topology.Request;
 import dev.torc.topology.Topology;
 import dev.torc.topology.operator.Resizing.Growth;
@@ -26,6 +27,12 @@ import java.util.stream.IntStream;
 final class MixedCluster implements AutoCloseable {
     static final int SHARDS = 2;
 
+    /** The node timeout. With the default, a node loses its lease while a busy machine starts a release beside it. */
+    private static final int CALM_MS = 10_000;
+
+    /** The longest session that the managers grant. A request has an unknown outcome if its session ends. */
+    private static final int SESSION_MS = 10_000;
+
     final Program manager;
     private final Path home;
     private final List<Program> nodes = new ArrayList<>();
@@ -36,11 +43,14 @@ final class MixedCluster implements AutoCloseable {
         Logging.setLevel("nothing"); // ZooKeeper's client tells of each connection that fails
         manager = new Program(home, "manager");
         manager.with("manager", "--managers", manager.address() + ":" + FreePort.find() + ":" + FreePort.find())
-                .with("--dir", manager.folder.toString(), "--shards", Integer.toString(SHARDS), "--replicas", "1");
+                .with("--dir", manager.folder.toString(), "--shards", Integer.toString(SHARDS), "--replicas", "1")
+                .with("--node-timeout", Integer.toString(CALM_MS));
         for (int i = 0; i < 2 * SHARDS; i++) {
             nodes.add(Program.server(home, "node-" + i, "--cluster-managers", manager.address()));
         }
-        observer = new ClusterObserver(CoordinationSettings.open(manager.address(), "torc"), null);
+        observer =
+                new ClusterObserver(new CoordinationSettings(manager.address(), "torc", null, null, SESSION_MS), null);
+        observer.waitAtLeast(Program.PATIENCE_S / 2);
     }
 
     void start(Build build) throws Exception {
@@ -84,11 +94,15 @@ final class MixedCluster implements AutoCloseable {
                 topology.node(topology.shards().get(shard).members().get(index)));
     }
 
-    /** Restarts a shard's replica with another version, and waits until it is in sync. */
+    /** Restarts a shard's replica with another version, and waits until it is in sync. Needs today's manager. */
     void restartReplica(int shard, Build build) throws Exception {
         long start = node(shard, 1).start();
         replica(shard).start(build);
         await("the next process is registered").until(() -> node(shard, 1).start() != start);
+        await("the manager knows its format level").until(() -> {
+            NodeFormats formats = observer.formats();
+            return formats != null && formats.level(node(shard, 1).id()) == build.level;
+        });
         awaitComplete();
     }
 

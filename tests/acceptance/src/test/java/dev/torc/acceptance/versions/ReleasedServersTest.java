@@ -11,6 +11,7 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReleasedServersTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
+
+    @BeforeAll
+    static void needHistory() throws Exception {
+        Build.assumeHistory();
+    }
 
     /** A release answers before its start has ended, and would make two links for a REPLICAOF in that time. */
     private static void replicaOf(Program replica, Program primary) throws IOException {
@@ -61,6 +67,7 @@ class ReleasedServersTest {
 
             assertThat(old.call("FAILOVER").text()).isEqualTo("OK");
             await("today's server leads").until(() -> today.info("role").equals("master"));
+            awaitFollows(old, today);
             assertThat(today.call("XADD", "new", "1-1", "f", "v").text())
                     .startsWith(release == FIRST ? "OLDNODE replica " + old.address() : "1-1");
             awaitFollows(old, today);

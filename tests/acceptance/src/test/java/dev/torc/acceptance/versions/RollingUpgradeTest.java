@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,11 @@ class RollingUpgradeTest {
 
     private final AtomicInteger acknowledged = new AtomicInteger();
     private final AtomicBoolean isDone = new AtomicBoolean();
+
+    @BeforeAll
+    static void needHistory() throws Exception {
+        Build.assumeHistory();
+    }
 
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "SECOND", "THIRD"})
