@@ -133,22 +133,7 @@ class ClusterClientsTest {
     /** Needs npm and its registry; skipped without them. */
     @Test
     void nodeRedisFollowsMovedSlots(@TempDir Path directory) throws Exception {
-        Programs.require("npm", "npm");
-        Process install = new ProcessBuilder(
-                        "npm",
-                        "install",
-                        "--no-audit",
-                        "--no-fund",
-                        "--prefer-offline",
-                        "--fetch-retries=0",
-                        "redis@6.4.0")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("install.log").toFile())
-                .start();
-        boolean installed = install.waitFor(200, TimeUnit.SECONDS) && install.exitValue() == 0;
-        install.destroyForcibly();
-        Programs.require(installed, "node-redis could not be fetched from npm's registry");
+        Path packages = NpmFolder.installed().resolve("node_modules");
         Path script = directory.resolve("test.js");
         Files.writeString(script, """
                 const { createCluster } = require('redis');
@@ -164,10 +149,9 @@ class ClusterClientsTest {
                   process.exit(0);
                 })();
                 """);
-        Process node = new ProcessBuilder("node", script.toString(), Integer.toString(nodes.port(0)))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
+        ProcessBuilder builder = new ProcessBuilder("node", script.toString(), Integer.toString(nodes.port(0)));
+        builder.environment().put("NODE_PATH", packages.toString());
+        Process node = builder.redirectErrorStream(true).start();
         try (var output = node.inputReader(UTF_8);
                 var input = node.outputWriter(UTF_8)) {
             assertThat(output.readLine()).isEqualTo("200");

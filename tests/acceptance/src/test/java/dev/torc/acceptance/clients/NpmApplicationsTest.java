@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Applications for Redis from npm, in the versions of {@code src/test/npm}: they live on scripts and streams. Skipped
@@ -22,12 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Large
 @Timeout(300)
 class NpmApplicationsTest {
-    @TempDir
-    static Path folder;
+    private static Path folder;
 
     @BeforeAll
     static void install() throws Exception {
-        NpmFolder.install(folder);
+        folder = NpmFolder.installed();
     }
 
     private static String textOf(Path log) {

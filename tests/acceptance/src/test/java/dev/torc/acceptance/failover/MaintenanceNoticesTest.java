@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Large
 @Timeout(600)
 class MaintenanceNoticesTest {
-    @TempDir
-    static Path npm;
+    private static Path npm;
 
     @TempDir
     Path home;
@@ -39,7 +38,7 @@ class MaintenanceNoticesTest {
     @BeforeAll
     static void install() throws Exception {
         Logging.setLevel("nothing"); // Lettuce tells of each command
-        NpmFolder.install(npm);
+        npm = NpmFolder.installed();
     }
 
     @AfterEach
