@@ -194,7 +194,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
         relays.values().forEach(TorcJvm::close);
         clusters.values().forEach(TestCluster::close);
         if (broker != null) {
-            broker.close();
+            broker.kill(); // an orderly end takes seconds
         }
     }
 }
