@@ -118,6 +118,11 @@ public final class PrimaryLink {
 
     private volatile long diskReported = -1;
 
+    /** The position that replies may wait for with {@code appendfsync always}, and the synced one that was told last. */
+    private volatile long syncWanted = -1;
+
+    private volatile long syncReported = -1;
+
     private volatile long heardNs;
 
     /** When the link broke, or -1 if it works or has never worked. */
@@ -412,9 +417,17 @@ public final class PrimaryLink {
             diskWanted = applied();
             log.syncEarly(diskWanted);
         }
+        if (messages.asksToAcknowledge() && syncsAlways()) {
+            syncWanted = applied();
+        }
         if (messages.asksForDisk() || messages.asksToAcknowledge() && !messages.hasMore()) {
             acknowledge();
         }
+    }
+
+    private boolean syncsAlways() {
+        return server.settings().persistence.appendOnly.isOn()
+                && server.settings().persistence.appendFsync.choice().equals("always");
     }
 
     private void heartbeat(Heartbeat beat) {
@@ -454,11 +467,14 @@ public final class PrimaryLink {
         promisedNs = Heartbeat.Reads.NO_TIME;
         diskWanted = -1;
         diskReported = -1;
+        syncWanted = -1;
+        syncReported = -1;
     }
 
     /** Whether the primary waits for this server's disk, and an acknowledgement would tell it more. Any thread. */
     public boolean hasNewsOfDisk() {
-        return diskReported < diskWanted && data.durable() > diskReported;
+        return diskReported < diskWanted && data.durable() > diskReported
+                || syncReported < syncWanted && data.synced() > syncReported;
     }
 
     /** Tells the primary which positions this server has applied and synced. Any thread may call this. */
@@ -468,6 +484,7 @@ public final class PrimaryLink {
             return;
         }
         long synced = data.synced();
+        syncReported = synced;
         List<String> words = new ArrayList<>(List.of(
                 "REPLCONF",
                 "ACK",
