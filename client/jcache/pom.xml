@@ -24,6 +24,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The specification's tests cannot be marked @Large. So all tests of this module run with the large ones. -->
+          <groups>any() | none()</groups>
           <dependenciesToScan>
             <dependency>javax.cache:cache-tests</dependency>
           </dependenciesToScan>
@@ -31,4 +33,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>quick</id>
+      <activation><property><name>torc.quick</name></property></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+  </profiles>
 </project>

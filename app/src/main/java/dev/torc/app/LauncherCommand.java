@@ -24,7 +24,7 @@ abstract sealed class LauncherCommand implements Callable<Integer> {
 
     @Command(
             name = "test",
-            description = "In Torc's sources: run the quick tests, all tests, or one by its name.",
+            description = "In Torc's sources: run the tests: the quick ones, all, or one.",
             customSynopsis = "torc test [--all | --large | NAME...] [MAVEN-ARGUMENT...]")
     static final class Test extends LauncherCommand {}
 

@@ -3,6 +3,7 @@ package dev.torc.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.script.interpreter.Chunk;
 import dev.torc.script.library.Libraries;
 import dev.torc.script.value.Budget;
@@ -136,6 +137,7 @@ class LimitsTest {
         assertThat(refusal).contains("chunk is too large");
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.transport.TestCertificates;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console shows its server's certificate. A user that this names lends no rights to visitors. */
+@Large
 @Timeout(120)
 class ConsoleCertificateTest {
     @TempDir

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import io.lettuce.core.KillArgs;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Looks for reads that are older than the bound, while connections break and the server hangs or restarts.
  * {@code -Dtorc.staleness.seconds=600} runs it for longer, {@code -Dtorc.seed=…} with the same faults.
  */
+@Large
 class StalenessTest {
     private static final int SECONDS = Integer.getInteger("torc.staleness.seconds", 6);
     private static final long SEED = Long.getLong("torc.seed", 1);

@@ -85,6 +85,7 @@ class WaitingTest {
         }
     }
 
+    @Large
     @Test
     void largeCallsReturnWhatIsThere() throws IOException {
         try (LocalServer server = new LocalServer();
@@ -105,6 +106,7 @@ class WaitingTest {
         }
     }
 
+    @Large
     @Test
     void largeWriteWithoutAServerFailsOnce() {
         try (Torc torc = Torc.builder("redis://127.0.0.1:" + FreePort.find())

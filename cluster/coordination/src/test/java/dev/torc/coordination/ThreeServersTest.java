@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The contract with three servers. Before every third test, the stopped server comes back with old data and the next
  * one stops, even if it is the leader.
  */
+@Large
 class ThreeServersTest extends ZooKeeperContract {
     private static Ensemble ensemble;
     private static int stopped = 3;

@@ -2,6 +2,7 @@ package dev.torc.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.transport.MountedSecret;
 import dev.torc.transport.TlsPolicy;
 import dev.torc.transport.netty.TlsClient;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ZooKeeper's client enables ciphers of its own choice. A policy holds all the same. */
+@Large
 @Timeout(180)
 class ZooKeeperCiphersTest {
     private static final int PATIENCE_MS = 60_000;

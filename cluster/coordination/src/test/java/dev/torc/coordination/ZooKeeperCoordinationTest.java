@@ -175,6 +175,7 @@ class ZooKeeperCoordinationTest {
     }
 
     /** With {@code -Dtorc.tls.servers=3}, connections between servers are encrypted, too. That takes ten seconds. */
+    @Large
     @Test
     void allConnectionsCanBeEncrypted(@TempDir Path directory) throws IOException {
         TestCertificates.Identity server = TestCertificates.shared().get("server");

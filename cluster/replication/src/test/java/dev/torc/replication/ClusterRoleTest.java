@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.links.Connector;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TestClient;
@@ -91,6 +92,7 @@ class ClusterRoleTest {
     }
 
     /** The value needs longer than a replica that answers no reads waits for a silent primary. */
+    @Large
     @Test
     void aValueThatArrivesSlowlyIsNoSilence() throws IOException {
         InCluster cluster = new InCluster();

@@ -56,6 +56,7 @@ class CopyTest {
     }
 
     /** Large collections are sent in pieces, and commands run between them. */
+    @Large
     @Test
     void largeCollectionsAreCopiedWhileTheyChange() throws Exception {
         long seed = Long.getLong("torc.seed", 1);
@@ -122,6 +123,7 @@ class CopyTest {
         }
     }
 
+    @Large
     @Test
     void linksMayBeEncrypted() throws IOException {
         TestCertificates certificates = TestCertificates.shared();

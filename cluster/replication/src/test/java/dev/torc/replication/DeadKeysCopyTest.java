@@ -3,6 +3,7 @@ package dev.torc.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.server.RandomLives;
 import dev.torc.server.TestClient;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica has exactly its primary's keys, however they die during its copy or have died before it. */
+@Large
 class DeadKeysCopyTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

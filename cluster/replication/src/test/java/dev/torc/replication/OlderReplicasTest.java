@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.links.MessageType;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.store.Change;
 import dev.torc.store.FormatLevel;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A primary sends an older replica only what it can hold, and refuses commands that would create anything else. */
+@Large
 class OlderReplicasTest {
     private static final String XADD = "xadd s 1-1 f v";
     private static final String FUNCTION =

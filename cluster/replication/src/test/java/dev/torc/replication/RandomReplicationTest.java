@@ -3,6 +3,7 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * have the same data and expiry times. {@code -Dtorc.replication.runs=100} plays more runs, and {@code -Dtorc.seed=N}
  * repeats one.
  */
+@Large
 class RandomReplicationTest {
     private static final int RUNS = Integer.getInteger("torc.replication.runs", 1);
     private static final int ROUNDS = 8;

@@ -2,6 +2,7 @@ package dev.torc.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ class WholeGroupsTest {
     @TempDir
     Path directory;
 
+    @Large
     @Test
     void replicasNeverShowPartOfATransaction() throws Exception {
         try (Node primary = new Node(directory, "primary");

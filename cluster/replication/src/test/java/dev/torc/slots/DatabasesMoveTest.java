@@ -4,6 +4,7 @@ import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.WholeDatabases;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Slots move in a cluster with several databases, spread ones and whole ones. */
+@Large
 class DatabasesMoveTest {
     private static final String WHOLE = "cluster-whole-databases 1";
     private static final int KEYS = 100;

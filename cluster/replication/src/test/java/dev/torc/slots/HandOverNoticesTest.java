@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica tells node-redis where its shard's primary is. That one is only a name here. */
+@Large
 class HandOverNoticesTest {
     private static final ClusterView.Node PRIMARY =
             new ClusterView.Node("9".repeat(40), "127.0.0.1", "", 7000, 7001, "", false);
@@ -86,7 +87,6 @@ class HandOverNoticesTest {
         }
     }
 
-    @Large
     @Test
     void theTopologyWaitsTwoSecondsForAClientThatWasHeldUp() throws Exception {
         try (TestClient told = listening(named("node-redis", shards.connect(0)));

@@ -3,6 +3,7 @@ package dev.torc.slots;
 import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.SlotSet;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An invalidation reaches the target of a move twice, and still has one place in each key's history. */
+@Large
 class InvalidationsDuringMoveTest {
     private static final SlotSet SLOT_OF_FOO = SlotSet.range(12182, 12182);
     private static final SlotSet SLOT_OF_BAR = SlotSet.range(5061, 5061);

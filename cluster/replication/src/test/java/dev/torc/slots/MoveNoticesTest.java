@@ -4,6 +4,7 @@ import static dev.torc.server.Notices.listening;
 import static dev.torc.server.Notices.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A shard tells its clients of the time in which slots that leave it are frozen. */
+@Large
 class MoveNoticesTest {
     @TempDir
     Path directory;

@@ -72,6 +72,7 @@ class MovingSlotsTest {
     }
 
     /** Sends each command to the cluster and to a single server, and compares the replies. */
+    @Large
     @Test
     void clientsNoticeNothingOfSlotsThatMove() throws Exception {
         long seed = Long.getLong("torc.seed", 1);

@@ -3,6 +3,7 @@ package dev.torc.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.storage.MemoryStorage;
 import dev.torc.storage.Storage;
 import java.io.IOException;
@@ -40,6 +41,7 @@ class JournalDamageTest {
         assertThat(files).hasSize(2);
     }
 
+    @Large
     @Test
     void theLastFileCutAnywhereGivesItsWholeGroups() throws IOException {
         byte[] all = good.bytes(files.get(1));

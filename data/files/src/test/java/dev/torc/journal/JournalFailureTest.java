@@ -2,6 +2,7 @@ package dev.torc.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.storage.FaultyStorage;
 import dev.torc.storage.MemoryStorage;
 import java.io.IOException;
@@ -86,6 +87,7 @@ class JournalFailureTest {
     }
 
     /** Each operation on the disk fails once, in one run after the other; in every run the power fails in the end. */
+    @Large
     @ParameterizedTest
     @EnumSource(FsyncPolicy.class)
     void anyOperationMayFail(FsyncPolicy policy) throws IOException {

@@ -3,6 +3,7 @@ package dev.torc.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.storage.MemoryStorage;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
@@ -113,6 +114,7 @@ class SegmentReplayTest {
         assertThat(outcome.keys()).isEmpty();
     }
 
+    @Large
     @Test
     void cutAndChangedFilesEndAsInASingleScan() throws IOException {
         for (int i = 0; i < 120; i++) {

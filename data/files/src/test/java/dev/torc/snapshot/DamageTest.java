@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.Heap;
+import dev.torc.peers.Large;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Record;
 import java.io.InputStream;
@@ -101,6 +102,7 @@ class DamageTest {
         }
     }
 
+    @Large
     @Test
     void everyFlippedBitIsNoticed() throws Exception {
         byte[] file = golden();

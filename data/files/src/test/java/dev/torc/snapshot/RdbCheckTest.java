@@ -3,6 +3,7 @@ package dev.torc.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Record;
 import java.io.InputStream;
@@ -37,6 +38,7 @@ class RdbCheckTest {
     }
 
     /** As {@link DamageTest} has it for loading. */
+    @Large
     @Test
     void everyCutAndEveryFlippedBitIsRefused() throws Exception {
         byte[] file = golden();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.MemoryRange;
+import dev.torc.peers.Large;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.Strings;
 import dev.torc.store.Record;
@@ -77,6 +78,7 @@ class SharedLoadTest {
         new SnapshotLoader(copy.keyspace, threads, WORKERS, Data.NOW, Data.NOW, afterEntry).load(file);
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theLoadingThreadReadsNextToNothing(boolean asEntries) throws Exception {
@@ -86,6 +88,7 @@ class SharedLoadTest {
         assertThat(file.readByLoader.get()).isLessThan(file.bytes.length / 1000);
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void memoryBesideTheDataStaysFarBelowTheFilesSize(boolean asEntries) throws Exception {

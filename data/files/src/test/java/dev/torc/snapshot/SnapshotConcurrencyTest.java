@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Two threads change data, two copy, two serialise, a seventh writes the file: it holds exactly what stood there at the
  * cut.
  */
+@Large
 class SnapshotConcurrencyTest {
     private static final int KEYS = 60_000;
     private static final int ROUNDS = Integer.getInteger("torc.rounds", 4);
@@ -32,7 +33,6 @@ class SnapshotConcurrencyTest {
         play(1);
     }
 
-    @Large
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
     void holdsTheDataOfTheCutWithMoreSeeds(long seed) throws Exception {

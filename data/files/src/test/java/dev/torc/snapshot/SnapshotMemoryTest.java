@@ -3,6 +3,7 @@ package dev.torc.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.snapshot.Data.Entry;
 import dev.torc.store.Record;
 import dev.torc.store.eviction.EvictionPolicy;
@@ -14,6 +15,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** What a snapshot takes of memory while it is taken, and that it gives all of it back, whatever its end. */
+@Large
 class SnapshotMemoryTest {
     private static final Snapshot.Options BARE = new Snapshot.Options(false, true, Map.of());
     private static final SnapshotSink NOWHERE = (address, length) -> {};

@@ -3,12 +3,14 @@ package dev.torc.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Heap;
+import dev.torc.peers.Large;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many keys at once, announced. */
+@Large
 class BulkTest {
     private static final int KEYS = 200_000;
 

@@ -2,11 +2,13 @@ package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is held for what is used, after most of the keys have been deleted at random and compaction has had its way. */
+@Large
 class FragmentationTest {
     private static final long NOW_MS = 1_700_000_000_000L;
     private static final int SLICE_MOVES = 64;

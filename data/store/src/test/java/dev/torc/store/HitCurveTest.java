@@ -3,6 +3,7 @@ package dev.torc.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.torc.peers.Large;
 import dev.torc.store.curve.HitCurve;
 import dev.torc.store.curve.HitCurve.Status;
 import dev.torc.store.curve.MissCause;
@@ -54,6 +55,7 @@ class HitCurveTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource(names = {"ALLKEYS_TINYLFU", "ALLKEYS_LRU", "ALLKEYS_LRM"})
     void isWithinTwoPointsOfAStoreOfThatSize(EvictionPolicy policy) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
 import java.lang.foreign.Arena;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * Values tell which key they belong to, so a reader notices a record that is not its own; at the end the whole
  * structure is checked.
  */
+@Large
 class KeyspaceStressTest {
     private static final int PARTITIONS = 16;
     private static final int STAYING = 2_000;

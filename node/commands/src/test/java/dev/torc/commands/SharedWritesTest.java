@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.stats.CommandStats;
+import dev.torc.peers.Large;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Commands on a hot key change no number of the server's objects from all threads, because its cache line would travel
  * between the cores. The test compares before and after, so it does not see the lock, nor the record outside the heap.
  */
+@Large
 class SharedWritesTest {
     @ParameterizedTest
     @CsvSource({"get,hot", "get,absent", "incr,hot"})

@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TorcServer.Surroundings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -118,6 +119,7 @@ class AtomicTransactionsTest extends PersistenceFixture {
         }
     }
 
+    @Large
     @Test
     void nobodyComesBetweenTwoWritesOrHangsWhileTheServerIsReconfigured() throws Exception {
         try (RunningServer server = start("event-loops 4", "appendfsync no");

@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,7 @@ class BlockedClientsTest extends PersistenceFixture {
     }
 
     /** Pushes, time-outs, CLIENT UNBLOCK and moves race for the same elements. */
+    @Large
     @Test
     void everyElementReachesOneClient() throws IOException, InterruptedException, ExecutionException {
         long seed = Long.getLong("torc.seed", 1);

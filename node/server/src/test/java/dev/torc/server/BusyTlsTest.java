@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.transport.ClientSockets;
 import dev.torc.transport.TestCertificates;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clients with TLS get an answer while a script holds up their event loops, and can stop it. */
+@Large
 @Timeout(120)
 class BusyTlsTest {
     private static final int TIMEOUT_MS = 60_000;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -162,6 +163,7 @@ class ConnectionLimitsTest {
         }
     }
 
+    @Large
     @Test
     void aKeyThatNoRecordCanHoldIsRefused() throws IOException {
         start();
@@ -217,6 +219,7 @@ class ConnectionLimitsTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"epoll", "netty"})
     void theQueryBufferLimitIsForEachArgument(String transport) throws IOException {

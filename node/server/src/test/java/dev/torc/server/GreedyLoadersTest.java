@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Clients on several event loops take more leases than there is room for, and reconnect again and again. */
+@Large
 class GreedyLoadersTest {
     private static final String LONG = "x".repeat(20_000);
 

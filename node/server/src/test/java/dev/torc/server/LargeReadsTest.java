@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Commands that visit many entries use copies, so that their keys are unlocked soon; inside EXEC they do not. */
+@Large
 class LargeReadsTest {
     private static final int MEMBERS = 30_000;
     private static final int COMMON = MEMBERS / 2;

@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large strings are sent from their records, without a copy. */
+@Large
 class LargeValuesTest {
     /** More than the kernel holds for a client that does not read. */
     private static final int BYTES = 12 << 20;

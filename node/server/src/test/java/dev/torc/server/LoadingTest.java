@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.TorcServer.Surroundings;
 import dev.torc.storage.Storage;
 import java.io.IOException;
@@ -140,6 +141,7 @@ class LoadingTest extends PersistenceFixture {
         }
     }
 
+    @Large
     @Test
     void noBaseIsTakenOfDataThatIsBeingLoaded() throws IOException {
         String digest;
@@ -285,6 +287,7 @@ class LoadingTest extends PersistenceFixture {
     }
 
     /** The loading thread is an event loop, for which the server's end waits. */
+    @Large
     @Test
     void aReloadThatIsSlowedDownDoesNotKeepTheServerFromEnding() throws Exception {
         try (RunningServer server = start(SNAPSHOT);

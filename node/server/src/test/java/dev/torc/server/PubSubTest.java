@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,6 +115,7 @@ class PubSubTest {
     }
 
     /** A client with a near cache reads while others write on another event loop. */
+    @Large
     @Test
     void whatAClientHasCachedIsTheNewestValueOnceItHasHeardAll() throws Exception {
         int keys = 20;

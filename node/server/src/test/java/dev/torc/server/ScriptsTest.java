@@ -65,6 +65,7 @@ class ScriptsTest extends PersistenceFixture {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -82,6 +83,7 @@ class ScriptsTest extends PersistenceFixture {
         }
     }
 
+    @Large
     @Test
     void aResultBeyondTheMemoryOfClientsEndsItsConnection() throws Exception {
         try (RunningServer server = new RunningServer("network-memory 32mb", "busy-reply-threshold 0");
@@ -97,6 +99,7 @@ class ScriptsTest extends PersistenceFixture {
     }
 
     /** Each of these would run for minutes or hours, with few steps or none. */
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {

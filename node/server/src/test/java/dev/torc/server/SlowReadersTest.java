@@ -12,12 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that ask for much and do not read. Those that read must not notice. */
+@Large
 @Timeout(60)
 class SlowReadersTest {
     private static final int VALUE_BYTES = 1 << 20;
     private static final int ROUNDS = 40;
 
-    @Large
     @ParameterizedTest
     @ValueSource(strings = {"epoll", "netty"})
     void clientsThatReadAreServedWhileOthersDoNot(String transport) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.console.http.Allowance;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ class BoundsTest {
                 .isInstanceOf(IOException.class);
     }
 
+    @Large
     @Test
     void jsonOfMillionsOfValuesIsRefusedAndItsMemoryComesBack() throws Exception {
         HttpResponse<String> refused =

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -174,6 +175,7 @@ class LoginsTest {
         assertThat(activity.get("problems").toString()).contains("NOPERM");
     }
 
+    @Large
     @Test
     void anotherUserWatchesTheNodesWhenTheFirstIsDeleted() throws Exception {
         console.setUser("ann", "+@all");

@@ -2,6 +2,7 @@ package dev.torc.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Fields of hashes that look like numbers count as numbers, and equal only the texts that were stored. */
+@Large
 class NumbersAndTextTest extends WithShop {
     @BeforeAll
     static void fill() throws IOException {

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code torc sql} and its child process. */
+@Large
 class SqlCommandTest extends WithShop {
     private static final Limits PATIENT = new Limits(300, 10, 1000, 10);
 
-    @Large
     @Test
     void aResultThatIsCutOffFailsTheCommand() {
         CommandRunner run = CommandRunner.run(
@@ -71,7 +71,6 @@ class SqlCommandTest extends WithShop {
         return text.toString();
     }
 
-    @Large
     @Test
     void aQueryThatTakesTooMuchEndsAndTheNextOneRuns() throws Exception {
         try (SqlProcess process = new SqlProcess(64)) {

@@ -14,6 +14,7 @@ import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
 import dev.torc.objects.FolderStore;
 import dev.torc.objects.ObjectStore;
+import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.text.Digests;
 import dev.torc.snapshot.EntryFileWriter;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A shard's file has changes beside its entries. A restore gives the keys as they were at its end, and no change. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class ChangesDuringBackupTest {
     private static final int KEYS = 300;

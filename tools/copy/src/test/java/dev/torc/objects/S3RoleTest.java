@@ -2,6 +2,7 @@ package dev.torc.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SDK reads a pod's role from variables, so the writer is a process of its own. */
+@Large
 class S3RoleTest {
     private static final int PART = 16 << 20;
 

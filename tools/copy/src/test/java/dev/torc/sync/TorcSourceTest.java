@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A source of Torc is followed by its feed. */
+@Large
 @Timeout(180)
 class TorcSourceTest {
     private final SyncLab lab;
@@ -53,7 +54,6 @@ class TorcSourceTest {
         assertThat(lab.messages).isEmpty();
     }
 
-    @Large
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis7"})
     void anInvalidationEndsItsKeysAtTheTargetWithoutANewCopy(String product) throws IOException {
@@ -71,7 +71,6 @@ class TorcSourceTest {
         assertThat(lab.messages).noneMatch(message -> message.contains("copied again"));
     }
 
-    @Large
     @ParameterizedTest
     @ValueSource(strings = {"--once", "--switch=60"})
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

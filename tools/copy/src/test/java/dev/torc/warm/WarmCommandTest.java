@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.Large;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+@Large
 class WarmCommandTest {
     private static final int KEYS = 3_000; // more than one page of SCAN
 

@@ -147,6 +147,7 @@ class FeedReaderTest {
         assertThat(source.ask("info replication")).contains("connected_slaves:0");
     }
 
+    @Large
     @Test
     void valuesOnTheSsdComeOverTls() throws IOException {
         TestCertificates certificates = TestCertificates.shared();

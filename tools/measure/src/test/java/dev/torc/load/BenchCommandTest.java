@@ -173,6 +173,7 @@ class BenchCommandTest {
     /**
      * The server stops for 400 ms once; at 1000 requests a second about 400 requests were due meanwhile, not just one.
      */
+    @Large
     @Test
     void atARateAStallIsChargedToEveryRequestThatWasDueMeanwhile() throws IOException {
         AtomicInteger calls = new AtomicInteger();

@@ -2,6 +2,7 @@ package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BufferedBytesTest {
     private static final int BIG = 20_000_000;
 
+    @Large
     @ParameterizedTest
     @EnumSource
     void aSlowReaderHoldsLittleOfItsReplies(TransportKind kind) throws IOException {

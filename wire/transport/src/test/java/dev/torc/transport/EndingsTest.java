@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** How connections end: by either side, in order or not, and by the end of the transport. */
+@Large
 @ParameterizedClass
 @EnumSource
 @Timeout(180)
@@ -185,7 +186,6 @@ class EndingsTest {
         }
     }
 
-    @Large
     @Test
     void survivesThousandsOfQuickConnects() throws IOException {
         try (LineServer server = new LineServer(kind, 2)) {
@@ -229,7 +229,6 @@ class EndingsTest {
         }
     }
 
-    @Large
     @Test
     void drainCutsOffWhoDoesNotRead() throws IOException {
         try (LineServer server = new LineServer(kind, 1);

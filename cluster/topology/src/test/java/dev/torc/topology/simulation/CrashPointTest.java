@@ -2,6 +2,7 @@ package dev.torc.topology.simulation;
 
 import static dev.torc.topology.simulation.World.SECOND;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Request;
 import dev.torc.topology.Timing;
 import dev.torc.topology.operator.Draining;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Ends each process that takes part in a move, a failover or a join, between each two of its steps. The operation must
  * complete anyway.
  */
+@Large
 class CrashPointTest {
     private static final String SHARD = "shard-1";
 

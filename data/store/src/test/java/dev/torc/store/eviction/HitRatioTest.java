@@ -2,6 +2,7 @@ package dev.torc.store.eviction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.store.eviction.Cache.HitRatio;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
  * cent fails. The bounds leave room for the bytes that the store spends on its index and the policy on its tables,
  * which the references do not have.
  */
+@Large
 class HitRatioTest {
     private static final double REQUESTS_PER_SECOND = 50_000;
 

@@ -3,6 +3,7 @@ package dev.torc.store.notes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.NativeBuffer;
+import dev.torc.peers.Large;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
@@ -115,6 +116,7 @@ class SparedNotesTest {
         assertThat(spared(of(copy))).hasSize(9).allMatch(number -> number < 10);
     }
 
+    @Large
     @Test
     void aCopyKeepsNoMoreKeysThanTheLimit() {
         spare(origin, hasher, 0, SparedNotes.KEYS_MAX + 100);

@@ -9,6 +9,7 @@ import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.commands.data.set.SetCommands;
+import dev.torc.peers.Large;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Keyspace;
@@ -77,6 +78,7 @@ class LargeResultsTest {
         assertThat(wasFree).containsExactly(true);
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.execution.CommandGroups;
+import dev.torc.peers.Large;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * allocated bytes. {@code -Dtorc.work=TEXT} plays the cases whose title has this text, and {@code -Dtorc.work.n} sets
  * n.
  */
+@Large
 class WorkTest {
     private static final int N = Integer.getInteger("torc.work.n", 300);
     private static final String TITLES = System.getProperty("torc.work", "");

@@ -1,5 +1,6 @@
 package dev.torc.acceptance.crash;
 
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.acceptance.launcher.Launcher;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
@@ -9,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** {@code ./torc server} on a free port, to be killed. What it says goes to a file. */
@@ -26,15 +29,34 @@ final class TorcProcess implements AutoCloseable {
 
     /** @param flags for the JVM, after the launcher's own */
     TorcProcess(Path directory, Path log, List<String> settings, String flags) throws IOException {
+        this(directory, log, settings, line -> {
+            ProcessBuilder builder = Launcher.prepare(line);
+            builder.environment().put("TORC_JAVA_OPTS", flags);
+            return builder;
+        });
+    }
+
+    /** Starts a server from the classes under test, so that nothing has to be built for the launcher. */
+    static TorcProcess withoutLauncher(Path directory, Path log, List<String> settings) throws IOException {
+        List<String> torc = TestedTorc.command(List.of("-Xmx128m"));
+        return new TorcProcess(
+                directory,
+                log,
+                settings,
+                line -> new ProcessBuilder(
+                        Stream.concat(torc.stream(), line.stream()).toList()));
+    }
+
+    private TorcProcess(Path directory, Path log, List<String> settings, Function<List<String>, ProcessBuilder> torc)
+            throws IOException {
         this.port = FreePort.find();
         this.log = log;
         List<String> line = new ArrayList<>(List.of("server"));
         line.addAll(List.of("--bind", HOST, "--port", Integer.toString(port), "--dir", directory.toString()));
         line.addAll(List.of("--event-loops", "2", "--enable-debug-command", "yes"));
         line.addAll(settings);
-        ProcessBuilder builder = Launcher.prepare(line);
-        builder.environment().put("TORC_JAVA_OPTS", flags);
-        process = builder.redirectErrorStream(true)
+        process = torc.apply(line)
+                .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));

@@ -2,22 +2,21 @@ package dev.torc.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Large
 @Timeout(300)
 class TwoServersTest {
     private static final List<String> JOURNAL = List.of("--save", "", "--appendonly", "yes", "--appendfsync", "always");
 
     @Test
     void aSecondServerOnTheSameJournalIsRefusedAndTheFirstGoesOn(@TempDir Path directory) throws Exception {
-        try (TorcProcess first = new TorcProcess(directory, directory.resolve("1.log"), JOURNAL).awaitServing()) {
-            try (TorcProcess second = new TorcProcess(directory, directory.resolve("2.log"), JOURNAL)) {
+        try (TorcProcess first = TorcProcess.withoutLauncher(directory, directory.resolve("1.log"), JOURNAL)
+                .awaitServing()) {
+            try (TorcProcess second = TorcProcess.withoutLauncher(directory, directory.resolve("2.log"), JOURNAL)) {
                 assertThat(second.awaitExit()).isEqualTo(1);
                 assertThat(second.lastLines())
                         .contains("Cannot start: directory '" + directory.resolve("appendonlydir") + "' is in use");
@@ -27,7 +26,8 @@ class TwoServersTest {
             }
             first.kill();
         }
-        try (TorcProcess third = new TorcProcess(directory, directory.resolve("3.log"), JOURNAL).awaitServing();
+        try (TorcProcess third = TorcProcess.withoutLauncher(directory, directory.resolve("3.log"), JOURNAL)
+                        .awaitServing();
                 var connection = third.connect()) {
             assertThat(connection.call("GET", "a").text()).isEqualTo("1");
         }

@@ -73,6 +73,7 @@ class GlobTest {
                 .isTrue();
     }
 
+    @Large
     @Test
     void givesUpOnHostilePatterns() {
         String text = "a".repeat(1 << 20);

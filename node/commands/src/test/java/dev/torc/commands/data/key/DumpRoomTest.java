@@ -3,6 +3,7 @@ package dev.torc.commands.data.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.peers.Large;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ class DumpRoomTest {
             List.of(0L, 70_000L, 3_000_000_000L, 500_000_000_000L, 1_700_000_000_000_000L, 1_234_567_890_123_456_789L);
 
     /** In each command, # stands for a number. */
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {"rpush k #", "sadd k #", "hset k # #", "zadd k 1 #", "zadd k # #", "hsetex k ex 9 fields 1 # 1"})

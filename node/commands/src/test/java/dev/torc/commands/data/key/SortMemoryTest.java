@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.peers.Large;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -17,6 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** SORT copies the digits of members that are stored as numbers, and must free them. */
+@Large
 class SortMemoryTest {
     /** Enough members for SORT to do its work after it has released its locks. */
     private static final int MEMBERS = 11_000;

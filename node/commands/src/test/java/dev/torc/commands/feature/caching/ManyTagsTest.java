@@ -60,6 +60,7 @@ class ManyTagsTest {
                 _ -> TagHash.unmarked(random.nextLong()), tags, Change.Cause.COMMAND, commands.nowMs());
     }
 
+    @Large
     @Test
     void entriesWithOtherTagsLiveThroughTenMillionInvalidationsAlsoOnACopy() {
         try (CommandFixture copy = new CommandFixture()) {

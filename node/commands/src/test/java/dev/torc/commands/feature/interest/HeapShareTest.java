@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.client.Client;
+import dev.torc.peers.Large;
 import org.junit.jupiter.api.Test;
 
 /** Names of keys that clients watch, wait for or load take a limited part of the heap. A name may have 512 MB. */
@@ -27,6 +28,7 @@ class HeapShareTest {
         }
     }
 
+    @Large
     @Test
     void keysThatCommandsWaitForHaveAShare() {
         try (CommandFixture commands = new CommandFixture()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.memory.Guards;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.peers.Large;
 import dev.torc.store.Extension;
 import dev.torc.store.hashing.Slots;
 import java.nio.charset.StandardCharsets;
@@ -459,6 +460,7 @@ class ReplicateModeTest {
         assertThat(us.run("get k")).isEqualTo(value);
     }
 
+    @Large
     @Test
     void ofLargeSetsOnlyLateChangesAreSent() {
         for (int i = 0; i < 60_000; i += 10) {

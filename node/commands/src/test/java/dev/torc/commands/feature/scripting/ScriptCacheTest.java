@@ -58,6 +58,7 @@ class ScriptCacheTest {
         assertThat(liveBytes() - before).isLessThan(cache.heapBytes() + NOISE_BYTES);
     }
 
+    @Large
     @Test
     void manySmallScriptsStayWithinTheBound() {
         long before = liveBytes();

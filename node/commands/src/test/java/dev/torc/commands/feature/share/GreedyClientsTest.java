@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** When a budget that clients share is full, the client that takes the most gives way, and INFO counts it. */
+@Large
 class GreedyClientsTest {
     private static final String OK = "+OK\r\n";
     private static final String NIL = "$-1\r\n";
@@ -121,7 +122,6 @@ class GreedyClientsTest {
         flood(how, 2_000, few, i -> words("fetch", name(prefix + i, 50_000), "lease", "600000"));
     }
 
-    @Large
     @Test
     void theLeasesOfAClientThatHasLeftMakeRoom() {
         flood(Greed.ONE_CONNECTION, 300_000, 0, i -> words("fetch", "k" + i, "lease", "600000"));
@@ -135,7 +135,6 @@ class GreedyClientsTest {
                 .isEqualTo(300_000);
     }
 
-    @Large
     @ParameterizedTest
     @EnumSource
     void aModestClientKeepsItsLeasesAndGetsNewOnes(Greed how) {
@@ -235,7 +234,6 @@ class GreedyClientsTest {
         return greedy.stream().filter(client -> connection(client).killed()).toList();
     }
 
-    @Large
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RECONNECTS")
     void aModestClientWatchesKeysAndTheGreedyOnesTransactionFails(Greed how) {
@@ -283,7 +281,6 @@ class GreedyClientsTest {
         assertThat(info("evicted_waiters")).isEqualTo(1);
     }
 
-    @Large
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RECONNECTS")
     void aModestClientSubscribesAndTheGreedyOneIsClosed(Greed how) {
@@ -369,7 +366,6 @@ class GreedyClientsTest {
 
     // ---- scripts
 
-    @Large
     @ParameterizedTest
     @EnumSource
     void aModestClientKeepsItsScript(Greed how) {
@@ -416,7 +412,6 @@ class GreedyClientsTest {
         assertThat(commands.run("invalidate", "match", "k*")).contains("OK");
     }
 
-    @Large
     @Test
     void aPatternForWhichAnOlderReplicaHasNoRoomGetsTheReason() {
         loadAllLibraries();

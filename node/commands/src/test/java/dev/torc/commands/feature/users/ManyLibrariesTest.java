@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
+import dev.torc.peers.Large;
 import java.lang.management.ManagementFactory;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * Ten times the libraries take about ten times the work, counted as allocated bytes. A server has too few libraries for
  * the sizes of {@code WorkTest}.
  */
+@Large
 class ManyLibrariesTest {
     private static long allocatedBy(Runnable work) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
