@@ -118,7 +118,9 @@ public final class PrimaryLink {
 
     private volatile long diskReported = -1;
 
-    /** The position that replies may wait for with {@code appendfsync always}, and the synced one that was told last. */
+    /**
+     * The position that replies may wait for with {@code appendfsync always}, and the synced one that was told last.
+     */
     private volatile long syncWanted = -1;
 
     private volatile long syncReported = -1;
