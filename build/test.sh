@@ -39,7 +39,7 @@ print_verdict() {
     esac
     verdict="$verdict passed in $((seconds / 60)) min $((seconds % 60)) s."
     if [ "$size" = quick ]; then
-        say "$verdict Left out: tests against other programs, most clusters of processes, upgrades and packages." \
+        say "$verdict Left out: the large tests (other programs, clusters, stress, upgrades, packages)." \
             "'./torc test --all' runs them."
     elif reports | grep -q '<skipped .*type="'; then
         say "$verdict Some were skipped, see above. build/install-programs installs missing programs."
@@ -76,12 +76,12 @@ add_name() {
 
 # ---- running ---------------------------------------------------------------------------------------------------------
 
-# Starts Spotless, Error Prone and NullAway, which get the processor time that the tests leave. Sets $analysis.
+# Starts Spotless, Error Prone and NullAway, with less priority than the tests. Sets $analysis.
 # They run in a second Maven. A module waits for those that it uses, so checks within the build would leave one of two
 # cores idle for minutes.
 start_analysis() {
     # Without mdep.skip, both runs would copy Kafka's jars into one folder.
-    nice -n 19 "$maven" -B -ntp -T1C -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile "$@" \
+    nice -n 5 "$maven" -B -ntp -T1C -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile "$@" \
         >"$work/analysis.log" 2>&1 </dev/null &
     analysis=$!
     trap 'kill "$analysis" 2>/dev/null' EXIT

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.client.error.ServerException;
 import dev.torc.client.error.UnavailableException;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After {@link Torc#awaitDatabase} no read gives a value from before a commit. The tests play the follower. */
+@Large
 class AwaitDatabaseTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long AHEAD_MS = 59_000;

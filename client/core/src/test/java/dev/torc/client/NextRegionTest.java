@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@Large
 class NextRegionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

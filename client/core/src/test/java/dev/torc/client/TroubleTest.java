@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+@Large
 class TroubleTest {
     @Test
     void withoutAServerValuesComeFromTheLoader() {
@@ -103,7 +104,6 @@ class TroubleTest {
     }
 
     /** While a connection to one node is being made, reads of many keys still get what the other one has. */
-    @Large
     @Test
     void aNodeThatHangsTakesNoTimeFromOthers() throws IOException {
         AtomicReference<String> slots = new AtomicReference<>("");

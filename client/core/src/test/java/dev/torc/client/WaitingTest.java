@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How long calls wait: for servers that pause or are gone, and for many keys. */
+@Large
 class WaitingTest {
     private static final Duration LOAD_TIMEOUT = ofSeconds(60);
 
@@ -85,7 +86,6 @@ class WaitingTest {
         }
     }
 
-    @Large
     @Test
     void largeCallsReturnWhatIsThere() throws IOException {
         try (LocalServer server = new LocalServer();
@@ -106,7 +106,6 @@ class WaitingTest {
         }
     }
 
-    @Large
     @Test
     void largeWriteWithoutAServerFailsOnce() {
         try (Torc torc = Torc.builder("redis://127.0.0.1:" + FreePort.find())
@@ -124,7 +123,6 @@ class WaitingTest {
         }
     }
 
-    @Large
     @Test
     void putOnRedisNeedsNoGetBefore(@TempDir Path directory) throws Exception {
         try (RedisServer server = RedisServer.start(directory);

@@ -3,6 +3,7 @@ package dev.torc.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Coordination.Outcome;
 import java.nio.file.Path;
 import java.util.Set;
@@ -10,6 +11,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class EmbeddedZooKeeperTest {
     @TempDir
     private Path directory;

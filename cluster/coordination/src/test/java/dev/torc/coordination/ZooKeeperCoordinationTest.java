@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of what only ZooKeeper has. {@link ZooKeeperContract} tests the rest. */
+@Large
 class ZooKeeperCoordinationTest {
     private static Ensemble ensemble;
 
@@ -134,7 +135,6 @@ class ZooKeeperCoordinationTest {
         }
     }
 
-    @Large
     @Test
     void unreachableServersAreNamed() {
         String nobody = "127.0.0.1:" + FreePort.find();
@@ -175,7 +175,6 @@ class ZooKeeperCoordinationTest {
     }
 
     /** With {@code -Dtorc.tls.servers=3}, connections between servers are encrypted, too. That takes ten seconds. */
-    @Large
     @Test
     void allConnectionsCanBeEncrypted(@TempDir Path directory) throws IOException {
         TestCertificates.Identity server = TestCertificates.shared().get("server");
@@ -213,7 +212,6 @@ class ZooKeeperCoordinationTest {
         }
     }
 
-    @Large
     @Test
     void aManagerWhoseCertificateLacksItsNameIsNotUsed(@TempDir Path directory) throws Exception {
         TestCertificates.Identity nameless = TestCertificates.shared().get("ca");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.coordination.Managers;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class ManagerProcessTest {
     @Test
     void anotherManagerTakesOverWhenTheActiveOneEnds(@TempDir Path directory) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.topology.Health;
 import dev.torc.topology.Node;
 import dev.torc.topology.Peers;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
+@Large
 class NodeConnectionsTest {
     private static final NodeAccess NO_PASSWORDS = new NodeAccess(null, null, null);
 

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class CopyTest {
     private static final int KEYS = Integer.getInteger("torc.replication.keys", 60_000);
 
@@ -56,7 +57,6 @@ class CopyTest {
     }
 
     /** Large collections are sent in pieces, and commands run between them. */
-    @Large
     @Test
     void largeCollectionsAreCopiedWhileTheyChange() throws Exception {
         long seed = Long.getLong("torc.seed", 1);
@@ -105,7 +105,6 @@ class CopyTest {
         };
     }
 
-    @Large
     @Test
     void aBrokenCopyResumes() throws Exception {
         BreakingNetwork network = new BreakingNetwork(KEYS * 200L); // within the first quarter of the copy
@@ -123,7 +122,6 @@ class CopyTest {
         }
     }
 
-    @Large
     @Test
     void linksMayBeEncrypted() throws IOException {
         TestCertificates certificates = TestCertificates.shared();

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server outside a cluster tells its clients of a FAILOVER. */
+@Large
 class FailoverNoticesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -71,7 +72,6 @@ class FailoverNoticesTest {
         }
     }
 
-    @Large
     @ParameterizedTest
     @ValueSource(strings = {"abort", "time-out", "no word from the primary"})
     void clientsAreSentBackIfTheReplicaDoesNotLead(String end) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.feed.Bookmark;
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.SlotSet;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** TORC CHANGES tells a relay the changes of a shard. */
+@Large
 @Timeout(120)
 class OwnChangesTest {
     private static final int MANY = 10_000;

@@ -30,6 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class MovingSlotsTest {
     private static final SlotSet SLOT_OF_FOO = SlotSet.range(12182, 12182);
     private static final SlotSet SLOT_OF_BAR = SlotSet.range(5061, 5061);
@@ -41,7 +42,6 @@ class MovingSlotsTest {
     Path directory;
 
     /** Moves change many keys on all nodes at once, and save points would make all nodes save at the same time. */
-    @Large
     @Test
     void savePointsWaitLongerWhileSlotsMove() throws Exception {
         try (TwoShards shards = new TwoShards(directory, "save 2 1");
@@ -72,7 +72,6 @@ class MovingSlotsTest {
     }
 
     /** Sends each command to the cluster and to a single server, and compares the replies. */
-    @Large
     @Test
     void clientsNoticeNothingOfSlotsThatMove() throws Exception {
         long seed = Long.getLong("torc.seed", 1);

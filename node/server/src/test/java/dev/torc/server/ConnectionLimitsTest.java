@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What ends a connection, or does not: limits of replies, pauses, kills. On both transports where it may differ. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class ConnectionLimitsTest {
     private final StandingClock clock = new StandingClock();
@@ -163,7 +164,6 @@ class ConnectionLimitsTest {
         }
     }
 
-    @Large
     @Test
     void aKeyThatNoRecordCanHoldIsRefused() throws IOException {
         start();
@@ -219,7 +219,6 @@ class ConnectionLimitsTest {
         }
     }
 
-    @Large
     @ParameterizedTest
     @ValueSource(strings = {"epoll", "netty"})
     void theQueryBufferLimitIsForEachArgument(String transport) throws IOException {

@@ -8,6 +8,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Keys die while a snapshot is written, or memory is built anew. The next start has the same data all the same. */
+@Large
 class DeadKeysRestartTest extends PersistenceFixture {
     /** Begins a snapshot, and keeps it near its beginning until {@link #finish}. */
     private static void begin(TestClient client, String command) throws IOException {
@@ -124,7 +125,6 @@ class DeadKeysRestartTest extends PersistenceFixture {
         playRandomLives(Long.getLong("torc.seed", 0) + 1);
     }
 
-    @Large
     @Test
     void moreRandomLivesAreTheSameAfterARestart() throws IOException {
         playRandomLives(Long.getLong("torc.seed", 0) + 2);

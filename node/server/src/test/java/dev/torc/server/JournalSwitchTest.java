@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** CONFIG SET appendonly, and the starts after it. */
+@Large
 class JournalSwitchTest extends PersistenceFixture {
     @Test
     void aJournalCanBeTurnedOnAndOff() throws IOException {
@@ -116,7 +117,6 @@ class JournalSwitchTest extends PersistenceFixture {
         }
     }
 
-    @Large
     @Test
     void aFirstBaseThatFailsIsTriedAgain() throws IOException {
         Path obstacle = Files.createDirectories(journal.resolve("base.tmp/full"));

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Loading while clients are served: at a start, by DEBUG RELOAD and LOADAOF. */
+@Large
 class LoadingTest extends PersistenceFixture {
     @Test
     void debugReloadAndLoadaofBringTheSameDataBack() throws IOException {
@@ -141,7 +142,6 @@ class LoadingTest extends PersistenceFixture {
         }
     }
 
-    @Large
     @Test
     void noBaseIsTakenOfDataThatIsBeingLoaded() throws IOException {
         String digest;
@@ -287,7 +287,6 @@ class LoadingTest extends PersistenceFixture {
     }
 
     /** The loading thread is an event loop, for which the server's end waits. */
-    @Large
     @Test
     void aReloadThatIsSlowedDownDoesNotKeepTheServerFromEnding() throws Exception {
         try (RunningServer server = start(SNAPSHOT);

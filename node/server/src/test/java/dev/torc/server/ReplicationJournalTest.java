@@ -11,6 +11,7 @@ import dev.torc.journal.Journal;
 import dev.torc.journal.JournalReader;
 import dev.torc.journal.PositionGoneException;
 import dev.torc.journal.ReplicaAppender;
+import dev.torc.peers.Large;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.server.TorcServer.Surroundings;
 import dev.torc.store.ChangeReplay;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two servers whose journals the test connects directly, without a link. */
+@Large
 class ReplicationJournalTest {
     private static final String FILES = "appendonly yes";
 

@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TorcServer.Surroundings;
 import dev.torc.storage.Storage;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** SAVE, BGSAVE, save points, FLUSHALL, and the files that snapshots leave. */
+@Large
 class SavesTest extends PersistenceFixture {
     @Test
     void aSnapshotIsNotCalledWhatNoFileCanBe() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
+import dev.torc.peers.Large;
 import dev.torc.server.TorcServer.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events while a shutdown saves: SHUTDOWN ABORT and a second shutdown; and a shutdown during a reload. */
+@Large
 class ShutdownAbortTest {
     @TempDir
     private Path directory;

@@ -4,6 +4,7 @@ import static dev.torc.console.RunningConsole.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.console.http.JsonReader;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Large
 @SuppressWarnings("NullAway.Init")
 class ApiTest {
     private RunningConsole console;

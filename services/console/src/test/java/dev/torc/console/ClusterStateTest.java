@@ -4,6 +4,7 @@ import static dev.torc.console.RunningConsole.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the API says of the servers themselves. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class ClusterStateTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

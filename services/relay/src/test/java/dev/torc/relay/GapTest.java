@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is left of replicated values when simulated regions have missed each other's changes. */
+@Large
 class GapTest {
     private static final List<String> NAMES = List.of("eu", "us");
     private static final int STEPS_MAX = 3_000;
@@ -157,7 +158,6 @@ class GapTest {
         assertThat(run("us", "r:unheard", "info regions")).contains("region_values_in_doubt:" + (1 - left));
     }
 
-    @Large
     @Test
     void aLongListOfLivingValuesComesInPieces() throws IOException {
         int count = KeyResender.LISTED_MAX + 500;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.SlotMap;
+import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.relay.Event.Digests.Scope;
 import dev.torc.store.hashing.Slots;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A real server of region us hears region eu. The test is eu's relay, Kafka, and the receiver's thread and clock. */
+@Large
 @Timeout(120)
 class ReceiverTest {
     private static final String MISSING = "$-1";

@@ -3,6 +3,7 @@ package dev.torc.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 @Timeout(120)
 class ShardAssignmentTest implements ShardAssignment.Work {
     private static final TopicPartition PARTITION = new TopicPartition("positions", 0);

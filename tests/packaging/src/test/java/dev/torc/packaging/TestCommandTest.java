@@ -3,6 +3,7 @@ package dev.torc.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code ./torc test} does around Maven. It runs in a copy of its scripts, whose Maven prints what it gets. */
+@Large
 @SuppressWarnings("NullAway.Init")
 class TestCommandTest {
     private Path home;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
 import dev.torc.objects.FolderStore;
+import dev.torc.peers.Large;
 import dev.torc.terminal.CommandRunner;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class BackupCommandTest {
     @TempDir
     Path directory;

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A tool that makes the changes of a feed has what the server has. */
+@Large
 class FeedReaderTest {
     /** Bytes a second that make a copy last so long that a test's commands come in the middle of it. */
     private static final long SLOW = 8 << 20;
@@ -147,7 +148,6 @@ class FeedReaderTest {
         assertThat(source.ask("info replication")).contains("connected_slaves:0");
     }
 
-    @Large
     @Test
     void valuesOnTheSsdComeOverTls() throws IOException {
         TestCertificates certificates = TestCertificates.shared();
@@ -368,7 +368,6 @@ class FeedReaderTest {
                 .until(() -> source.feed(null).copies());
     }
 
-    @Large
     @Test
     void redisHasNoFeed() throws Exception {
         try (RedisServer redis = RedisServer.start(directory);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Large
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class BenchCommandTest {
     @TempDir
@@ -173,7 +174,6 @@ class BenchCommandTest {
     /**
      * The server stops for 400 ms once; at 1000 requests a second about 400 requests were due meanwhile, not just one.
      */
-    @Large
     @Test
     void atARateAStallIsChargedToEveryRequestThatWasDueMeanwhile() throws IOException {
         AtomicInteger calls = new AtomicInteger();
@@ -242,7 +242,6 @@ class BenchCommandTest {
         assertThat(run.err()).isEqualToIgnoringNewLines("torc bench: 127.0.0.1:" + free + ": connection refused");
     }
 
-    @Large
     @Test
     void aRealServerIsDrivenOverAUnixSocketInResp3() {
         Path socket = directory.resolve("redis.sock");

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Large
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class ReplayCommandTest {
     @TempDir
@@ -308,7 +309,6 @@ class ReplayCommandTest {
         }
     }
 
-    @Large
     @Test
     void aRealServerAnswersAsTheModelDoes() throws IOException {
         try (RedisServer server = RedisServer.start(directory, "--save", "")) {

@@ -2,6 +2,7 @@ package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Loops: their share of the connections, their tasks, their housekeeping. */
+@Large
 @ParameterizedClass
 @EnumSource
 @Timeout(60)

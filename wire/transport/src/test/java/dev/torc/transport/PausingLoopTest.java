@@ -2,6 +2,7 @@ package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.transport.epoll.PausingEpoll;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One loop that pauses to let requests come, under the load of so many connections that it would. */
+@Large
 @Timeout(60)
 class PausingLoopTest {
     private static final int CONNECTIONS = 24;

@@ -2,6 +2,7 @@ package dev.torc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.opentest4j.TestAbortedException;
 
 /** Bytes in, bytes out: order, pieces, sizes, back-pressure, fairness. */
+@Large
 @ParameterizedClass
 @EnumSource
 @Timeout(180)

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Certificates, keys and handshakes; the rest of TLS is in the contract's suite. */
+@Large
 @Timeout(180)
 @ParameterizedClass
 @EnumSource(names = {"BORINGSSL", "JAVA"})
@@ -336,7 +337,6 @@ class TlsTest {
     }
 
     /** The JDK's way to ask for new keys is another handshake. */
-    @Large
     @Test
     void aClientThatAsksForKeysAndDoesNotReadIsSentAway() throws IOException {
         try (SSLSocket client =

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The primaries {@code a} and {@code b} of two shards, and the node {@code spare}. */
+@Large
 class ClusterDefinitionsTest {
     private static final Patience SHORT = new Patience(300, 300);
 
@@ -112,7 +113,6 @@ class ClusterDefinitionsTest {
                 + " end)";
     }
 
-    @Large
     @Test
     void deletedUsersTakeNoRoomAndEachChangeCostsTheSame() throws IOException {
         FollowingNode a = startAlone();

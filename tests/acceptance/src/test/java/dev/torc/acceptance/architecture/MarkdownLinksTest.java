@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ class MarkdownLinksTest {
                 .isEmpty();
     }
 
+    @Large
     @Test
     void linksOfThePackedPagesLeadToPackedFiles(@TempDir Path work) throws Exception {
         Process packing = new ProcessBuilder("sh", "-ec", PACK, "sh", Project.ROOT.toString(), work.toString())

@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** FETCH while the key's shard changes its primary: who waits is sent on, and tokens of the old primary are void. */
+@Large
 @Timeout(300)
 class FetchInAClusterTest {
     /** A name in a slot of the second shard, whose nodes are servers 1 and 2. */

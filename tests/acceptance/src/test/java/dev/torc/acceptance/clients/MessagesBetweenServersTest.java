@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +20,7 @@ import redis.clients.jedis.exceptions.JedisMovedDataException;
 /**
  * What is published on one server reaches the subscribers of others: in a cluster all nodes', otherwise the replicas'.
  */
+@Large
 @Timeout(300)
 class MessagesBetweenServersTest {
     /** A name in a slot of the second shard, whose nodes are servers 1 and 2. */

@@ -3,6 +3,7 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clients that know no cluster, in front of one of Torc's. */
+@Large
 @Timeout(300)
 class ProxyTest {
     private static ThreeNodes nodes;

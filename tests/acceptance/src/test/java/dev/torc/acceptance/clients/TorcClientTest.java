@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.client.Cache;
 import dev.torc.client.Torc;
+import dev.torc.peers.Large;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The Java client in a cluster. Its other tests are in its module. */
+@Large
 class TorcClientTest {
     @Test
     void aCacheLiesOnAllShards() throws Exception {

@@ -2,6 +2,7 @@ package dev.torc.transport.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.transport.TestCertificates;
 import dev.torc.transport.TlsConfig;
 import io.netty.buffer.ByteBuf;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The memory of a connection that BoringSSL serves. */
+@Large
 @EnabledOnOs(OS.LINUX)
 @SuppressWarnings("FutureReturnValueIgnored") // embedded channels do all at once
 class BoringSslHandlerTest {

@@ -3,6 +3,7 @@ package dev.torc.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.transport.MountedSecret;
 import dev.torc.transport.TestCertificates;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class RenewedTest {
     private final Path folder;
     private final MountedSecret secret;
