@@ -59,6 +59,8 @@
     <!-- JVMs that run a module's test classes side by side: 2 where tests mostly wait, for servers, disks and
          time-outs, and where later modules wait for this one. -->
     <torc.test.jvms>1</torc.test.jvms>
+    <!-- The same for the quick run, which lacks processor time: a second JVM compiles all code again. -->
+    <torc.quick.jvms>1</torc.quick.jvms>
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
          modules of a request's path take 4: their tests compute much, and some count allocations. -->
     <torc.test.compiler>1</torc.test.compiler>
@@ -253,6 +255,20 @@
                   <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
                 </annotationProcessorPaths>
               </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <id>quick</id>
+      <activation><property><name>torc.quick</name></property></activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration><forkCount>${torc.quick.jvms}</forkCount></configuration>
             </plugin>
           </plugins>
         </pluginManagement>

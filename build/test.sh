@@ -81,7 +81,7 @@ add_name() {
 # cores idle for minutes.
 start_analysis() {
     # Without mdep.skip, both runs would copy Kafka's jars into one folder.
-    nice -n 5 "$maven" -B -ntp -T1C -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile "$@" \
+    nice -n 3 "$maven" -B -ntp -T1C -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile "$@" \
         >"$work/analysis.log" 2>&1 </dev/null &
     analysis=$!
     trap 'kill "$analysis" 2>/dev/null' EXIT
