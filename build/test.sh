@@ -42,7 +42,7 @@ print_verdict() {
         say "$verdict Left out: the large tests (other programs, clusters, stress, upgrades, packages)." \
             "'./torc test --all' runs them."
     elif reports | grep -q '<skipped .*type="'; then
-        say "$verdict Some were skipped, see above. build/install-programs installs missing programs."
+        say "$verdict Some were skipped, see above. build/install-programs installs most of what tests need."
     else
         say "$verdict"
     fi
