@@ -110,7 +110,7 @@ public final class StateFile {
             Path draft = Path.of(file + ".part");
             Files.writeString(
                     draft, job + (now.isEmpty() ? "" : basis + reasons + "\n" + String.join("\n", now)) + "\n");
-            Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 

@@ -5,9 +5,13 @@ import static dev.torc.sync.SyncLab.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.copy.Losses;
+import dev.torc.copy.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +46,27 @@ class PositionsTest {
             assertThat(ask(target, "EXISTS", "witness")).isEqualTo("1");
             assertThat(Files.readAllLines(file)).hasSize(2).last().asString().matches("0 \\S+ 0 0");
         }
+    }
+
+    /** A process that is killed leaves what a reader sees at that moment. Without the file, all is copied again. */
+    @Test
+    void theFileIsThereAtEveryMomentOfASave() throws Exception {
+        Path file = directory.resolve("state");
+        StateFile state = SyncRun.state(file, JOB);
+        state.save(List.of(), new Losses());
+        FutureTask<Void> saves = new FutureTask<>(() -> {
+            for (int i = 0; i < 1_000; i++) {
+                state.save(List.of(), new Losses());
+            }
+            return null;
+        });
+        Thread.ofPlatform().start(saves);
+        int missing = 0;
+        while (!saves.isDone()) {
+            missing += Files.exists(file) ? 0 : 1;
+        }
+        saves.get();
+        assertThat(missing).isZero();
     }
 
     @Test
