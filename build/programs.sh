@@ -11,3 +11,5 @@ offer() {
 offer TORC_NEWER_REDIS newer-redis/bin/redis-server
 offer TORC_VALKEY valkey/bin/valkey-server
 offer TORC_REDIS_PY redis-py/bin/python
+offer TORC_MYSQL mysql/bin/mysqld
+offer TORC_NEWER_POSTGRES newer-postgres/bin/postgres

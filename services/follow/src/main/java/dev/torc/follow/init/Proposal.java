@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Proposal {
     private static final int QUERY_COLUMNS_MAX = 20;
     private static final String HEAD = """
-            # Rules for `torc follow`, proposed from the primary keys. docs/database.md explains them.
+            # Rules for `torc follow`, proposed from the primary keys. docs/database-rules.md explains them.
             # The names of keys and caches are only guesses: change them to those that your application uses.
             # `torc follow inspect` compares each column of a query with the value's field of the same name.
             """;
