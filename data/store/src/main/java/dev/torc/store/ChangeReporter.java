@@ -5,6 +5,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Change.Effect;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.Slots;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionCursor;
 import dev.torc.values.Operations;
@@ -31,6 +32,7 @@ final class ChangeReporter {
 
     private @Nullable KeyListener listener;
     private @Nullable KeyListener observer;
+    volatile @Nullable DeleteListener deleteListener;
 
     ChangeReporter(Keyspace keyspace, Partition partition, PartitionStats stats, SampledKeys sampled) {
         this.keyspace = keyspace;
@@ -116,6 +118,13 @@ final class ChangeReporter {
 
     /** Reports that {@code db} is about to be emptied ({@code by} is the same) or swapped with {@code by}. */
     void replacing(int db, int by) {
+        DeleteListener deletes = deleteListener;
+        if (deletes != null) {
+            deletes.deletedSlots(db, 0, Slots.COUNT - 1);
+            if (by != db) {
+                deletes.deletedSlots(by, 0, Slots.COUNT - 1);
+            }
+        }
         if (listener != null) {
             listener.replacing(db, by);
         }
@@ -310,6 +319,7 @@ final class ChangeReporter {
         long layout = Record.layout(record);
         long key = Record.keyAddress(record, layout);
         int length = Record.keyLength(layout);
+        deleted(db, hash, key, length);
         KeyListener to = listener;
         if (to != null) {
             to.outdated(db, hash, key, length);
@@ -328,14 +338,25 @@ final class ChangeReporter {
             stats.addChanges(1);
         }
         ChangeSink sink = keyspace.sink();
-        if (sink != null || listener != null || observer != null) {
+        if (sink != null || listener != null || observer != null || deleteListener != null) {
             long layout = Record.layout(record);
             long key = Record.keyAddress(record, layout);
             int length = Record.keyLength(layout);
             if (sink != null) {
                 sink.changed(describe(Effect.DELETE, cause, db, hash, key, length));
             }
+            if (cause == Cause.COMMAND || cause == Cause.REGION) {
+                deleted(db, hash, key, length);
+            }
             tell(db, hash, key, length, cause);
+        }
+    }
+
+    /** Reports that a key's value is declared out of date. */
+    void deleted(int db, long hash, long key, int length) {
+        DeleteListener deletes = deleteListener;
+        if (deletes != null && db != keyspace.hidden()) {
+            deletes.deleted(db, hash, key, length);
         }
     }
 

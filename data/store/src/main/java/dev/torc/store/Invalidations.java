@@ -43,6 +43,9 @@ public final class Invalidations {
     /** Number of low bits in an invalidation's number, after its milliseconds. */
     static final int COUNT_BITS = 16;
 
+    /** How far an event loop's time may be behind another one's. */
+    private static final long CLOCKS_MS = 1_000;
+
     /** About how many rows one call of {@link #tidy} visits. */
     private static final int ROWS_AT_ONCE = 4_096;
 
@@ -62,6 +65,7 @@ public final class Invalidations {
     private final AtomicLong refusedValues = new AtomicLong();
     private final AtomicLong replacedNumbers = new AtomicLong();
     private volatile @Nullable Replicated replicated;
+    private volatile long rememberedMs;
 
     /** The {@link #last} number when all data was replaced. */
     private volatile long clearedAt;
@@ -318,6 +322,16 @@ public final class Invalidations {
         replicated = to;
     }
 
+    /** Has all invalidations of the last milliseconds remembered, for loads that have no lease. 0 ends that. */
+    public void rememberFor(long ms) {
+        rememberedMs = ms;
+    }
+
+    /** Returns a number below those of all invalidations from a Unix time on. */
+    public static long numberAt(long ms) {
+        return (ms << COUNT_BITS) - 1;
+    }
+
     /** Returns the hash that an entry keeps of a tag. */
     public long hashFor(Key key, long tag) {
         Replicated now = replicated;
@@ -328,6 +342,9 @@ public final class Invalidations {
     void noteNeeds(long nowMs) {
         Replicated now = replicated;
         long all = now == null ? Long.MAX_VALUE : nowMs - now.lateMs.getAsLong() << COUNT_BITS;
+        if (rememberedMs > 0) {
+            all = Math.min(all, numberAt(nowMs - rememberedMs - CLOCKS_MS));
+        }
         for (int i = 0; i < keyspace.partitions(); i++) {
             all = Math.min(all, keyspace.partition(i).tags().loadsSince());
         }

@@ -180,6 +180,15 @@ public final class Partition extends PartitionLock {
         reporter.observer(to);
     }
 
+    public @Nullable DeleteListener deleteListener() {
+        return reporter.deleteListener;
+    }
+
+    /** Sets the listener for deletes, or removes it by null. Needs no lock. */
+    public void deleteListener(@Nullable DeleteListener to) {
+        reporter.deleteListener = to;
+    }
+
     /** Returns the editor for replayed changes, which touch one collection at a time. */
     CollectionEditor replayed() {
         CollectionEditor editor = replayed;
@@ -589,6 +598,7 @@ public final class Partition extends PartitionLock {
     /** Reports that a command deletes a missing key. Values that clients are loading for it are out of date now. */
     public void outdate(int db, Key key) {
         sampled.outdated(db, key.hash());
+        reporter.deleted(db, key.hash(), key.address(), key.length());
         KeyListener to = listener();
         if (to != null) {
             to.outdated(db, key.hash(), key.address(), key.length());
@@ -650,6 +660,14 @@ public final class Partition extends PartitionLock {
     /** Deletes a key whose value is out of date, as another region has changed it. Returns false if there was none. */
     public boolean forget(int db, Key key) {
         return delete(db, key, Cause.REGION);
+    }
+
+    /** Removes a key, if it exists, as an eviction does: that says nothing of its value. */
+    public void drop(int db, Key key) {
+        long slot = observe(db, key);
+        if (slot != 0) {
+            remove(db, key.hash(), slot, Cause.EVICTED);
+        }
     }
 
     private boolean delete(int db, Key key, Cause cause) {

@@ -46,6 +46,11 @@ public final class PartitionStats {
         frequent.add(HITS, count);
     }
 
+    /** Takes back the miss of a command that will look again. */
+    public void forgetMiss() {
+        addMisses(-1);
+    }
+
     void addMisses(long count) {
         frequent.add(MISSES, count);
     }

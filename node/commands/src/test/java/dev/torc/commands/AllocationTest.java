@@ -80,6 +80,12 @@ class AllocationTest {
         allocatesNothing("config set regions eu=1 region eu region-replicate r:*", line.split(" ", -1));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"get k", "mget k missing", "set k 0123456789 ex 100", "del missing"})
+    void shieldedKeysAllocateNothing(String line) {
+        allocatesNothing("config set shield *", line.split(" ", -1));
+    }
+
     private void allocatesNothing(String[]... lines) {
         allocatesNothing("ping", lines);
     }

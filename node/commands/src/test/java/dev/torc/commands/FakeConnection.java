@@ -8,6 +8,8 @@ import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Push;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -18,10 +20,15 @@ public final class FakeConnection implements ClientConnection {
     /** All connections belong to one event loop, which delivers at once. */
     private static final Mailbox MAILBOX = new Mailbox(Runnable::run, () -> true, new MailBudget());
 
+    private record Timer(Runnable task, long dueNs) {}
+
     private final String remoteAddress;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final StringBuilder pushed = new StringBuilder();
     private final ArenaPool memory = new ArenaPool();
+    private final List<Timer> timers = new ArrayList<>();
+    private long nowNs;
+    private boolean hasOneRequest = true;
     private boolean killed;
     private boolean resumed;
 
@@ -38,6 +45,30 @@ public final class FakeConnection implements ClientConnection {
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }
+    }
+
+    /** Lets time pass, and runs the tasks and timers that are due. */
+    public void advance(long ms) {
+        nowNs += ms * 1_000_000;
+        timers.removeIf(timer -> timer.dueNs <= nowNs && tasks.add(timer.task));
+        runTasks();
+    }
+
+    /** Returns whether the client was resumed since this was last asked. */
+    public boolean takeResumed() {
+        boolean was = resumed;
+        resumed = false;
+        return was;
+    }
+
+    /** Says whether requests come alone, or in a pipeline. */
+    public void hasOneRequest(boolean to) {
+        hasOneRequest = to;
+    }
+
+    @Override
+    public boolean hasOneRequest() {
+        return hasOneRequest;
     }
 
     /** Returns everything that was pushed, as Latin-1. */
@@ -156,6 +187,6 @@ public final class FakeConnection implements ClientConnection {
 
     @Override
     public void schedule(Runnable task, long delayNs) {
-        throw new UnsupportedOperationException("commands have no timers");
+        timers.add(new Timer(task, nowNs + delayNs));
     }
 }

@@ -1,12 +1,12 @@
 package dev.torc.settings;
 
 /** Thrown for a value that a setting refuses. The message is Redis's reason, without a prefix. */
-final class InvalidValueException extends Exception {
+public final class InvalidValueException extends Exception {
     InvalidValueException(String reason) {
         super(reason, null, false, false);
     }
 
-    String reason() {
+    public String reason() {
         return String.valueOf(getMessage());
     }
 }

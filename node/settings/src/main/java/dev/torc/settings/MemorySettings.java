@@ -40,6 +40,11 @@ public final class MemorySettings extends SettingGroup {
     public final PatternsSetting sparedKeys = add(new PatternsSetting(own(
             "maxmemory-spared-keys", "Patterns of keys that are never evicted, whatever the policy: lock:* queue:*")));
 
+    public final ShieldSetting shield = add(new ShieldSetting(own(
+            "shield",
+            "Patterns of keys whose plain GET and SET are shielded from stampedes and late values, each perhaps with"
+                    + " WITHIN ms and STRICT: product:* page:* within 5000")));
+
     public final BooleanSetting hitCurve = flag(
             own("hit-curve", "Sample keys to estimate the hit ratio with less or more memory; INFO curve shows it"),
             true);

@@ -12,6 +12,7 @@ public final class Declaration {
     private static final StateKey<Call, Declaration> KEY = new StateKey<>(_ -> new Declaration());
 
     private boolean isMade;
+    private boolean isDropped;
     private int firstName;
     private int names;
 
@@ -35,9 +36,25 @@ public final class Declaration {
         names = count;
     }
 
+    /**
+     * Says that the shield has not kept a value of the command.
+     *
+     * @param isChange whether the key counts as changed all the same. A load that comes too late changes nothing
+     */
+    public void valueDropped(boolean isChange) {
+        isMade = isChange || isDropped && isMade;
+        isDropped = true;
+    }
+
+    /** Returns whether {@link #isMade} decides, even if the command is not tentative. */
+    public boolean isDropped() {
+        return isDropped;
+    }
+
     /** Forgets what an earlier command has declared. */
     public void clear() {
         isMade = false;
+        isDropped = false;
         names = 0;
     }
 

@@ -20,6 +20,8 @@ import dev.torc.commands.feature.interest.WaitQueue;
 import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.WriteStamps;
+import dev.torc.commands.feature.shield.DroppedKeys;
+import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.HotKeyTracking;
@@ -68,6 +70,7 @@ final class Execution {
     private final LocalRegion regions;
     private final DeclaredChanges declared;
     private final OutdatedKeys outdated;
+    private final DroppedKeys dropped;
     private final TurnWrites written;
     private final LockSet locks;
     private final ReadAhead ahead;
@@ -93,6 +96,8 @@ final class Execution {
         this.regions = LocalRegion.of(server);
         this.declared = new DeclaredChanges(call, stats::errorsSoFar);
         this.outdated = new OutdatedKeys(call);
+        Shield.of(server); // puts the rules of the settings in force
+        this.dropped = DroppedKeys.of(call);
         this.written = TurnWrites.of(call);
         this.sampler = stats.keys();
         this.latencies = LatencyMonitor.of(server);
@@ -486,8 +491,9 @@ final class Execution {
         }
     }
 
-    /** Runs the commands of clients that wait for keys which have changed under these locks. */
+    /** Ends the changes under these locks, and runs the commands of clients that wait for their keys. */
     void serve(LockSet under) {
+        dropped.removeAll();
         long errorsBefore = errors();
         ready.serve(under);
         nestedErrors += errors() - errorsBefore;

@@ -62,6 +62,7 @@ final class MemcachedRunner {
     private long nowMs;
     private long startNs;
     private int unansweredKey;
+    private boolean isOnSeveralKeys;
 
     MemcachedRunner(ServerState server, Call call, Dispatcher dispatcher, CommandStats stats) {
         this.server = server;
@@ -133,6 +134,11 @@ final class MemcachedRunner {
         }
     }
 
+    /** Whether the running request has more than one key. */
+    boolean isOnSeveralKeys() {
+        return isOnSeveralKeys;
+    }
+
     /** Returns the offset of the key with which the last request must go on; 0 for its beginning. */
     int unansweredKey() {
         return unansweredKey;
@@ -145,6 +151,7 @@ final class MemcachedRunner {
      */
     boolean run(Outcome outcome, int fromKey) {
         unansweredKey = 0;
+        isOnSeveralKeys = false;
         if (!client().authenticated() && !Users.of(server).gate().isOpen()) {
             String unknown = Users.of(server).gate().hold(client());
             if (client().postponed()) {
@@ -214,6 +221,7 @@ final class MemcachedRunner {
      * replies take several turns, so that a client that reads slowly does not need memory for all values at once.
      */
     private boolean runOnKeys(int fromKey) {
+        isOnSeveralKeys = true;
         if (fromKey == 0) {
             readKeysAhead();
         } else {

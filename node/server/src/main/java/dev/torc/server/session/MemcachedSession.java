@@ -21,6 +21,11 @@ final class MemcachedSession extends Session {
     }
 
     @Override
+    public boolean hasOneRequest() {
+        return isAllInput(parser.consumed()) && !context.memcached().isOnSeveralKeys();
+    }
+
+    @Override
     int execute(long address, int length) {
         MemcachedRunner runner = context.memcached();
         long nowMs = context.nowMs();

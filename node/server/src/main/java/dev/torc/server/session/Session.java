@@ -195,7 +195,9 @@ class Session implements ConnectionHandler, ClientConnection {
                 breakOffAtLimit(
                         Activity.Event.QUERY_BUFFER_LIMIT,
                         "its request buffer exceeds client-query-buffer-limit, " + unread + " bytes");
-            } else if (waiting >= needed) {
+            } else if (client.onNextRequest() instanceof Runnable endOfWait) {
+                endOfWait.run();
+            } else if (waiting >= needed && !client.postponed()) {
                 runOwn();
             }
         }
@@ -402,7 +404,8 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public boolean wantsRead() {
-        return !broken && !held && !client.closeAfterReply() && !moreToRun && !mustReadFirst();
+        boolean isBusy = moreToRun && client.onNextRequest() == null;
+        return !broken && !held && !client.closeAfterReply() && !isBusy && !mustReadFirst();
     }
 
     /**
@@ -625,6 +628,16 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public long queryBytes() {
         return Math.max(0, (long) waiting + executing - understood);
+    }
+
+    @Override
+    public boolean hasOneRequest() {
+        return context.requests.commands() == 1 && isAllInput(context.requests.consumed());
+    }
+
+    /** Whether so many bytes are all that this turn has to execute. */
+    boolean isAllInput(int bytes) {
+        return bytes == waiting + executing;
     }
 
     @Override

@@ -51,6 +51,7 @@ public final class Client {
     private boolean closeAfterReply;
     private volatile boolean killed;
     private boolean postponed;
+    private @Nullable Runnable onNextRequest;
     private boolean isArrival;
     private volatile boolean hasEverBlocked;
     private ReplyMode replyMode = ReplyMode.ON;
@@ -326,6 +327,15 @@ public final class Client {
 
     public void postponed(boolean to) {
         postponed = to;
+    }
+
+    /** Returns what ends its postponed command's wait when more of its bytes come. If null, none are read meanwhile. */
+    public @Nullable Runnable onNextRequest() {
+        return onNextRequest;
+    }
+
+    public void onNextRequest(@Nullable Runnable to) {
+        onNextRequest = to;
     }
 
     /** Whether it came while this replica was about to lead, so that its commands on keys may have to wait. */

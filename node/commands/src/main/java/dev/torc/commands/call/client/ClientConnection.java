@@ -36,6 +36,9 @@ public interface ClientConnection {
     /** Returns the bytes of requests that are read and not yet executed. */
     long queryBytes();
 
+    /** Whether the running request has come alone, and is the only command of its turn. Only while it runs. */
+    boolean hasOneRequest();
+
     /** Returns the network memory that the connection owns for requests. */
     long queryCapacity();
 

@@ -2,6 +2,7 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -11,7 +12,8 @@ final class GetCommands {
     private GetCommands() {}
 
     static void get(Call call) {
-        StringCommands.replyValue(call, call.find(call.key()));
+        Key key = call.key();
+        StringCommands.replyValue(call, ShieldedReads.filter(call, key, call.find(key), true));
     }
 
     static void getDel(Call call) {
@@ -34,6 +36,8 @@ final class GetCommands {
             if (Options.isPast(call, options)) {
                 Declaration.of(call).keyChanged();
                 call.partition(key).outdate(call.db(), key);
+            } else {
+                ShieldedReads.missed(call, key);
             }
             call.reply().nullValue();
             return;

@@ -4,10 +4,13 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.caching.Tags;
 import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * SET with its options, and the commands that it replaces: SETNX, SETEX, PSETEX and GETSET.
@@ -20,7 +23,7 @@ final class SetCommand {
 
     static void set(Call call) {
         if (call.count() == 3) {
-            StringCommands.store(call, call.key(), 2, Record.NEVER);
+            StringCommands.offer(call, call.key(), 2, Record.NEVER);
             call.reply().ok();
             return;
         }
@@ -42,6 +45,7 @@ final class SetCommand {
             Access access = get ? Access.READ : onlyNew ? Access.WRITE : Access.PEEK;
             boolean needsValue = get || Options.has(options, Options.COMPARISONS);
             record = needsValue ? call.find(key, access) : call.findKey(key, access);
+            record = onlyNew ? ShieldedStores.filter(call, key, record) : record;
         }
         // A loaded value is as old as its lease. Another region may have invalidated its tag since then.
         long lastInvalidation = Options.has(options, Options.LEASE)
@@ -67,14 +71,33 @@ final class SetCommand {
             call.delete(key);
         } else if (Options.has(options, Options.LEASE)) {
             call.partition(key).load(() -> storeExtended(call, options, kept, freshUntilMs, until, lastInvalidation));
-        } else if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
-            storeExtended(call, options, kept, freshUntilMs, until, lastInvalidation);
-        } else {
-            StringCommands.store(call, key, 2, until);
+        } else if (isKept(call, options)) {
+            if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
+                storeExtended(call, options, kept, freshUntilMs, until, lastInvalidation);
+            } else {
+                StringCommands.store(call, key, 2, until);
+            }
         }
         if (!get) {
             call.reply().ok();
         }
+    }
+
+    /** Asks the shield. A client that compares knows the present value, so it ends no load. */
+    private static boolean isKept(Call call, long options) {
+        boolean replacesKnown = Options.has(options, Options.IFEQ | Options.IFDEQ);
+        return replacesKnown
+                || ShieldedStores.keeps(call, call.key(), call.address(2), call.length(2), tags(call, options));
+    }
+
+    /** Returns the tags that the options name, or null. */
+    private static @Nullable Extension tags(Call call, long options) {
+        if (!Options.has(options, Options.TAGS)) {
+            return null;
+        }
+        Extension tags = new Extension();
+        Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), tags);
+        return tags;
     }
 
     /** @param kept the old extension, of which parts stay that the options do not replace; 0 if there is none */
@@ -124,10 +147,7 @@ final class SetCommand {
             return true;
         }
         if (condition == Options.LEASE) {
-            Extension tags = new Extension();
-            if (Options.has(options, Options.TAGS)) {
-                Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), tags);
-            }
+            Extension tags = Objects.requireNonNullElseGet(tags(call, options), Extension::new);
             int token = Options.argumentOf(call, 3, Options.LEASE);
             return Leases.of(call.server()).redeem(call, call.key(), token, tags);
         }
@@ -141,23 +161,23 @@ final class SetCommand {
 
     static void setNx(Call call) {
         Key key = call.key();
-        if (call.findKey(key, Access.WRITE) != 0) {
+        if (ShieldedStores.filter(call, key, call.findKey(key, Access.WRITE)) != 0) {
             call.reply().integer(0);
             return;
         }
-        StringCommands.store(call, key, 2, Record.NEVER);
+        StringCommands.offer(call, key, 2, Record.NEVER);
         call.reply().integer(1);
     }
 
     /** SETEX and PSETEX. */
     static void setFor(Call call, ExpiryOption unit) {
-        StringCommands.store(call, call.key(), 3, unit.expireAtMs(call, 2));
+        StringCommands.offer(call, call.key(), 3, unit.expireAtMs(call, 2));
         call.reply().ok();
     }
 
     static void getSet(Call call) {
         Key key = call.key();
         StringCommands.replyValue(call, call.find(key));
-        StringCommands.store(call, key, 2, Record.NEVER);
+        StringCommands.offer(call, key, 2, Record.NEVER);
     }
 }

@@ -3,6 +3,8 @@ package dev.torc.commands.data.string;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.Rejection;
+import dev.torc.commands.feature.shield.ShieldedReads;
+import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -15,7 +17,8 @@ final class SeveralKeys {
     static void mGet(Call call) {
         call.reply().array(call.count() - 1);
         for (int i = 1; i < call.count(); i++) {
-            long record = call.find(call.key(i));
+            Key key = call.key(i);
+            long record = ShieldedReads.filter(call, key, call.find(key), call.count() == 2);
             if (record != 0 && Record.type(record) == Record.STRING) {
                 StringCommands.replyValue(call, record);
             } else {
@@ -34,7 +37,7 @@ final class SeveralKeys {
     static void mSetNx(Call call) {
         requirePairs(call);
         for (int i = 1; i < call.count(); i += 2) {
-            if (call.findKey(call.key(i), Access.WRITE) != 0) {
+            if (!isMissing(call, i)) {
                 call.reply().integer(0);
                 return;
             }
@@ -56,10 +59,15 @@ final class SeveralKeys {
         long expireAtMs = Options.expireAtMs(call, options);
         boolean mayStore = true;
         for (int i = 2; i < end && mayStore && Options.has(options, Options.CONDITIONS); i += 2) {
-            mayStore = call.findKey(call.key(i), Access.WRITE) == 0 == Options.has(options, Options.NX);
+            mayStore = Options.has(options, Options.NX)
+                    ? isMissing(call, i)
+                    : call.findKey(call.key(i), Access.WRITE) != 0;
         }
         for (int i = 2; i < end && mayStore; i += 2) {
             Key key = call.key(i);
+            if (!ShieldedStores.keeps(call, key, call.address(i + 1), call.length(i + 1), null)) {
+                continue;
+            }
             long old = Options.has(options, Options.KEEP_TTL) ? call.findKey(key, Access.PEEK) : 0;
             long until = old == 0 ? expireAtMs : Record.expireAtMs(old, Record.layout(old));
             long kept = old == 0 ? 0 : Record.extension(old, Record.layout(old));
@@ -72,6 +80,11 @@ final class SeveralKeys {
         call.reply().integer(mayStore ? 1 : 0);
     }
 
+    private static boolean isMissing(Call call, int i) {
+        Key key = call.key(i);
+        return ShieldedStores.filter(call, key, call.findKey(key, Access.WRITE)) == 0;
+    }
+
     private static void requirePairs(Call call) {
         if (call.count() % 2 == 0) {
             throw new CommandException(Rejection.wrongArity(call.spec()));
@@ -81,7 +94,7 @@ final class SeveralKeys {
     private static void storePairs(Call call) {
         for (int i = 1; i < call.count(); i += 2) {
             Key key = call.key(i);
-            StringCommands.store(call, key, i + 1, Record.NEVER);
+            StringCommands.offer(call, key, i + 1, Record.NEVER);
         }
     }
 }

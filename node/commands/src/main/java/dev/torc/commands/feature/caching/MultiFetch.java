@@ -2,6 +2,7 @@ package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -36,7 +37,8 @@ final class MultiFetch {
             Key key = call.key(i);
             long record = call.findKey(key, Access.PEEK);
             if (record == 0 ? any : isQuick(record, room) && (any || Fetch.isFresh(call, record))) {
-                room -= reply(call, call.findKey(key, Access.READ));
+                long found = call.findKey(key, Access.READ);
+                room -= reply(call, any ? ShieldedReads.filter(call, key, found, false) : found);
             } else {
                 call.reply().nullValue();
                 call.reply().nullValue();

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition.Access;
@@ -68,6 +69,11 @@ public final class Tags {
                 call.reply().error(CachingErrors.TOO_MANY_TAGS);
                 return;
             }
+        }
+        if (!ShieldedStores.admits(call, key, extension)) {
+            call.partition(key).drop(call.db(), key);
+            call.reply().integer(1);
+            return;
         }
         call.partition(key).extensions().set(call.db(), key, record, extension.write(call.scratch()));
         call.reply().integer(1);

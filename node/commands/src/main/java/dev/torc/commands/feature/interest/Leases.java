@@ -11,6 +11,7 @@ import dev.torc.commands.feature.share.Holdings;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.DeleteListener;
 import dev.torc.store.Extension;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -322,6 +323,9 @@ public final class Leases {
      * of date. The partition is locked.
      */
     public void outdate(Partition partition, int db, byte[] pattern) {
+        if (partition.deleteListener() instanceof DeleteListener withoutLeases) {
+            withoutLeases.deletedMatching(db, pattern);
+        }
         for (Lease lease : List.copyOf(leasesOf(partition))) {
             if (lease.key.db == db && Glob.matches(pattern, lease.key.name, false)) {
                 lease.outdated();
@@ -338,6 +342,9 @@ public final class Leases {
 
     /** Ends the leases of a range of slots, whose values may be out of date. The partition is locked. */
     public void outdate(Partition partition, int db, int firstSlot, int lastSlot) {
+        if (partition.deleteListener() instanceof DeleteListener withoutLeases) {
+            withoutLeases.deletedSlots(db, firstSlot, lastSlot);
+        }
         for (Lease lease : List.copyOf(leasesOf(partition))) {
             int slot = Hasher.slot(lease.key.hash);
             if (lease.key.db == db && slot >= firstSlot && slot <= lastSlot) {

@@ -7,6 +7,8 @@ import dev.torc.commands.call.spec.WriteKind;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
+import dev.torc.commands.feature.shield.ShieldedReads;
+import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.memcached.MemcachedRequest;
@@ -92,6 +94,28 @@ final class Exchange {
         }
         call().reply().error(Errors.WRONG_TYPE);
         return false;
+    }
+
+    /** Lets the shield decide what a reader sees of the entry. Returns false if the request waits, and comes again. */
+    boolean shieldRead(boolean mayMislead) {
+        if (mayMislead) {
+            record = ShieldedReads.filter(call, key(), record, true);
+        } else if (record == 0) {
+            ShieldedReads.missed(call, key());
+        }
+        return !call.client().postponed();
+    }
+
+    /** Lets the shield decide whether the entry exists for a request that stores only missing ones. */
+    void shieldAdding() {
+        record = ShieldedStores.filter(call, key(), record);
+    }
+
+    /** Returns whether the shield keeps the request's data. If not, the entry is gone. */
+    boolean keepsData() {
+        boolean keeps = ShieldedStores.keeps(call, key(), call.address(3), call.length(3), null);
+        record = keeps ? record : 0;
+        return keeps;
     }
 
     long value() {

@@ -47,6 +47,11 @@ final class MetaRequests {
         if (!x.find(flags.has('u') ? Access.INSPECT : Access.READ)) {
             return;
         }
+        // With N the client has a lease. With T, R or c it builds on what it finds.
+        boolean isPlain = flags.has('v') && !flags.has('T') && !flags.has('R') && !flags.has('c') && !flags.has('u');
+        if (!flags.has('N') && !x.shieldRead(isPlain)) {
+            return;
+        }
         x.count(x.record == 0 ? Counter.GET_MISSES : Counter.GET_HITS);
         boolean made = x.record == 0 && flags.has('N');
         if (made) {
@@ -135,10 +140,12 @@ final class MetaRequests {
         if (!x.find(Access.WRITE)) {
             return;
         }
-        boolean exists = x.record != 0;
-        if (mode != 'E') {
+        if (mode == 'E') {
+            x.shieldAdding();
+        } else {
             x.declareChange();
         }
+        boolean exists = x.record != 0;
         boolean extendsValue = mode == 'A' || mode == 'P';
         boolean compares = flags.has('C') && (flags.unique() != 0 || !extendsValue);
         boolean matches = exists && compares && x.has(flags.unique());
@@ -162,7 +169,9 @@ final class MetaRequests {
             boolean taken = old && x.isLeased();
             long fresh = old ? x.nowMs() - 1 : Extension.ALWAYS;
             long expireAtMs = old ? x.expireAtMs() : x.expireAtMs(flags.exptime()); // an old value lives no longer
-            x.storeUntil(x.call().address(3), size, flags.clientFlags(), expireAtMs, fresh);
+            if (compares || x.keepsData()) {
+                x.storeUntil(x.call().address(3), size, flags.clientFlags(), expireAtMs, fresh);
+            }
             if (taken) {
                 x.lease(); // the client that won before is still loading
             }
@@ -210,6 +219,9 @@ final class MetaRequests {
             if (x.record != 0 && flags.has('T')) {
                 x.touch(flags.exptime());
             }
+        }
+        if (x.record != 0) {
+            x.partition().outdate(x.call().db(), x.key()); // the entry stays, but loads that have begun are old
         }
         numberAsAsked(x, flags);
         reply(x, !exists ? "NF" : flags.has('q') ? "" : "HD");

@@ -42,10 +42,10 @@ final class TextRequests {
     }
 
     private static void get(Exchange x) {
-        if (!x.find(Access.READ)) {
+        Verb verb = x.request.verb();
+        if (!x.find(Access.READ) || !x.shieldRead(verb == Verb.GET)) {
             return;
         }
-        Verb verb = x.request.verb();
         boolean touches = verb == Verb.GAT || verb == Verb.GATS;
         x.count(x.record == 0 ? Counter.GET_MISSES : Counter.GET_HITS);
         if (touches) {
@@ -79,6 +79,9 @@ final class TextRequests {
         if (verb != Verb.SET && !x.find(Access.WRITE)) {
             return;
         }
+        if (verb == Verb.ADD) {
+            x.shieldAdding();
+        }
         boolean exists = x.record != 0;
         boolean stored = switch (verb) {
             case SET -> true;
@@ -90,7 +93,7 @@ final class TextRequests {
         if (verb == Verb.CAS) {
             x.count(!exists ? Counter.CAS_MISSES : stored ? Counter.CAS_HITS : Counter.CAS_BADVAL);
         }
-        if (stored && verb != Verb.APPEND && verb != Verb.PREPEND) {
+        if (stored && verb != Verb.APPEND && verb != Verb.PREPEND && (verb == Verb.CAS || x.keepsData())) {
             x.store(x.call().address(3), x.call().length(3), x.request.clientFlags(), x.request.exptime());
         }
         reply(x, stored ? STORED : verb != Verb.CAS ? NOT_STORED : exists ? EXISTS : NOT_FOUND);

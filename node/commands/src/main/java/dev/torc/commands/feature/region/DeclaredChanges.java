@@ -66,7 +66,7 @@ public final class DeclaredChanges implements CommandHandler {
             declaration.elementsChanged(first, call.count() - first);
         }
         boolean isDone = errors.getAsLong() == errorsBefore && !call.client().postponed() && !call.hasRest();
-        if (isDone && (declaration.isMade() || !spec.has(Trait.TENTATIVE))) {
+        if (isDone && (declaration.isMade() || !spec.has(Trait.TENTATIVE) && !declaration.isDropped())) {
             declare(call, keys, written == 1 && ofLast.stats().changes() != changesBefore);
         }
     }

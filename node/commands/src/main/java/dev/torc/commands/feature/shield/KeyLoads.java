@@ -1,0 +1,160 @@
+package dev.torc.commands.feature.shield;
+
+/**
+ * Counts the open loads of one key, and decides which SETs are kept. Times are milliseconds of a clock that cannot be
+ * set. Guarded by the lock of the key's partition.
+ *
+ * <p>A miss opens a load, which ends with a SET or when the rule's time is over. A delete makes all open loads
+ * <em>outdated</em>: they may have read the database before its change. Nobody knows whose SET arrives, so the counts
+ * are upper bounds, and no SET is kept while an outdated load may be open. That ends in one of three ways:
+ *
+ * <ol>
+ *   <li>All open loads have sent their SET. This is soon if later readers wait instead of loading.
+ *   <li>The same value has come more often than there are outdated loads. Then a later load has read it too. This ends
+ *       it for readers that cannot wait, and after misses that no SET follows.
+ *   <li>The time of the last outdated load is over.
+ * </ol>
+ *
+ * <p>A writer's SET that follows no miss looks like the end of a load, whose own SET is then one too many. So if a load
+ * may have been ended by somebody else, a SET without an open load is not kept after a delete either.
+ */
+final class KeyLoads {
+    /** What becomes of a SET. */
+    enum Verdict {
+        KEPT,
+        /** It may end an outdated load. */
+        LATE,
+        /** It ends no load that is counted. It is a writer's, or that of an outdated load which a writer has ended. */
+        UNEXPECTED
+    }
+
+    /** The open loads in two generations, so that those without a SET run out while new ones come. */
+    private int earlier;
+
+    private int recent;
+    private long earlierUntilMs;
+    private long recentUntilMs;
+
+    /** How many of the open loads may be outdated, and until when. */
+    private int outdated;
+
+    private long outdatedUntilMs;
+
+    /** The digest of the last values since the delete, and how many more of them it takes to prove them new. */
+    private long digest;
+
+    private int lacking;
+    private boolean hasDigest;
+
+    /** Until when a load may be open that was counted as ended. */
+    private long doubtedUntilMs;
+
+    /** Until when such a load may be outdated. */
+    private long unexpectedUntilMs;
+
+    /** Forgets everything. */
+    void clear() {
+        earlier = 0;
+        recent = 0;
+        outdated = 0;
+        hasDigest = false;
+        recentUntilMs = 0;
+        doubtedUntilMs = 0;
+        unexpectedUntilMs = 0;
+    }
+
+    /** Returns how many loads may be open. */
+    int open(long nowMs) {
+        if (nowMs > earlierUntilMs) {
+            earlier = 0;
+        }
+        if (nowMs > recentUntilMs) {
+            recent = 0;
+        }
+        outdated = nowMs > outdatedUntilMs ? 0 : Math.min(outdated, earlier + recent);
+        return earlier + recent;
+    }
+
+    /** Opens a load, which may take until a time. */
+    void missed(long untilMs, long nowMs) {
+        open(nowMs);
+        if (earlier == 0) {
+            earlier = recent;
+            earlierUntilMs = recentUntilMs;
+            recent = 0;
+        }
+        recent = Math.min(recent + 1, Integer.MAX_VALUE / 2);
+        recentUntilMs = Math.max(recentUntilMs, untilMs);
+    }
+
+    void deleted(long nowMs) {
+        outdated = open(nowMs);
+        outdatedUntilMs = recentUntilMs;
+        unexpectedUntilMs = doubtedUntilMs;
+        hasDigest = false;
+    }
+
+    /** Returns whether an outdated load may be open. */
+    boolean isOutdated(long nowMs) {
+        open(nowMs);
+        return outdated > 0;
+    }
+
+    /**
+     * Judges a SET. {@link #ended} follows.
+     *
+     * @param digestOfValue matters only if {@link #isOutdated}
+     */
+    Verdict judge(long digestOfValue, long nowMs) {
+        if (open(nowMs) == 0) {
+            return nowMs <= unexpectedUntilMs ? Verdict.UNEXPECTED : Verdict.KEPT;
+        }
+        if (outdated == 0) {
+            return Verdict.KEPT;
+        }
+        if (!hasDigest || digest != digestOfValue) {
+            hasDigest = true;
+            digest = digestOfValue;
+            lacking = outdated + 1;
+        }
+        lacking = Math.max(0, lacking - 1);
+        return lacking == 0 ? Verdict.KEPT : Verdict.LATE;
+    }
+
+    /**
+     * Ends a load. It takes the oldest one, so that the others are counted for as long as any may be open.
+     *
+     * @param isLoader whether the SET is known to come from the client that missed last
+     */
+    void ended(boolean isLoader, long nowMs) {
+        if (open(nowMs) == 0) {
+            return;
+        }
+        if (earlier > 0) {
+            earlier--;
+        } else {
+            recent--;
+        }
+        if (!isLoader) {
+            doubtedUntilMs = recentUntilMs;
+            if (outdated > 0) {
+                unexpectedUntilMs = Math.max(unexpectedUntilMs, outdatedUntilMs);
+            }
+        }
+    }
+
+    /** Returns when the time of the last load is over, whether it has ended or not. */
+    long lastUntilMs() {
+        return recentUntilMs;
+    }
+
+    /** Returns until when any load may be open. */
+    long openUntilMs(long nowMs) {
+        return open(nowMs) > 0 ? recentUntilMs : doubtedUntilMs;
+    }
+
+    /** Returns until when an outdated load may be open. */
+    long outdatedUntilMs(long nowMs) {
+        return Math.max(isOutdated(nowMs) ? outdatedUntilMs : 0, unexpectedUntilMs);
+    }
+}

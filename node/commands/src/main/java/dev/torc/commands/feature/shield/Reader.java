@@ -1,0 +1,95 @@
+package dev.torc.commands.feature.shield;
+
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.state.StateKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that has waited for another client's load. Its request is postponed, and runs again from the start when the
+ * load has ended, the time is over, or another request has come behind it. Only for the client's loop, but
+ * {@link #wake}.
+ */
+final class Reader {
+    private static final StateKey<Client, Reader> KEY = new StateKey<>(Reader::new);
+
+    private final Client client;
+
+    /** Whether several callers use the connection at once. One of them may be the loader, so none of them waits. */
+    private boolean isShared;
+
+    /** The hash of the key that the running request has waited for. */
+    private long hash;
+
+    /** When the running request stops waiting, on the shield's clock; 0 if it has not waited. */
+    private long giveUpMs;
+
+    /** Counts the waits, so that the timer of an earlier one wakes nobody. */
+    private long waits;
+
+    private Reader(Client client) {
+        this.client = client;
+    }
+
+    static Reader of(Client client) {
+        return client.states().get(KEY);
+    }
+
+    /** Returns null for a client that has never waited. */
+    static @Nullable Reader find(Client client) {
+        return client.states().find(KEY);
+    }
+
+    /** Returns what tells a client from the other callers of a key: its id, or 0 if callers share its connection. */
+    static long idOf(Client client) {
+        Reader reader = find(client);
+        return reader != null && reader.isShared ? 0 : client.id();
+    }
+
+    boolean isShared() {
+        return isShared;
+    }
+
+    /**
+     * Begins a read, and returns until when it may go on waiting; 0 if it has not waited. A request that has waited and
+     * was then refused leaves its time behind, which costs the next one for the same key its wait.
+     */
+    long takeGiveUpMs(long keyHash) {
+        long taken = keyHash == hash ? giveUpMs : 0;
+        giveUpMs = 0;
+        return taken;
+    }
+
+    /** Postpones the running request. */
+    void await(ShieldedKey key, long atMostUntilMs, long nowMs) {
+        long forMs = Math.min(key.expectedUntilMs(), atMostUntilMs) - nowMs;
+        long number = ++waits;
+        hash = key.hash;
+        giveUpMs = atMostUntilMs;
+        key.add(this, nowMs);
+        client.postponed(true);
+        client.onNextRequest(() -> {
+            isShared = true;
+            resume();
+        });
+        client.connection()
+                .schedule(
+                        () -> {
+                            if (waits == number) {
+                                resume();
+                            }
+                        },
+                        forMs * 1_000_000);
+    }
+
+    /** Lets the request run again. Any thread. A reader that waits for something else by now only looks once more. */
+    void wake() {
+        client.connection().onLoop(this::resume);
+    }
+
+    private void resume() {
+        if (client.onNextRequest() != null) {
+            client.onNextRequest(null);
+            client.connection().resume();
+        }
+    }
+}

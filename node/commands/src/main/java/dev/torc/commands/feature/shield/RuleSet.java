@@ -1,0 +1,59 @@
+package dev.torc.commands.feature.shield;
+
+import dev.torc.memory.Memory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the rule of a key. It never changes; other rules make another set. */
+final class RuleSet {
+    /** Of several rules for one key the strictest counts, and then the one with the longest time. */
+    private static final Comparator<ActiveRule> SAFEST_FIRST = Comparator.<ActiveRule, Boolean>comparing(
+                    active -> active.rule().isStrict())
+            .thenComparingInt(active -> active.rule().withinMs())
+            .reversed();
+
+    static final RuleSet EMPTY = new RuleSet(List.of());
+
+    private final List<ActiveRule> all;
+
+    /** The rules by the first byte of their keys, so that most other keys meet no pattern. */
+    private final ActiveRule[][] byFirstByte = new ActiveRule[256][];
+
+    private final int longestMs;
+
+    RuleSet(List<ActiveRule> rules) {
+        this.all = List.copyOf(rules);
+        List<ActiveRule> sorted = all.stream().sorted(SAFEST_FIRST).toList();
+        for (int i = 0; i < byFirstByte.length; i++) {
+            List<ActiveRule> possible = new ArrayList<>();
+            for (ActiveRule rule : sorted) {
+                if (rule.mayBeginWith((byte) i)) {
+                    possible.add(rule);
+                }
+            }
+            byFirstByte[i] = possible.toArray(new ActiveRule[0]);
+        }
+        this.longestMs =
+                all.stream().mapToInt(active -> active.rule().withinMs()).max().orElse(0);
+    }
+
+    List<ActiveRule> all() {
+        return all;
+    }
+
+    /** Returns the longest time that any rule gives a load. */
+    int longestMs() {
+        return longestMs;
+    }
+
+    @Nullable ActiveRule of(long key, int length) {
+        for (ActiveRule rule : byFirstByte[length == 0 ? 0 : Memory.getByte(key) & 0xFF]) {
+            if (rule.matches(key, length)) {
+                return rule;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.torc.commands.feature.shield;
+
+import dev.torc.store.Record;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the shield remembers of a key that is being loaded or is about to expire. {@link #loads} decides what is kept.
+ * The other fields only decide who waits and who refreshes, so a mistake in them costs a load or a wait, never an old
+ * value. Guarded by the lock of the key's partition.
+ */
+final class ShieldedKey {
+    final KeyLoads loads = new KeyLoads();
+
+    int db;
+    long hash;
+    ActiveRule rule;
+
+    /** When the key was last asked for, on the shield's clock. */
+    long usedMs;
+
+    /** The number of the last invalidation of tags before the open loads began. */
+    long invalidation;
+
+    /** The client that missed last; 0 if others share its connection. */
+    long loader;
+
+    /** How many loads are probably under way. A miss that no SET follows soon is not among them. */
+    private int underWay;
+
+    private long lastMissMs;
+
+    /** When the first of the open loads began; 0 if its time would say nothing about other loads. */
+    private long beganMs;
+
+    /** Whether waiting has not helped since a value was last kept. The row may not exist. */
+    private boolean isFruitless;
+
+    private int dropsInARow;
+
+    /** The expiry time of the value that is to be refreshed, and when that begins, in Unix milliseconds. */
+    long expireAtMs;
+
+    long refreshAtMs;
+
+    /** Whether a reader was told that the present value is missing. */
+    boolean isRefreshing;
+
+    private @Nullable List<Reader> waiting;
+    private long waitingSinceMs;
+
+    ShieldedKey(ActiveRule rule) {
+        this.rule = rule;
+    }
+
+    /** Makes this object stand for another key. */
+    void reset(int itsDb, long itsHash) {
+        wakeReaders();
+        loads.clear();
+        db = itsDb;
+        hash = itsHash;
+        underWay = 0;
+        beganMs = 0;
+        isFruitless = false;
+        dropsInARow = 0;
+        expireAtMs = 0;
+        isRefreshing = false;
+    }
+
+    /** Opens a load. */
+    void missed(long client, long lastInvalidation, long nowMs) {
+        if (loads.open(nowMs) == 0) {
+            invalidation = lastInvalidation;
+            beganMs = nowMs;
+        } else if (beganMs == 0 && !isUnderWay(nowMs)) {
+            beganMs = nowMs;
+        }
+        underWay = isUnderWay(nowMs) ? underWay + 1 : 1;
+        lastMissMs = nowMs;
+        loader = client;
+        loads.missed(nowMs + rule.rule().withinMs(), nowMs);
+        rule.history.missed();
+        rule.count(ActiveRule.Figure.LOADS);
+    }
+
+    void deleted(long nowMs) {
+        loads.deleted(nowMs);
+        isRefreshing = false;
+    }
+
+    /** Ends a load whose client has sent its value. */
+    void ended(long client, boolean isKept, long nowMs) {
+        if (isKept && beganMs != 0 && loads.open(nowMs) > 0) {
+            long ms = nowMs - beganMs;
+            if (ms <= rule.history.longestMs() && underWay > 2) {
+                rule.history.waitsSaved(underWay - 2); // two misses may be one client's, which asks again under a lock
+            }
+            if (ms <= rule.rule().withinMs()) {
+                rule.history.loaded(ms);
+            }
+        }
+        loads.ended(client != 0 && client == loader, nowMs);
+        beganMs = 0;
+        underWay = isUnderWay(nowMs) ? underWay - 1 : 0;
+        if (isKept) {
+            isRefreshing = false;
+            dropsInARow = 0;
+            isFruitless = false;
+        } else if (underWay == 0 && loads.isOutdated(nowMs)) {
+            isFruitless |= ++dropsInARow > 1; // the values differ each time, so only time ends the outdated loads
+        }
+        if (isKept || underWay == 0) {
+            wakeReaders();
+        }
+    }
+
+    /** Returns whether a reader was told that this record's value is missing. */
+    boolean isRefreshing(long record) {
+        return isRefreshing && expireAtMs == Record.expireAtMs(record, Record.layout(record));
+    }
+
+    // ---- readers that wait
+
+    /** Returns whether a SET is expected soon. */
+    boolean isUnderWay(long nowMs) {
+        return underWay > 0 && nowMs < expectedUntilMs();
+    }
+
+    /** Returns whether a SET was expected, and has not come. */
+    boolean isOverdue(long nowMs) {
+        return underWay > 0 && !isUnderWay(nowMs);
+    }
+
+    long expectedUntilMs() {
+        return lastMissMs + Math.min(rule.history.longestMs(), rule.rule().withinMs());
+    }
+
+    boolean isWorthWaiting(long nowMs) {
+        return isUnderWay(nowMs) && !isFruitless && rule.history.waitsPay();
+    }
+
+    void add(Reader reader, long nowMs) {
+        if (nowMs - waitingSinceMs > LoadHistory.WAIT_MS_MAX) {
+            wakeReaders(); // clients that have left must not pile up
+        }
+        if (waiting == null) {
+            waiting = new ArrayList<>();
+            waitingSinceMs = nowMs;
+        }
+        waiting.add(reader);
+    }
+
+    /** Notes that the SET for which a reader has waited did not come in time. */
+    void waitedInVain() {
+        if (!isFruitless) {
+            isFruitless = true;
+            rule.history.waitedInVain();
+        }
+        wakeReaders();
+    }
+
+    private void wakeReaders() {
+        if (waiting != null) {
+            waiting.forEach(Reader::wake);
+            waiting = null;
+        }
+    }
+}

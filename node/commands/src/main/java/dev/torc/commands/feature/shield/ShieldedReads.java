@@ -1,0 +1,151 @@
+package dev.torc.commands.feature.shield;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
+import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
+
+/**
+ * Decides what a reader of a string gets: the value, a miss, or a wait for another client's load. Commands call it with
+ * the key's partition locked.
+ *
+ * <p>Transactions, scripts and clients that WATCH always see what is there, at once. They may build on a miss. So do
+ * clients with NO-TOUCH, which look at the cache and load nothing.
+ */
+public final class ShieldedReads {
+    /** A refresh takes at most this share of a value's life, so that it costs less than half as many loads again. */
+    private static final double EARLY_SHARE_MAX = 0.3;
+
+    private ShieldedReads() {}
+
+    /**
+     * Returns the record that a reader is to see, or 0 for a miss. It may postpone the client, whose reply is then
+     * dropped.
+     *
+     * @param record what the reader has found; the look-up has counted
+     * @param mayWait false if the command reads several keys. Two such commands could wait for each other's loads
+     */
+    public static long filter(Call call, Key key, long record, boolean mayWait) {
+        PartitionShield shield = PartitionShield.of(call.partition(key));
+        if (shield == null) {
+            return record;
+        }
+        if (record != 0) {
+            return hit(call, shield, key, record);
+        }
+        miss(call, shield, key, mayWait);
+        return 0;
+    }
+
+    /** Notes a miss that a load may follow, for commands whose reply the shield leaves alone. */
+    public static void missed(Call call, Key key) {
+        filter(call, key, 0, false);
+    }
+
+    // ---- hits
+
+    private static long hit(Call call, PartitionShield shield, Key key, long record) {
+        long expireAtMs = Record.expireAtMs(record, Record.layout(record));
+        boolean isAgeing = expireAtMs != Record.NEVER
+                && (expireAtMs - call.nowMs()) * EARLY_SHARE_MAX
+                        <= shield.shield.ruleSet().longestMs();
+        Reader reader = Reader.find(call.client());
+        boolean hasWaited = reader != null && reader.takeGiveUpMs(key.hash()) != 0;
+        ActiveRule rule = isAgeing || hasWaited ? shield.ruleOf(key) : null;
+        if (rule == null || Record.type(record) != Record.STRING) {
+            return record;
+        }
+        if (hasWaited) {
+            rule.count(Figure.SAVED_LOADS);
+            rule.history.waitsSaved(1);
+            return record;
+        }
+        return refreshes(call, shield, key, rule, expireAtMs) ? 0 : record;
+    }
+
+    /**
+     * Returns whether this reader is to load the value again. The first reader near the value's end only sets the time
+     * for that, so a key that is seldom read just expires.
+     */
+    private static boolean refreshes(Call call, PartitionShield shield, Key key, ActiveRule rule, long expireAtMs) {
+        long leadMs = (long) ((expireAtMs - call.nowMs()) * EARLY_SHARE_MAX);
+        if (leadMs >= Math.min(rule.history.leadMs(), rule.rule().withinMs()) || !mayBeMisled(call)) {
+            return false;
+        }
+        long nowMs = shield.shield.nowMs();
+        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        if (known.expireAtMs != expireAtMs) {
+            known.expireAtMs = expireAtMs;
+            known.refreshAtMs = expireAtMs - leadMs;
+            known.isRefreshing = false;
+            return false;
+        }
+        boolean isBlocked = known.loads.isOutdated(nowMs) || shield.isHeldOff(key.hash(), nowMs);
+        if (call.nowMs() < known.refreshAtMs || known.isUnderWay(nowMs) || isBlocked) {
+            return false;
+        }
+        known.isRefreshing = true;
+        rule.history.refreshBegun();
+        rule.count(Figure.EARLY_REFRESHES);
+        open(call, known, nowMs);
+        return true;
+    }
+
+    // ---- misses
+
+    private static void miss(Call call, PartitionShield shield, Key key, boolean mayWait) {
+        ActiveRule rule = shield.ruleOf(key);
+        if (rule == null) {
+            return;
+        }
+        long nowMs = shield.shield.nowMs();
+        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        Client client = call.client();
+        Reader reader = Reader.find(client);
+        long giveUpMs = reader == null ? 0 : reader.takeGiveUpMs(key.hash());
+        boolean isShared = reader != null && reader.isShared();
+        boolean waits = mayWait
+                && !isShared
+                && (giveUpMs == 0 || nowMs < giveUpMs)
+                && known.isWorthWaiting(nowMs)
+                && !shield.isHeldOff(key.hash(), nowMs)
+                && mayBeMisled(call)
+                && client.connection().hasOneRequest();
+        if (waits) {
+            await(call, call.partition(key), known, giveUpMs, nowMs);
+            return;
+        }
+        if (giveUpMs != 0) {
+            rule.count(Figure.VAIN_WAITS);
+            if (!isShared && (nowMs >= giveUpMs || known.isOverdue(nowMs))) {
+                known.waitedInVain();
+            }
+        }
+        open(call, known, nowMs);
+    }
+
+    /** A reader may have to sit through an outdated load, and then through the next one. */
+    private static void await(Call call, Partition partition, ShieldedKey known, long giveUpMs, long nowMs) {
+        long longestMs = Math.min(2 * known.rule.history.longestMs(), LoadHistory.WAIT_MS_MAX);
+        long atMostUntilMs = giveUpMs == 0 ? nowMs + longestMs : giveUpMs;
+        partition.stats().forgetMiss();
+        Reader.of(call.client()).await(known, atMostUntilMs, nowMs);
+    }
+
+    private static void open(Call call, ShieldedKey known, long nowMs) {
+        known.missed(Reader.idOf(call.client()), call.keyspace().invalidations().last(), nowMs);
+    }
+
+    /** Returns whether the client may get another reply than the present one: a later value, or an early miss. */
+    private static boolean mayBeMisled(Call call) {
+        Client client = call.client();
+        return call.mayWait()
+                && !client.noTouch()
+                && WatchedKeys.count(client) == 0
+                && !call.keyspace().isHeld(Keyspace.Hold.REPLICA);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.torc.commands.feature.shield;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.FakeConnection;
+import dev.torc.commands.FakeProcess;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A server without a network, whose connections run a postponed request again as a session does. */
+final class ShieldedServer implements AutoCloseable {
+    static final String OK = "+OK";
+    static final String MISS = "nil";
+
+    /** The reply of a request that has not been answered yet. */
+    static final String WAITS = "";
+
+    final CommandFixture commands = new CommandFixture();
+    private final List<Connection> connections = new ArrayList<>();
+
+    ShieldedServer(String rules) {
+        commands.server().process(new FakeProcess());
+        rules(rules);
+    }
+
+    void rules(String rules) {
+        assertThat(commands.run("config", "set", "shield", rules)).isEqualTo("+OK\r\n");
+    }
+
+    Connection connect() {
+        Connection added = new Connection();
+        connections.add(added);
+        return added;
+    }
+
+    /** Lets time pass, a millisecond at a time. */
+    void advance(long ms) {
+        for (long i = 0; i < ms; i++) {
+            commands.advance(1);
+            connections.forEach(connection -> connection.turn(1));
+        }
+    }
+
+    long figure(Figure figure) {
+        return Shield.of(commands.server()).rules().stream()
+                .mapToLong(rule -> rule.figure(figure))
+                .sum();
+    }
+
+    @Override
+    public void close() {
+        commands.close();
+    }
+
+    final class Connection {
+        private final Client client = commands.newClient();
+        private final FakeConnection socket = (FakeConnection) client.connection();
+        private String @Nullable [] postponed;
+        private String reply = WAITS;
+
+        /** Sends words with blanks between them. Returns the reply, with blanks for its line ends. */
+        String send(String request) {
+            return send(request.split(" "));
+        }
+
+        String send(String... words) {
+            assertThat(postponed).as("the request before").isNull();
+            String text = commands.run(client, words).strip();
+            postponed = client.postponed() ? words : null;
+            reply = text.replaceAll("\\$-1", MISS).replaceAll("\\$\\d+\r\n", "").replace("\r\n", " ");
+            return reply;
+        }
+
+        /** Returns the last request's reply. */
+        String reply() {
+            turn(0);
+            return reply;
+        }
+
+        boolean waits() {
+            return postponed != null;
+        }
+
+        /** Tells the server that another request has come behind the waiting one. */
+        void interrupt() {
+            Runnable endOfWait = client.onNextRequest();
+            assertThat(endOfWait).isNotNull();
+            endOfWait.run();
+        }
+
+        void pipelines(boolean to) {
+            socket.hasOneRequest(!to);
+        }
+
+        private void turn(long ms) {
+            socket.advance(ms);
+            String[] words = postponed;
+            if (socket.takeResumed() && words != null) {
+                client.postponed(false);
+                postponed = null;
+                send(words);
+            }
+        }
+    }
+}
