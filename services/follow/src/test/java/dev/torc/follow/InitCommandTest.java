@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.inspect.Inspector;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.follow.postgres.PostgresSource;
 import dev.torc.follow.rules.Rule;
@@ -12,9 +13,11 @@ import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +39,8 @@ class InitCommandTest {
             " ",
             "é\u2028😀",
             "a,b",
-            "<<");
+            "<<",
+            "a|lower");
 
     private LocalPostgres postgres;
 
@@ -74,6 +78,8 @@ class InitCommandTest {
                 categories:
                   keys: ["category:{id}"]
                   query: "SELECT id FROM categories WHERE id = {id}"
+                  tags:
+                    - "category:{id}"
 
                 # notes is left out: it has no primary key.
 
@@ -96,6 +102,62 @@ class InitCommandTest {
         assertThat(init("--as", "spring").out())
                 .contains(
                         "[\"categories(Integer id)\"]", "[\"products(Long id)\"]", "prices(UUID shop, LocalDate day)");
+    }
+
+    @Test
+    void rowAndItsChildrenEndTheSameTag() throws IOException {
+        postgres.run("""
+                CREATE TABLE language (id int PRIMARY KEY);
+                CREATE TABLE film (film_id int PRIMARY KEY, title text, language_id int REFERENCES language);
+                CREATE TABLE role (id int PRIMARY KEY, movie int REFERENCES film)""");
+        String yaml = init().out();
+
+        assertThat(tagsOf(yaml, "film", Map.of("film_id", "7"))).containsExactly("film:7");
+        String all = yaml.replace("# tags:", "tags:").replace("# - ", "- ");
+        assertThat(tagsOf(all, "film", Map.of("film_id", "7", "language_id", "2")))
+                .containsExactly("film:7", "language:2");
+        assertThat(tagsOf(all, "role", Map.of("movie", "7"))).containsExactly("film:7");
+    }
+
+    private static List<String> tagsOf(String yaml, String table, Map<String, String> row) throws IOException {
+        return RulesFile.parse("rules.yml", yaml).stream()
+                .filter(rule -> rule.table().equals(table))
+                .flatMap(rule -> rule.tags().stream())
+                .map(tag -> String.valueOf(tag.of(row::get)))
+                .toList();
+    }
+
+    @Test
+    void inspectorReadsTheProposedKeysOfEachType() throws Exception {
+        List<String> values =
+                """
+                timestamp=2024-02-29 10:30:00.5;timestamptz=2024-02-29 10:30:00+00;time=10:30:00;timetz=10:30:00+05:30
+                interval=1 day 02:03:04;date=2024-02-29;inet=2001:db8::1;cidr=2001:db8::/32;macaddr=08:00:2b:01:02:03
+                text=a:1;char(5)=a:1  ;bytea=\\x3a00;bool=true;numeric=1.50;real=0.1;float8=1e+100;money=1.50;bit(3)=101
+                uuid=a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11;jsonb={"a": 1};int[]={1,2};oid=7;mood=so:so;moment=10:30:00
+                tsrange=["2024-02-29 10:30:00",)""".lines().flatMap(line -> Stream.of(line.split(";"))).toList();
+        postgres.run("CREATE TYPE mood AS ENUM ('so:so'); CREATE DOMAIN moment AS time");
+        try (TestCache cache = new TestCache()) {
+            for (int i = 0; i < values.size(); i++) {
+                String[] typed = values.get(i).split("=", 2);
+                postgres.run("""
+                        CREATE TABLE t%1$d (a %2$s, id int, price int, PRIMARY KEY (a, id));
+                        INSERT INTO t%1$d VALUES ('%3$s', 1, 10), ('%3$s', 2, 11)""".formatted(i, typed[0], typed[1]));
+                for (int id = 1; id <= 3; id++) {
+                    cache.call("SET", "t" + i + ":" + typed[1] + ":" + id, "10");
+                }
+            }
+            List<Rule> rules = RulesFile.parse("rules.yml", init().out());
+            Inspector.Options options = new Inspector.Options(10, 0, null, Duration.ZERO);
+            try (Connection database = postgres.database().connect();
+                    Inspector inspector = new Inspector(database, true, cache.cluster(), rules, options, _ -> {})) {
+                assertThat(rules)
+                        .hasSameSizeAs(values)
+                        .allSatisfy(rule -> assertThat(
+                                        inspector.inspect(rule).lines(false).getFirst())
+                                .contains("3 sampled, 1 right, 2 too old"));
+            }
+        }
     }
 
     @Test
@@ -129,7 +191,7 @@ class InitCommandTest {
         for (String form : List.of("keys", "caches", "spring")) {
             String yaml = init("--as", form).out();
             List<Rule> rules = RulesFile.parse("rules.yml", yaml);
-            RulesFile.parse("rules.yml", yaml.replace("# tags:", "tags:"));
+            RulesFile.parse("rules.yml", yaml.replace("# tags:", "tags:").replace("# - ", "- "));
             assertThat(yaml).contains("a schema with a dot", "by6 is left out: a rule cannot name its column \"{x}\"");
             assertThat(rules).extracting(Rule::table).contains("Other side.select", "public.a.b", "line\nbreak", "by4");
             try (TestCache cache = new TestCache()) {

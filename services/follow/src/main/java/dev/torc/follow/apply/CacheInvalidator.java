@@ -9,7 +9,9 @@ import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -33,33 +35,47 @@ final class CacheInvalidator {
     private final Shards shards;
     private final FollowStatus status;
     private final Set<String> patterns;
+    private final Set<Integer> databases;
     private long idleNs = System.nanoTime();
 
     CacheInvalidator(Shards shards, List<Rule> rules, FollowStatus status) {
         this.shards = shards;
         this.status = status;
         this.patterns = namesOf(rules, Rule::tablePatterns);
+        this.databases = rules.stream().map(Rule::database).collect(Collectors.toSet());
     }
 
     void rows(ChangeBatch batch) throws IOException {
-        List<byte[][]> common = new ArrayList<>();
-        if (!shards.isCluster()) {
-            addCommands(List.of("DEL"), batch.keys(), common);
-        }
-        addTags(batch.tags(), common);
-        List<byte[]> keys = shards.isCluster()
-                ? batch.keys().stream().map(key -> key.getBytes(UTF_8)).toList()
-                : List.of();
-        if (!common.isEmpty() || !keys.isEmpty()) {
+        List<byte[][]> tags = new ArrayList<>();
+        addTags(batch.tags(), tags);
+        Map<Integer, List<byte[]>> keys = new HashMap<>();
+        batch.keysByDatabase()
+                .forEach((database, names) -> keys.put(
+                        database, names.stream().map(key -> key.getBytes(UTF_8)).toList()));
+        int keyCount = keys.values().stream().mapToInt(List::size).sum();
+        if (!tags.isEmpty() || keyCount > 0) {
             shards.each(shard -> {
-                List<byte[][]> commands = new ArrayList<>(common);
-                keys.stream().filter(shard::hasKey).forEach(key -> commands.add(new byte[][] {DEL, key}));
-                shard.run(commands);
+                shard.run(tags);
+                for (Map.Entry<Integer, List<byte[]>> its : keys.entrySet()) {
+                    shard.runIn(its.getKey(), deletions(shard, its.getKey(), its.getValue()));
+                }
             });
         }
         status.rows.addAndGet(batch.rows());
-        status.keys.addAndGet(batch.keys().size());
+        status.keys.addAndGet(keyCount);
         status.tags.addAndGet(batch.tags().size());
+    }
+
+    private List<byte[][]> deletions(Shard shard, int database, List<byte[]> keys) {
+        if (shards.isCluster()) {
+            return keys.stream()
+                    .filter(key -> shard.hasKey(database, key))
+                    .map(key -> new byte[][] {DEL, key})
+                    .toList();
+        }
+        List<byte[][]> commands = new ArrayList<>();
+        addCommands(List.of("DEL"), keys, commands);
+        return commands;
     }
 
     /** Invalidates whole tables at some of the shards. */
@@ -71,7 +87,7 @@ final class CacheInvalidator {
         addTags(namesOf(rules, Rule::tableTags), commands);
         namesOf(rules, Rule::tagFamilies).forEach(name -> commands.add(NodeClient.words("INVALIDATE", "FAMILY", name)));
         shards.each(shard -> shard.run(at.contains(shard) ? commands : List.of()));
-        at.forEach(shard -> shard.owe(namesOf(rules, Rule::tablePatterns)));
+        at.forEach(shard -> rules.forEach(rule -> shard.owe(rule.database(), rule.tablePatterns())));
         shards.each(Shard::startWalks);
         while (shards.all().stream().anyMatch(Shard::owesPatterns)) {
             Work.pause(ROOM_PAUSE_MS, TimeUnit.MILLISECONDS);
@@ -82,7 +98,15 @@ final class CacheInvalidator {
 
     /** Tells the shards that all changes up to a position are invalidated. */
     void reach(Marks position) throws IOException {
-        shards.each(shard -> shard.raise(position, patterns));
+        shards.each(shard -> shard.raise(position, patterns, databases));
+        for (Shard shard : shards.all()) {
+            if (!shard.lackedDatabases().isEmpty()) {
+                status.stoppedBy(
+                        "a rule names database " + shard.lackedDatabases().first() + ", which " + shard
+                                + " lacks (expected: one that the setting databases or cluster-databases allows)");
+                return;
+            }
+        }
         if (shards.all().stream().noneMatch(Shard::isWalking)) {
             idleNs = System.nanoTime();
         } else if (System.nanoTime() - idleNs > COMPLAIN_NS && status.problem() == null) {
@@ -107,10 +131,10 @@ final class CacheInvalidator {
         addCommands(List.of("INVALIDATE", "TAG"), together, commands);
     }
 
-    private static void addCommands(List<String> command, Collection<String> names, List<byte[][]> commands) {
-        List<String> all = List.copyOf(names);
+    private static void addCommands(List<String> command, Collection<?> names, List<byte[][]> commands) {
+        List<?> all = List.copyOf(names);
         for (int from = 0; from < all.size(); from += NAMES_A_COMMAND) {
-            List<String> words = new ArrayList<>(command);
+            List<Object> words = new ArrayList<>(command);
             words.addAll(all.subList(from, Math.min(all.size(), from + NAMES_A_COMMAND)));
             commands.add(NodeClient.words(words.toArray()));
         }

@@ -17,9 +17,10 @@ public final class ChangeBatch {
     private static final int NAMES_MAX = 10_000;
     private static final long CHARACTERS_MAX = 4 << 20;
 
-    private final Set<String> keys = new LinkedHashSet<>();
+    private final Map<Integer, Set<String>> keys = new LinkedHashMap<>();
     private final Set<String> tags = new LinkedHashSet<>();
     private final Map<String, Rule> tables = new LinkedHashMap<>();
+    private int names;
     private long characters;
     private long rows;
 
@@ -30,14 +31,15 @@ public final class ChangeBatch {
 
     /** Adds the keys and tags of a row's old or new values. */
     public void addRow(Rule rule, Row row) {
-        add(rule.keys(), row, keys);
+        add(rule.keys(), row, keys.computeIfAbsent(rule.database(), _ -> new LinkedHashSet<>()));
         add(rule.tags(), row, tags);
     }
 
-    private void add(List<Template> templates, Row row, Set<String> names) {
+    private void add(List<Template> templates, Row row, Set<String> known) {
         for (Template template : templates) {
             String name = template.of(row);
-            if (name != null && names.add(name)) {
+            if (name != null && known.add(name)) {
+                names++;
                 characters += name.length();
             }
         }
@@ -50,10 +52,18 @@ public final class ChangeBatch {
 
     /** Whether the source should stop adding. */
     public boolean isFull() {
-        return keys.size() + tags.size() >= NAMES_MAX || characters >= CHARACTERS_MAX;
+        return names >= NAMES_MAX || characters >= CHARACTERS_MAX;
     }
 
+    /** Returns the keys of all databases together. */
     public Set<String> keys() {
+        Set<String> all = new LinkedHashSet<>();
+        keys.values().forEach(all::addAll);
+        return all;
+    }
+
+    /** Returns the keys for each {@link Rule#database}. */
+    Map<Integer, Set<String>> keysByDatabase() {
         return keys;
     }
 
@@ -73,6 +83,7 @@ public final class ChangeBatch {
     void clearRows() {
         keys.clear();
         tags.clear();
+        names = 0;
         characters = 0;
         rows = 0;
     }

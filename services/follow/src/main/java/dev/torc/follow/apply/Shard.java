@@ -2,6 +2,7 @@ package dev.torc.follow.apply;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.follow.rules.Rule;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
@@ -12,14 +13,17 @@ import dev.torc.store.hashing.Slots;
 import dev.torc.store.marks.Marks;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +37,16 @@ final class Shard implements AutoCloseable {
     /** Most commands that are sent before their replies are read. */
     private static final int WINDOW = 1_000;
 
+    private record Walk(int database, String pattern) {}
+
     private final Cluster cluster;
     private final SlotMap map;
     private final Node primary;
     private final String source;
-    private final int database;
-    private final Queue<String> owedPatterns = new ArrayDeque<>();
+    private final int defaultDatabase;
+    private final SequencedSet<Walk> owedPatterns = new LinkedHashSet<>();
+    private final Set<Integer> triedDatabases = new HashSet<>();
+    private final SortedSet<Integer> lackedDatabases = new TreeSet<>();
     private volatile @Nullable NodeClient client;
     private volatile boolean isClosed;
     private String token = "";
@@ -53,7 +61,7 @@ final class Shard implements AutoCloseable {
         this.map = map;
         this.primary = primary;
         this.source = source;
-        this.database = Objects.requireNonNullElse(cluster.database(), 0);
+        this.defaultDatabase = Objects.requireNonNullElse(cluster.database(), 0);
     }
 
     /** Connects, and reads the token, the slots and the marks. */
@@ -62,7 +70,7 @@ final class Shard implements AutoCloseable {
         if (isClosed) {
             close();
         }
-        client().use(database);
+        client().use(defaultDatabase);
         RespValue reply = askMarks();
         token = reply.item(0).text();
         try {
@@ -102,9 +110,46 @@ final class Shard implements AutoCloseable {
         return marks;
     }
 
-    boolean hasKey(byte[] key) {
-        return slots.contains(map.whole().home(database, Slots.of(key)));
+    boolean hasKey(int database, byte[] key) {
+        return slots.contains(map.whole().home(number(database), Slots.of(key)));
     }
+
+    // ---- databases, as rules name them
+
+    private int number(int database) {
+        return database == Rule.DEFAULT_DATABASE ? defaultDatabase : database;
+    }
+
+    /** Returns false if the node lacks the database. Then it has no keys there, and other databases can go on. */
+    private boolean select(int database) throws IOException {
+        if (lackedDatabases.contains(database)) {
+            return false;
+        }
+        try {
+            client().use(number(database));
+            return true;
+        } catch (RefusedException e) {
+            if (!e.error().matches(".*(out of range|not allowed in cluster mode).*")) {
+                throw e;
+            }
+            lackedDatabases.add(database);
+            return false;
+        }
+    }
+
+    /** Returns the databases that rules name and the node lacks. It is complete after a {@link #raise}. */
+    SortedSet<Integer> lackedDatabases() {
+        return lackedDatabases;
+    }
+
+    /** Runs commands on the keys of a database. */
+    void runIn(int database, List<byte[][]> commands) throws IOException {
+        if (!commands.isEmpty() && select(database)) {
+            run(commands);
+        }
+    }
+
+    // ---- commands
 
     /** Runs commands, none of which may fail. */
     void run(List<byte[][]> commands) throws IOException {
@@ -138,8 +183,8 @@ final class Shard implements AutoCloseable {
     // ---- patterns
 
     /** Notes patterns for {@link #startWalks}. */
-    void owe(Collection<String> patterns) {
-        owedPatterns.addAll(patterns);
+    void owe(int database, Collection<String> patterns) {
+        patterns.forEach(pattern -> owedPatterns.add(new Walk(number(database), pattern)));
     }
 
     boolean owesPatterns() {
@@ -149,9 +194,12 @@ final class Shard implements AutoCloseable {
     /** Sends as many owed patterns as the node takes. It has room again when a walk has ended. */
     void startWalks() throws IOException {
         try {
-            for (; owesPatterns(); owedPatterns.remove()) {
-                mayWalk = true;
-                ask("INVALIDATE", "MATCH", owedPatterns.element());
+            for (; owesPatterns(); owedPatterns.removeFirst()) {
+                Walk walk = owedPatterns.getFirst();
+                if (select(walk.database)) {
+                    mayWalk = true;
+                    ask("INVALIDATE", "MATCH", walk.pattern);
+                }
             }
         } catch (RefusedException e) {
             if (!e.error().contains("patterns are waiting")) {
@@ -184,10 +232,19 @@ final class Shard implements AutoCloseable {
         token = ask("REGION", "MARKS", source, "GAP", token, text(), 1).item(0).text();
     }
 
-    /** Stores a position. The time stays while one of these patterns is walking, since old keys are still there. */
-    void raise(Marks position, Set<String> patterns) throws IOException {
+    /**
+     * Stores a position. The time stays while one of these patterns is walking, since old keys are still there. It also
+     * stays if the node lacks one of these databases, since the keys of that rule must lie somewhere else.
+     */
+    void raise(Marks position, Set<String> patterns, Set<Integer> databases) throws IOException {
+        for (int database : databases) {
+            if (triedDatabases.add(database)) {
+                select(database);
+            }
+        }
         mayWalk = mayWalk && walksFor(patterns);
-        marks = withTime(position, Math.max(marks.heardMs(), mayWalk ? 0 : position.heardMs()));
+        boolean vouches = !mayWalk && lackedDatabases.isEmpty();
+        marks = withTime(position, Math.max(marks.heardMs(), vouches ? position.heardMs() : 0));
         ask("REGION", "MARKS", source, "RAISE", token, text());
     }
 
@@ -197,9 +254,12 @@ final class Shard implements AutoCloseable {
         return new Marks(position.log(), position.partitions(), all);
     }
 
-    /** Ends the log's name in the shard, since marks vouch only for the database whose keys were invalidated. */
+    /**
+     * Ends the log's name in the shard, since marks vouch only for the databases whose keys were invalidated. Those
+     * that rules name are in the digest.
+     */
     private String suffix() {
-        return "/" + database;
+        return "/" + defaultDatabase;
     }
 
     private String text() {

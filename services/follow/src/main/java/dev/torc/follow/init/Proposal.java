@@ -3,8 +3,8 @@ package dev.torc.follow.init;
 import static java.util.stream.Collectors.joining;
 
 import dev.torc.follow.rules.RulesFile;
+import dev.torc.follow.rules.Template;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +20,8 @@ public final class Proposal {
             # The names of keys and caches are only guesses: change them to those that your application uses.
             # `torc follow inspect` compares each column of a query with the value's field of the same name.
             """;
+    private static final String FOREIGN_TAGS =
+            "# Tags from foreign keys. Columns outside the primary key need REPLICA IDENTITY FULL.\n";
     private static final Map<String, String> JAVA_TYPES = Map.of(
             "int2", "Short",
             "int4", "Integer",
@@ -40,10 +42,12 @@ public final class Proposal {
     private final Form form;
     private final StringBuilder yaml = new StringBuilder(HEAD);
     private final Set<String> prefixes = new HashSet<>();
+    private final Set<String> referredTo = new HashSet<>();
     private int rules;
 
     public Proposal(List<Table> tables, Form form) {
         this.form = form;
+        tables.forEach(table -> table.references().forEach(reference -> referredTo.add(reference.table())));
         tables.forEach(this::add);
     }
 
@@ -96,6 +100,10 @@ public final class Proposal {
         return column.contains("{") || column.contains("}");
     }
 
+    private static String place(String column) {
+        return new Template(List.of(new Template.Column(column, false))).toString();
+    }
+
     private boolean canName(Table.Column column) {
         try {
             String rule = "t: {" + field() + ": " + quoted(key("t", List.of(column))) + "}";
@@ -119,7 +127,7 @@ public final class Proposal {
     }
 
     private static String template(String prefix, List<String> columns) {
-        return prefix + columns.stream().map(column -> ":{" + column + "}").collect(joining());
+        return prefix + columns.stream().map(column -> ":" + place(column)).collect(joining());
     }
 
     /** Returns a beginning for a table's keys that no other table has. */
@@ -157,23 +165,30 @@ public final class Proposal {
         String columns = (others.isEmpty() ? table.primaryKey() : others)
                 .stream().limit(QUERY_COLUMNS_MAX).map(Table.Column::sqlName).collect(joining(", "));
         String condition = table.primaryKey().stream()
-                .map(column -> column.sqlName() + " = {" + column.name() + "}")
+                .map(column -> column.sqlName() + " = " + place(column.name()))
                 .collect(joining(" AND "));
         String fixed = "SELECT " + columns + " FROM " + table.sqlName() + " WHERE ";
         yaml.append("  query: " + quoted(fixed.replace("{", "{{").replace("}", "}}") + condition) + "\n");
     }
 
+    /** A row and the rows that refer to it have one tag, so that a change of any of them ends a page about the row. */
     private void addTags(Table table) {
-        List<String> tags = new ArrayList<>();
-        for (Table.Reference reference : table.references()) {
-            if (reference.columns().stream().noneMatch(Proposal::hasBrace)) {
-                tags.add(quoted(template(singular(plain(reference.table())), reference.columns())));
-            }
+        List<String> foreign = table.references().stream()
+                .filter(reference -> reference.columns().stream().noneMatch(Proposal::hasBrace))
+                .map(reference -> tag(reference.table(), reference.columns()))
+                .toList();
+        List<String> key = table.primaryKey().stream().map(Table.Column::name).toList();
+        if (referredTo.contains(table.name())) {
+            yaml.append("  tags:\n    - " + tag(table.name(), key) + "\n");
+            yaml.append(foreign.isEmpty() ? "" : "    " + FOREIGN_TAGS);
+            foreign.forEach(tag -> yaml.append("    # - " + tag + "\n"));
+        } else if (!foreign.isEmpty()) {
+            yaml.append("  " + FOREIGN_TAGS + "  # tags: [" + String.join(", ", foreign) + "]\n");
         }
-        if (!tags.isEmpty()) {
-            yaml.append("  # Tags from foreign keys. Columns outside the primary key need REPLICA IDENTITY FULL.\n");
-            yaml.append("  # tags: [" + String.join(", ", tags) + "]\n");
-        }
+    }
+
+    private static String tag(String table, List<String> columns) {
+        return quoted(template(singular(plain(table)), columns));
     }
 
     private static String word(String text) {

@@ -88,22 +88,26 @@ public final class Inspector implements AutoCloseable {
     /** Inspects a rule that has a query. */
     public Findings inspect(Rule rule) throws IOException {
         Template text = Objects.requireNonNull(rule.query());
+        cache.client().select(databaseOf(rule));
+        List<Rule> neighbours = rules.stream()
+                .filter(other -> databaseOf(other) == databaseOf(rule))
+                .toList();
         try (RowQuery query = new RowQuery(database, isPostgres, text)) {
             query.check();
             KeySample sample = KeySample.take(
                     cache.client(),
                     rule.keys(),
                     options.samples,
-                    key -> !(KeyColumns.of(key, rule, rules) instanceof KeyColumns.Foreign),
+                    key -> !(KeyColumns.of(key, rule, neighbours) instanceof KeyColumns.Foreign),
                     found -> tell(rule, Step.SCANNING, found));
             Findings findings = new Findings(rule.table(), sample.isOfAll(), options);
             cache.forgetWrites();
             List<Suspect> suspects = new ArrayList<>();
             for (byte[] key : sample.keys()) {
                 tell(rule, Step.COMPARING, (long) findings.sampled() + suspects.size());
-                KeyColumns columns = KeyColumns.of(key, rule, rules);
+                KeyColumns columns = KeyColumns.of(key, rule, neighbours);
                 if (columns instanceof KeyColumns.Known known) {
-                    compare(key, known.values(), query, findings, suspects);
+                    compare(key, known.readings(), query, findings, suspects);
                 } else if (columns instanceof KeyColumns.Unknown unknown) {
                     findings.add(key, new Verdict.NotComparable(unknown.reason()));
                 }
@@ -117,16 +121,27 @@ public final class Inspector implements AutoCloseable {
         }
     }
 
+    private int databaseOf(Rule rule) {
+        return rule.database() == Rule.DEFAULT_DATABASE
+                ? Objects.requireNonNullElse(cache.client().cluster().database(), 0)
+                : rule.database();
+    }
+
     private void compare(
-            byte[] key, Map<String, String> columns, RowQuery query, Findings findings, List<Suspect> suspects)
+            byte[] key, List<Map<String, String>> readings, RowQuery query, Findings findings, List<Suspect> suspects)
             throws IOException, SQLException {
-        rate.take(1);
+        rate.take(readings.size());
         long gaps = cache.gaps();
         CachedValue value = cache.read(key);
-        RowQuery.Answer row = query.run(columns);
+        List<Reading> answered = new ArrayList<>();
+        for (Map<String, String> columns : readings) {
+            answered.add(new Reading(columns, query.run(columns)));
+        }
+        Reading reading = Reading.choose(answered);
+        RowQuery.Answer row = reading.answer();
         Verdict verdict = Comparison.of(value, row);
         if (verdict instanceof Verdict.Different) {
-            suspects.add(new Suspect(key, columns, gaps, value.digest(), row.digest(), verdict));
+            suspects.add(new Suspect(key, reading.columns(), gaps, value.digest(), row.digest(), verdict));
         } else {
             findings.add(key, verdict);
         }

@@ -12,11 +12,12 @@ import java.util.Map;
  */
 sealed interface KeyColumns {
     int KEY_BYTES_MAX = 1_024;
+    String AMBIGUOUS = "the key can be read in several ways";
 
-    /** The key has exactly one meaning. */
-    record Known(Map<String, String> values) implements KeyColumns {}
+    /** The key is one of the rule. The database must {@linkplain Reading#choose choose} among several readings. */
+    record Known(List<Map<String, String>> readings) implements KeyColumns {}
 
-    /** The key has no meaning, or several. */
+    /** The key has no meaning, or too many. */
     record Unknown(String reason) implements KeyColumns {}
 
     /** The key is one of another rule. */
@@ -39,17 +40,15 @@ sealed interface KeyColumns {
                 narrowest.stream().map(Template::pattern).distinct().count() > 1;
         for (Template template : narrowest) {
             if (rule.keys().contains(template)) {
-                List<Map<String, String>> its = template.rowsOf(key);
-                isAmbiguous |= its.size() > 1;
-                rows.addAll(its);
+                rows.addAll(template.rowsOf(key));
             }
         }
         if (rows.isEmpty()) {
             return fitting.isEmpty() ? new Unknown("the key does not fit its template") : new Foreign();
         }
-        return isAmbiguous || rows.stream().distinct().count() > 1
-                ? new Unknown("the key can be read in several ways")
-                : new Known(rows.getFirst());
+        return isAmbiguous || rows.size() > Template.READINGS_MAX
+                ? new Unknown(AMBIGUOUS)
+                : new Known(rows.stream().distinct().toList());
     }
 
     /** Whether one template fits the keys of another, whatever their values are. */

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the values from which a template has made a name. It tries each part at each place only once. */
 final class NameParser {
-    private static final int ENOUGH = 2;
-
     private final List<Template.Part> parts;
     private final String name;
     private final int[] starts;
@@ -26,13 +24,22 @@ final class NameParser {
     static List<Map<String, String>> rows(Template template, String name) {
         NameParser parser = new NameParser(template, name);
         parser.match(0, 0);
+        if (parser.hasEnough()) {
+            return parser.rows;
+        }
         // A column that stands twice must have the same value twice.
-        boolean isWrong = parser.rows.size() == 1 && !name.equals(template.of(parser.rows.getFirst()::get));
-        return isWrong ? List.of() : parser.rows;
+        Template plain = template.withFilteredAsColumns();
+        return parser.rows.stream()
+                .filter(row -> name.equals(plain.of(row::get)))
+                .toList();
+    }
+
+    private boolean hasEnough() {
+        return rows.size() > Template.READINGS_MAX;
     }
 
     private void match(int index, int at) {
-        int state = index * (name.length() + 1) + at;
+        int state = state(index, at);
         if (deadEnds.get(state)) {
             return;
         }
@@ -47,11 +54,22 @@ final class NameParser {
                 match(index + 1, at + fixed.text().length());
             }
         } else if (parts.get(index) instanceof Template.Column column) {
-            for (int end = at; end >= 0 && rows.size() < ENOUGH; end = next(column, end)) {
+            for (int end = at; end >= 0 && !hasEnough(); end = next(column, end)) {
                 match(index + 1, end);
+            }
+        } else if (parts.get(index) instanceof Template.Filtered filtered) {
+            int last = filtered.digits() == 0 ? name.length() : Math.min(name.length(), at + filtered.digits());
+            for (int end = at + filtered.digits(); end <= last && !hasEnough(); end++) {
+                if (!deadEnds.get(state(index + 1, end)) && filtered.canBe(name.substring(at, end))) {
+                    match(index + 1, end);
+                }
             }
         }
         deadEnds.set(state, rows.size() == before);
+    }
+
+    private int state(int index, int at) {
+        return index * (name.length() + 1) + at;
     }
 
     /** Returns the place behind a value's character, or -1 if the value cannot go on. */
@@ -90,6 +108,8 @@ final class NameParser {
                     value.append(column.isJson() ? jsonCharacter(at) : Character.toString(name.codePointAt(at)));
                 }
                 row.put(column.name(), value.toString());
+            } else if (parts.get(i) instanceof Template.Filtered filtered) {
+                row.put(filtered.name(), name.substring(starts[i], starts[i + 1]));
             }
         }
         return row;

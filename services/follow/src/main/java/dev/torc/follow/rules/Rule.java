@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param tags the tags of a row
  * @param tableTags end the values of all rows, together with {@code tablePatterns} and the {@link #tagFamilies}
  * @param query reads what a key's value should be, for the inspector
+ * @param database the cache's database that has the keys, or {@link #DEFAULT_DATABASE}
  */
 public record Rule(
         String table,
@@ -21,10 +22,25 @@ public record Rule(
         List<Template> tags,
         List<String> tableTags,
         List<String> tablePatterns,
-        @Nullable Template query) {
+        @Nullable Template query,
+        int database) {
+
+    /** Stands for the database that the server's address names. */
+    public static final int DEFAULT_DATABASE = -1;
 
     /** For INVALIDATE FAMILY, this stands for all tags. */
     public static final String ALL_FAMILIES = "*";
+
+    /** Creates a rule for keys in the {@link #DEFAULT_DATABASE}. */
+    public Rule(
+            String table,
+            List<Template> keys,
+            List<Template> tags,
+            List<String> tableTags,
+            List<String> tablePatterns,
+            @Nullable Template query) {
+        this(table, keys, tags, tableTags, tablePatterns, query, DEFAULT_DATABASE);
+    }
 
     /** Returns the families that have the tags of all rows, as INVALIDATE FAMILY takes them. */
     public List<String> tagFamilies() {
@@ -43,8 +59,9 @@ public record Rule(
         return columns;
     }
 
-    /** Returns a text that changes whenever the rule invalidates something else. */
+    /** Returns a text that changes whenever the rule invalidates something else. Source offsets store its digest. */
     public String meaning() {
-        return List.of(table, keys, tags, tableTags, tablePatterns).toString();
+        return List.of(table, keys, tags, tableTags, tablePatterns)
+                + (database == DEFAULT_DATABASE ? "" : " in database " + database);
     }
 }

@@ -41,7 +41,8 @@ public final class RulesFile {
     private static final Pattern SPECIAL_EDGE = Pattern.compile("^[\\p{Pi}\\p{Pf}„‚\\p{Z}\\p{Cf}]|[\\p{Z}\\p{Cf}]\\z");
 
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,;]");
-    private static final List<String> FIELDS = List.of("keys", "tags", "caches", "spring", "patterns", "query");
+    private static final List<String> FIELDS =
+            List.of("keys", "tags", "caches", "spring", "patterns", "query", "database");
 
     private final String file;
     private long characters;
@@ -136,7 +137,19 @@ public final class RulesFile {
                 List.copyOf(tags),
                 List.copyOf(tableTags),
                 List.copyOf(patterns),
-                query.isEmpty() ? null : query.getFirst());
+                query.isEmpty() ? null : query.getFirst(),
+                database(fields.get("database")));
+    }
+
+    private int database(@Nullable NodeTuple field) throws IOException {
+        if (field == null) {
+            return Rule.DEFAULT_DATABASE;
+        }
+        if (field.getValueNode() instanceof ScalarNode number
+                && number.getValue().matches("[0-9]{1,9}")) {
+            return Integer.parseInt(number.getValue());
+        }
+        throw wrong(field.getValueNode(), "no number (expected: the cache's database, as in database: 1)");
     }
 
     private List<String> patternsOf(List<Template> keys, Node rule) throws IOException {
@@ -169,7 +182,7 @@ public final class RulesFile {
         if (text.matches("(?s)[^'\"\\u00A0]*+\\u00A0.*")) {
             throw new IllegalArgumentException("the query has a no-break space (expected: plain spaces)");
         }
-        return Template.parse(text);
+        return Template.parse(text).withFilteredAsColumns();
     }
 
     private static Template cacheKey(String text) {

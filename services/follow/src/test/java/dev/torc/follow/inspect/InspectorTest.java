@@ -191,6 +191,48 @@ class InspectorTest {
     }
 
     @Test
+    void databaseChoosesAmongTheReadingsOfAKey() throws Exception {
+        postgres.run(
+                "CREATE TABLE pairs (a text, b text, price int)",
+                "INSERT INTO pairs VALUES ('a:b', 'c', 10), ('a', 'b:c', 11), ('d:e', 'f', 10), ('g', 'h:i', 11)");
+        setRight("pair:a:b:c", "pair:d:e:f", "pair:g:h:i", "pair:no:such:row", "pair:" + ":".repeat(101));
+
+        assertThat(report("""
+                pairs:
+                  keys: ["pair:{a}:{b}"]
+                  query: "SELECT price FROM pairs WHERE a = {a} AND b = {b}"
+                """))
+                .contains(
+                        "pairs: 5 sampled, 1 right, 2 too old, 0 changed meanwhile, 2 not comparable",
+                        "  too old: pair:g:h:i: price differs",
+                        "  too old: pair:no:such:row: there is no row",
+                        "  2 not comparable: the key can be read in several ways");
+    }
+
+    @Test
+    void filteredKeysInAnotherDatabaseAreComparedOnlyByAQueryThatFilters() throws Exception {
+        postgres.run("CREATE TABLE names (name text, price int)", "INSERT INTO names VALUES ('ABC', 10)");
+        setRight("name:elsewhere");
+        cache.call("SELECT", "1");
+        setRight("name:abc", "hashed:900150983cd24fb0d6963f7d28e17f72");
+        String rules = """
+                names:
+                  database: 1
+                  keys: ["%s"]
+                  query: "SELECT price FROM names WHERE %s"
+                others:
+                  keys: ["name:a{rest}"]
+                """;
+
+        assertThat(List.of(
+                        report(rules.formatted("name:{name|lower}", "lower(name) = {name|lower}")),
+                        report(rules.formatted("hashed:{(a{b}c)|md5}", "md5(lower(name)) = {(a{b}c)|md5}"))))
+                .allSatisfy(lines -> assertThat(lines.getFirst()).startsWith("names: 1 sampled, 1 right"));
+        assertThat(report(rules.formatted("name:{name|lower}", "name = {name}")))
+                .contains("  1 not comparable: the query needs name, which the key lacks");
+    }
+
+    @Test
     void keysAreParametersAndDoubtfulOnesAreCounted() throws Exception {
         setRight("price:1", "price:1 OR true", "price:1:reviews", "pair:1:2", "pair:1:2:3", "day:monday");
         setRight("price:" + "1".repeat(2_000), "twice:1:2", "prices:[\"java.lang.Long\",2]");
@@ -204,8 +246,7 @@ class InspectorTest {
                   keys: ["price:{id}:reviews", "price:{price_id}"]
                 """))
                 .containsExactly(
-                        "prices: 8 sampled, 3 right, 0 too old, 0 changed meanwhile, 5 not comparable",
-                        "  1 not comparable: the key can be read in several ways",
+                        "prices: 8 sampled, 4 right, 0 too old, 0 changed meanwhile, 4 not comparable",
                         "  1 not comparable: the key does not fit its template",
                         "  1 not comparable: the key does not fit the query's types (SQL state 22P02)",
                         "  1 not comparable: the key is no UTF-8, or has more than 1024 bytes",

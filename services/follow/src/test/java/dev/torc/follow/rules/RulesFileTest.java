@@ -74,6 +74,7 @@ class RulesFileTest {
     /** A slash in the text stands for a line break. */
     @ParameterizedTest
     @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
+            t:/  keys: a/  database: -1         ! 3 ! no number (expected: the cache's database
             t:/  key: a                         ! 2 ! 'key' (expected: one of keys,
             t:/keys: a                          ! 1 ! indented below t
             - t                                 ! 1 ! tables, each with its rule
