@@ -1,6 +1,6 @@
 """Sends INCR with redis-py until its input ends, and prints what happens to each. It repeats no command.
 
-Arguments: key, time-out in milliseconds, "auto" or "disabled" for notices, and one port or those of a cluster.
+Arguments: database, key, time-out in milliseconds, "auto" or "disabled" for notices, and one port or those of a cluster.
 """
 
 import select
@@ -15,7 +15,7 @@ from redis.retry import Retry
 
 NAMES = {"NodeFailingOverNotification": "FAILING_OVER", "NodeFailedOverNotification": "FAILED_OVER"}
 
-key, timeout_ms, notices, *ports = sys.argv[1:]
+db, key, timeout_ms, notices, *ports = sys.argv[1:]
 handle = MaintNotificationsConnectionHandler.handle_notification
 
 
@@ -33,7 +33,7 @@ options = {
     "maint_notifications_config": MaintNotificationsConfig(enabled=notices == "auto"),
 }
 if len(ports) == 1:
-    client = redis.Redis("127.0.0.1", int(ports[0]), **options)
+    client = redis.Redis("127.0.0.1", int(ports[0]), db=int(db), **options)
 else:
     client = redis.RedisCluster(startup_nodes=[ClusterNode("127.0.0.1", int(port)) for port in ports], **options)
 

@@ -135,6 +135,25 @@ class MaintenanceTest {
                 .hasSize(moves ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "select 1, true",
+        "client setname app; client setinfo lib-ver 8.0.0; select 1, true",
+        "ping; select 1, false",
+        "select 1; select 2, false"
+    })
+    void redisPySelectsItsDatabaseAtTheEndOfItsHandshake(String commands, boolean moves) throws IOException {
+        TestClient client = listener();
+
+        for (String command : ("client setinfo lib-name redis-py; " + commands).split("; ", -1)) {
+            assertThat(client.ask(command)).startsWith("+");
+        }
+
+        assertThat(maintenance.whoCanMove(
+                        new Destination("127.0.0.1", server.server().port(), false, false)))
+                .hasSize(moves ? 1 : 0);
+    }
+
     /** @param port 0 for this server's */
     @ParameterizedTest
     @CsvSource({

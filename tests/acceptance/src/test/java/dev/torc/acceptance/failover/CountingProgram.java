@@ -34,10 +34,15 @@ final class CountingProgram extends Counting {
     }
 
     /** Skips the test without {@code TORC_REDIS_PY}. */
-    static Counting redisPy(String key, List<Integer> ports) throws IOException {
+    static String python() {
         String python = Objects.requireNonNullElse(System.getenv("TORC_REDIS_PY"), "");
         Programs.require(!python.isEmpty(), "TORC_REDIS_PY names no Python with conda-forge's package redis-py");
-        return new CountingProgram(List.of(python, "-u", "src/test/python/count.py"), key, true, ports);
+        return python;
+    }
+
+    static Counting redisPy(String key, int db, List<Integer> ports) throws IOException {
+        List<String> program = List.of(python(), "-u", "src/test/python/count.py", Integer.toString(db));
+        return new CountingProgram(program, key, true, ports);
     }
 
     private void read(String line) {

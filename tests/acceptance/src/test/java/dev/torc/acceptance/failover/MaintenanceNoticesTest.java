@@ -8,6 +8,7 @@ import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.peers.SilentNetwork;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ class MaintenanceNoticesTest {
         TestCluster cluster = keep(TestCluster.calm(home, 1, 1));
         List<Counting> clients = new ArrayList<>(count(true, cluster.clientPorts()));
         clients.add(keep(CountingProgram.nodeRedis(npm, true, "{count}use-replicas", true, cluster.clientPorts())));
-        clients.add(keep(CountingProgram.redisPy("{count}redis-py", cluster.clientPorts())));
+        clients.add(keep(CountingProgram.redisPy("{count}redis-py", 0, cluster.clientPorts())));
         clients.forEach(Counting::awaitProgress);
 
         restart(cluster, 1 - cluster.primary());
@@ -120,6 +121,33 @@ class MaintenanceNoticesTest {
         }
     }
 
+    /** redis-py ignores the port in MOVING. So the servers have the same one, in a network of their own. */
+    @Test
+    void redisPyFollowsAFailoverInItsDatabase() throws Exception {
+        CountingProgram.python();
+        SilentNetwork.play(RedisPyMoves.class, home);
+    }
+
+    public static final class RedisPyMoves implements SilentNetwork.Scene {
+        @Override
+        public void play(SilentNetwork network, Path folder) throws Exception {
+            Server first = Server.start(folder, "first", TestCluster.HOST, 6379);
+            Server second = Server.start(folder, "second", "127.0.0.2", 6379, "--replica-announce-ip", "127.0.0.2");
+            second.follow(first);
+            try (Counting client = CountingProgram.redisPy("redis-py", 1, List.of(first.port))) {
+                client.awaitProgress();
+
+                first.failOver();
+
+                client.awaitProgress();
+                client.assertUnharmed();
+                assertThat(second.call("INFO", "keyspace"))
+                        .contains("db1:keys=1")
+                        .doesNotContain("db0");
+            }
+        }
+    }
+
     /** The replica stands still, so the writes wait until the failover is aborted. */
     @Test
     void aLongPauseTimesOutOnlyClientsWithoutNotices() throws Exception {
@@ -127,7 +155,7 @@ class MaintenanceNoticesTest {
         Server replica = start("replica");
         replica.follow(primary);
         List<Counting> told = new ArrayList<>(count(true, List.of(primary.port)));
-        told.add(keep(CountingProgram.redisPy("redis-py", List.of(primary.port))));
+        told.add(keep(CountingProgram.redisPy("redis-py", 0, List.of(primary.port))));
         told.forEach(Counting::awaitProgress);
         List<Counting> untold = count(false, List.of(primary.port));
 
@@ -177,18 +205,24 @@ class MaintenanceNoticesTest {
     }
 
     private Server start(String name) throws IOException {
-        int port = FreePort.find();
-        String directory = Files.createDirectory(home.resolve(name)).toString();
-        List<String> arguments = new ArrayList<>(List.of("server", "--bind", TestCluster.HOST, "--dir", directory));
-        arguments.addAll(List.of("--port", Integer.toString(port), "--admin-port", "0"));
-        arguments.addAll(List.of("--event-loops", "1", "--maxmemory", "100mb"));
-        return new Server(keep(new TorcJvm(home.resolve(name + ".log"), arguments)), arguments, port);
+        Server server = Server.start(home, name, TestCluster.HOST, FreePort.find());
+        keep(server.process);
+        return server;
     }
 
     /** A server outside a cluster. */
-    private record Server(TorcJvm process, List<String> arguments, int port) {
+    private record Server(TorcJvm process, List<String> arguments, String host, int port) {
+        static Server start(Path home, String name, String host, int port, String... more) throws IOException {
+            String directory = Files.createDirectory(home.resolve(name)).toString();
+            List<String> arguments = new ArrayList<>(List.of("server", "--bind", host, "--dir", directory));
+            arguments.addAll(List.of("--port", Integer.toString(port), "--admin-port", "0"));
+            arguments.addAll(List.of("--event-loops", "1", "--maxmemory", "100mb"));
+            arguments.addAll(List.of(more));
+            return new Server(new TorcJvm(home.resolve(name + ".log"), arguments), arguments, host, port);
+        }
+
         String call(String... words) throws IOException {
-            try (RespConnection connection = new RespConnection(TestCluster.HOST, port)) {
+            try (RespConnection connection = new RespConnection(host, port)) {
                 return connection.expect(words).text();
             }
         }
@@ -201,7 +235,7 @@ class MaintenanceNoticesTest {
 
         void follow(Server primary) throws IOException {
             awaitInfo("\nloading:0");
-            call("REPLICAOF", TestCluster.HOST, Integer.toString(primary.port));
+            call("REPLICAOF", primary.host, Integer.toString(primary.port));
             awaitInfo("master_link_status:up");
             primary.awaitInfo("state=online");
         }
@@ -213,7 +247,7 @@ class MaintenanceNoticesTest {
         }
 
         void restart() throws IOException {
-            shutDown(new RespConnection(TestCluster.HOST, port), process);
+            shutDown(new RespConnection(host, port), process);
             process.start(arguments);
         }
     }

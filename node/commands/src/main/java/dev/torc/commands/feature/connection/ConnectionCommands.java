@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.maintenance.MaintenanceCommand;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Errors;
@@ -54,6 +55,7 @@ public final class ConnectionCommands {
             throw new CommandException(Errors.CROSS_SLOT);
         }
         call.client().db(db);
+        Maintenance.of(call.server()).selected(call.client());
         call.reply().ok();
     }
 

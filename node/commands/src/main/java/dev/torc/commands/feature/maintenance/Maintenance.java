@@ -261,6 +261,15 @@ public final class Maintenance {
         }
     }
 
+    /** Notes that a client's SELECT has changed its database. That may be a part of its handshake. */
+    public void selected(Client client) {
+        if (Listener.isRedisPy(client)) {
+            synchronized (this) {
+                listeners.computeIfPresent(client, (key, listener) -> listener.afterSelect());
+            }
+        }
+    }
+
     synchronized void remove(Client client) {
         tellEnd(List.of(client));
         forget(client);

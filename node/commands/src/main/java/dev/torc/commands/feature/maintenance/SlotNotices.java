@@ -74,7 +74,17 @@ final class SlotNotices {
 
     private Push migrated(Client client, long withNumber, Map<String, SlotSet> named) {
         String source = Objects.requireNonNullElse(address(server, client, view.myself()), "");
-        return Notices.slotsMigrated(withNumber, source, named);
+        boolean needsEntry = named.isEmpty() && !takesEmptyList(client);
+        return Notices.slotsMigrated(withNumber, source, needsEntry ? Map.of(source, SlotSet.NONE) : named);
+    }
+
+    /**
+     * Returns whether a client is known to take SMIGRATED without entries. These two would give up connections to a
+     * node that an entry names. go-redis rejects an empty list and keeps its long time-outs, and it may not tell its
+     * name. So all others get an entry that moves no slots from this node to itself.
+     */
+    private static boolean takesEmptyList(Client client) {
+        return HandOverNotices.isNodeRedis(client) || Listener.isRedisPy(client);
     }
 
     private Map<String, SlotSet> named(Client client) {
