@@ -213,6 +213,18 @@ class OlderReplicasTest {
     }
 
     @Test
+    void anOlderReplicaGetsNoLibraryThatUsesValkeysServer() throws IOException {
+        String load = "function load replace \"#!lua name=l\\nredis.register_function('f', function() %s end)\"";
+        try (OlderReplica _ = linked(FormatLevel.STREAMS)) {
+            assertThat(primary.ask(load.formatted("return server.call('ping')")))
+                    .startsWith("-OLDNODE replica")
+                    .contains("a library that uses 'server': format level 2 (expected: 4;");
+            assertThat(primary.ask(load.formatted("local server = {server = 1} return server.server")))
+                    .isEqualTo("l");
+        }
+    }
+
+    @Test
     void aLinkEndsRatherThanCarryWhatACommandWasNotRefusedFor() throws IOException {
         try (OlderReplica replica = linked(FormatLevel.FIRST)) {
             OlderServers older = OlderServers.of(primary.server().state());

@@ -8,7 +8,9 @@ import dev.torc.script.syntax.Expression.MethodCall;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Parses expressions. {@link Parser} adds statements. */
 abstract class ExpressionParser {
@@ -21,6 +23,9 @@ abstract class ExpressionParser {
     private static final int MAX_HEIGHT = 1_000;
 
     final Lexer lexer;
+    /** The names of the global variables that were read so far. */
+    final Set<String> globals = new HashSet<>();
+
     Scope scope;
     private int levels;
     /** Depth of nested parts in the expression that was read last. */
@@ -178,7 +183,11 @@ abstract class ExpressionParser {
 
     final Expression variable(LuaString name) {
         Variable variable = scope.find(name);
-        return variable == null ? new Expression.Global(name, lexer.lastLine) : new Expression.Local(variable);
+        if (variable != null) {
+            return new Expression.Local(variable);
+        }
+        globals.add(name.toString());
+        return new Expression.Global(name, lexer.lastLine);
     }
 
     final Expression bracketedKey() {

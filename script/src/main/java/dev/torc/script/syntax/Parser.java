@@ -6,6 +6,7 @@ import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a script to a tree. Errors have Lua's texts. */
@@ -39,7 +40,7 @@ public final class Parser extends ExpressionParser {
         if (lexer.kind != Token.EOF) {
             throw expected(Token.EOF);
         }
-        return new FunctionBody(0, 0, List.of(), true, null, block, List.of(), scope.slots(), scope.depth);
+        return new FunctionBody(0, 0, List.of(), true, null, block, List.of(), scope.slots(), scope.depth, globals);
     }
 
     @Override
@@ -79,7 +80,8 @@ public final class Parser extends ExpressionParser {
                 block,
                 inner.upvalues(),
                 inner.slots(),
-                inner.depth);
+                inner.depth,
+                Set.of());
     }
 
     private List<Variable> declareAll(List<LuaString> names) {

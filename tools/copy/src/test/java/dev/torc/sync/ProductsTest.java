@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
+import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +76,23 @@ class ProductsTest {
                 .isEqualTo("[-1, 4000000000123]");
         assertThat(back.text("HPEXPIRETIME", "large", "FIELDS", "2", "f6", "f7"))
                 .isEqualTo("[-1, 4000000000456]");
+    }
+
+    @Test
+    void aLibraryOfValkeyWorksAfterASync() throws IOException {
+        RedisServer source = lab.start("valkey9");
+        source.command(
+                "FUNCTION",
+                "LOAD",
+                "#!lua name=v\nserver.register_function('up', function(k) return server.call('incr', k[1]) end)");
+        source.command("SET", "n", "41");
+        int torc = lab.port("torc");
+
+        assertThat(run(source.port(), torc, "--switch=60")).startsWith("0 ");
+
+        try (RespConnection client = new RespConnection("127.0.0.1", torc)) {
+            assertThat(client.expect("FCALL", "up", "1", "n").text()).isEqualTo("42");
+        }
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.torc.commands.feature.scripting;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
@@ -31,7 +33,7 @@ final class FunctionCommands {
                 && LoadedLibraries.of(call).library(name) != null) {
             throw new CommandException(exists); // Redis says so before it looks at the code
         }
-        Library library = ScriptMachine.of(call).load(source);
+        Library library = loadForAllServers(call, source);
         change(call, draft -> {
             if (!replaces && draft.isInTheWay(library)) {
                 throw new CommandException(exists);
@@ -39,6 +41,16 @@ final class FunctionCommands {
             draft.put(library);
             return "$" + name;
         });
+    }
+
+    /** Loads a library, unless it would fail on an older replica or node. */
+    private static Library loadForAllServers(Call call, String source) {
+        Library library = ScriptMachine.of(call).load(source);
+        FormatLimit limit = OlderServers.of(call.server()).limit();
+        if (library.usesServer() && limit.level() < ServerLibrary.LEVEL) {
+            throw new CommandException(limit.refusal("a library that uses 'server'", ServerLibrary.LEVEL));
+        }
+        return library;
     }
 
     /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
@@ -172,7 +184,7 @@ final class FunctionCommands {
         try {
             List<Library> added = new ArrayList<>();
             for (String text : DumpPayload.functions(call.address(2), call.length(2))) {
-                added.add(ScriptMachine.of(call).load(text));
+                added.add(loadForAllServers(call, text));
             }
             change(call, draft -> {
                 if (flushes) {

@@ -17,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a script only uses the keys that it is called with. Then only these are locked, otherwise all. The
  * answer is yes if each key in each {@code redis.call} is {@code KEYS[n]}, or a variable that always has this value,
- * and if {@code KEYS} and {@code redis} are not used in any other way. In doubt the answer is no.
+ * and if {@code KEYS} and {@code redis} are not used in any other way. In doubt the answer is no. Valkey's
+ * {@code server} counts as {@code redis}.
  */
 final class KeyUse {
     private static final LuaString REDIS = LuaString.of("redis");
+    private static final LuaString SERVER = LuaString.of(ServerLibrary.NAME);
     private static final LuaString KEYS = LuaString.of("KEYS");
 
     /** With these names, a script can reach {@code redis} and {@code KEYS} in ways that its text does not show. */
@@ -123,11 +125,11 @@ final class KeyUse {
                 case Expression.Local local -> {}
                 case Expression.Function function -> block(function.body().block());
                 case Expression.Global global ->
-                    keeps &= !global.name().equals(REDIS)
+                    keeps &= !isRedis(global)
                             && !global.name().equals(KEYS)
                             && !BACK_DOORS.contains(global.name().toString());
                 case Expression.Index index -> {
-                    if (isGlobal(index.object(), REDIS)) {
+                    if (isRedis(index.object())) {
                         keeps &= index.key() instanceof Expression.Constant name
                                 && name.value() instanceof LuaString
                                 && !isCall(index);
@@ -223,10 +225,14 @@ final class KeyUse {
     /** {@code redis.call} or {@code redis.pcall} */
     private static boolean isCall(Expression function) {
         return function instanceof Expression.Index index
-                && isGlobal(index.object(), REDIS)
+                && isRedis(index.object())
                 && index.key() instanceof Expression.Constant name
                 && name.value() instanceof LuaString text
                 && (text.toString().equals("call") || text.toString().equals("pcall"));
+    }
+
+    private static boolean isRedis(Expression expression) {
+        return isGlobal(expression, REDIS) || isGlobal(expression, SERVER);
     }
 
     private static boolean isGlobal(Expression expression, LuaString name) {

@@ -103,7 +103,7 @@ public final class Libraries {
         } catch (CommandException e) {
             // The library was valid when it was added, perhaps in another version of Torc.
             server.log().error("A library of functions cannot be used: {}", e.reply());
-            return new Library(nameIn(source), source, Map.of());
+            return new Library(nameIn(source), source, Map.of(), false);
         }
     }
 

@@ -14,6 +14,7 @@ import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.ScriptStopped;
 import dev.torc.script.value.Values;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -26,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the script as it was sent, with one character for each byte
  * @param functions the functions that the script has registered
+ * @param usesServer whether the text names Valkey's global variable {@code server}
  */
-record Library(String name, String source, Map<String, Function> functions) {
+record Library(String name, String source, Map<String, Function> functions, boolean usesServer) {
 
     private static final Pattern NAME = Pattern.compile("\\w+", Pattern.UNICODE_CASE);
     private static final String WRONG_NAME =
@@ -52,20 +54,20 @@ record Library(String name, String source, Map<String, Function> functions) {
             }
             return register(args, functions);
         }));
-        Sandbox.refuseUnknownNames(redis);
-        redis.makeReadOnly();
-        whileLoading.set("redis", redis);
+        whileLoading.set(ServerLibrary.NAME, sealed(ServerLibrary.from(redis)));
+        whileLoading.set("redis", sealed(redis));
         Sandbox.refuseUnknownNames(whileLoading);
         LuaTable environment = new LuaTable();
         environment.setMetatable(lookingUpIn(whileLoading));
         environment.makeReadOnly();
-        run(shebang.body(), sandbox.newState(budget), environment);
+        Set<String> globals = new HashSet<>();
+        run(compile(shebang.body(), globals), sandbox.newState(budget), environment);
         loaded[0] = true;
         if (functions.isEmpty()) {
             throw new CommandException("ERR No functions registered");
         }
         environment.setMetatable(lookingUpIn(sandbox.globals()));
-        return new Library(name, source, functions);
+        return new Library(name, source, functions, globals.contains(ServerLibrary.NAME));
     }
 
     /**
@@ -92,13 +94,22 @@ record Library(String name, String source, Map<String, Function> functions) {
         return metatable;
     }
 
-    private static void run(LuaString body, LuaState lua, LuaTable environment) {
-        Chunk chunk;
+    private static LuaTable sealed(LuaTable library) {
+        Sandbox.refuseUnknownNames(library);
+        library.makeReadOnly();
+        return library;
+    }
+
+    /** @param globals gets the names of the global variables in the text */
+    private static Chunk compile(LuaString body, Set<String> globals) {
         try {
-            chunk = Chunk.compile(ScriptKind.FUNCTION.chunkName(), body);
+            return Chunk.compile(ScriptKind.FUNCTION.chunkName(), body, tree -> globals.addAll(tree.globals()));
         } catch (LuaError e) {
             throw new CommandException("ERR Error compiling function: " + e.getMessage());
         }
+    }
+
+    private static void run(Chunk chunk, LuaState lua, LuaTable environment) {
         try {
             lua.call(chunk.function(environment));
         } catch (LuaError e) {

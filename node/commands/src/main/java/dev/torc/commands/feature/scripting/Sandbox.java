@@ -61,6 +61,7 @@ final class Sandbox {
             globals.set(ARGV, false);
         }
         globals.set("redis", redis);
+        globals.set(ServerLibrary.NAME, ServerLibrary.from(redis));
         refuseUnknownNames(globals);
         Libraries.protect(lua, globals);
         stringMetatable = Objects.requireNonNull(lua.stringMetatable());

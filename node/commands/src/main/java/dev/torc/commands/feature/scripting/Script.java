@@ -31,7 +31,7 @@ record Script(
         LuaString body = source;
         if (declares) {
             Shebang shebang = Shebang.of(source, "ERR Invalid script shebang", "ERR Invalid engine in script shebang");
-            if (!shebang.engine().equals("#!lua")) {
+            if (!shebang.engine().equalsIgnoreCase("#!lua")) {
                 throw new CommandException("ERR Unexpected engine in script shebang: " + shebang.engine());
             }
             shebang.options().forEach(option -> addFlags(option, flags));
