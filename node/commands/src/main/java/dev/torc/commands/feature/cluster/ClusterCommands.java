@@ -37,7 +37,7 @@ public final class ClusterCommands {
                 .on("cluster|myshardid", inCluster(ClusterCommands::shardId))
                 .on("cluster|slots", inCluster(ShardReplies::slots))
                 .on("cluster|shards", inCluster(ShardReplies::shards))
-                .on("cluster|nodes", inCluster(NodeLines::nodes))
+                .on("cluster|nodes", inCluster(ClusterCommands::nodes))
                 .on("cluster|replicas", inCluster(NodeLines::replicas))
                 .on("cluster|slaves", inCluster(NodeLines::replicas))
                 .on("cluster|count-failure-reports", inCluster(NodeLines::failureReports))
@@ -81,6 +81,12 @@ public final class ClusterCommands {
                 handler.run(call, cluster.view());
             }
         };
+    }
+
+    private static void nodes(Call call, ClusterView view) {
+        // redis-cli --cluster backup sends SYNC next, without saying that it wants only a snapshot.
+        call.client().snapshotOnly(true);
+        NodeLines.nodes(call, view);
     }
 
     /** Replies with 40 hexadecimal digits, as clients expect. A spare node counts as a shard of its own. */

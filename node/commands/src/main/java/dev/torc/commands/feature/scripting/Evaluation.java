@@ -47,6 +47,7 @@ enum Evaluation implements ScriptHandler {
 
     @Override
     public void run(Call call) {
+        DebugRequest.refuseScript(call.client());
         if (this == BY_DIGEST && call.length(1) != SHA1_LENGTH) {
             throw new CommandException(NO_SCRIPT);
         }

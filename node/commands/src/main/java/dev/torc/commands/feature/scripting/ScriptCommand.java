@@ -42,14 +42,4 @@ final class ScriptCommand {
     static void kill(Call call, ScriptKind kind) {
         call.reply().okOrError(RunningScripts.of(call.server()).kill(kind));
     }
-
-    static void debug(Call call) {
-        if (call.is(2, "no")) {
-            call.reply().ok();
-        } else if (call.is(2, "yes") || call.is(2, "sync")) {
-            call.reply().error("ERR Torc has no debugger for scripts. Use redis.log() or 'torc script'");
-        } else {
-            call.reply().error("ERR Use SCRIPT DEBUG YES/SYNC/NO");
-        }
-    }
 }

@@ -41,7 +41,7 @@ public final class ScriptingCommands {
                 .on("script|show", ScriptCommand::show)
                 .on("script|flush", ScriptCommand::flush)
                 .on("script|kill", call -> ScriptCommand.kill(call, ScriptKind.SCRIPT))
-                .on("script|debug", ScriptCommand::debug);
+                .on("script|debug", DebugRequest::answer);
     }
 
     /** Checks that the call has a number of keys, and at least so many arguments behind it. */

@@ -16,10 +16,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Commands about roles and replicas. SYNC only sends a snapshot ({@code redis-cli --rdb}): Redis itself cannot
- * replicate from this server.
- */
+/** Commands about roles and replicas. */
 public final class ReplicationCommands {
     private static final List<String> IGNORED = List.of("listening-port", "ip-address", "capa");
 
@@ -33,7 +30,7 @@ public final class ReplicationCommands {
                 .on("waitaof", WaitCommands::forDisks)
                 .on("failover", FailoverCommand::failOver)
                 .on("replconf", ReplicationCommands::configure)
-                .on("sync", ReplicationCommands::sync)
+                .on("sync", SyncCommand::sync)
                 .on("psync", call -> call.reply().error(ServerErrors.NO_REDIS_REPLICAS))
                 .on("torc|follow", ReplicationCommands::serve)
                 .on("torc|feed", ReplicationCommands::serveFeed)
@@ -236,6 +233,8 @@ public final class ReplicationCommands {
                     throw new CommandException(ServerErrors.NEITHER_0_NOR_1);
                 }
                 call.client().snapshotOnly(call.integer(i + 1) == 1);
+            } else if (option.equalsIgnoreCase("rdb-filter-only")) {
+                SyncCommand.filter(call.client(), call.text(i + 1));
             } else if (option.equalsIgnoreCase("expect-clients")) {
                 if (!call.server().replication().expectClients(call.is(i + 1, "1"))) {
                     call.reply().error("ERR this server cannot take over (expected: a replica outside a cluster)");
@@ -270,13 +269,5 @@ public final class ReplicationCommands {
             }
         }
         return otherwise;
-    }
-
-    private static void sync(Call call) {
-        if (!call.client().snapshotOnly()) {
-            call.reply().error(ServerErrors.NO_REDIS_REPLICAS);
-        } else if (!call.server().persistence().send(call.client().connection())) {
-            call.reply().error(ServerErrors.TRANSFERS_BUSY);
-        }
     }
 }

@@ -15,7 +15,8 @@ final class ServerErrors {
     static final ErrorReply REWRITE_RUNNING =
             ErrorReply.of("ERR Background append only file rewriting already in progress");
     static final ErrorReply NO_REDIS_REPLICAS = ErrorReply.of(
-            "ERR Redis cannot follow Torc (expected: a replica that is Torc, or REPLCONF rdb-only 1 before SYNC)");
+            "ERR Redis cannot follow Torc (expected: a replica that is Torc, or REPLCONF rdb-only 1 before SYNC)."
+                    + " torc sync copies to Redis, and MONITOR shows commands");
     static final ErrorReply TRANSFERS_BUSY =
             ErrorReply.of("ERR too many snapshots are being sent (expected: at most 4 at a time)");
     static final ErrorReply BAD_FIRST_DB = ErrorReply.of("ERR invalid first DB index");
