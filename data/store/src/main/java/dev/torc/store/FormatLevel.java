@@ -28,6 +28,9 @@ public final class FormatLevel {
     /** The level from which functions leave room for other {@link Notes}. */
     public static final int ROOM_FOR_NOTES = BOUNDED_READS;
 
+    /** The level from which scripts and functions have Valkey's library {@code server}. */
+    public static final int SERVER_LIBRARY = BOUNDED_READS;
+
     /** The level of this version. */
     public static final int CURRENT = BOUNDED_READS;
 

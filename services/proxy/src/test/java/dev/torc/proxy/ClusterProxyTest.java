@@ -78,6 +78,11 @@ class ClusterProxyTest {
     }
 
     @Test
+    void aRequestToDebugReachesNoSharedLink() {
+        assertThat(client.say("SCRIPT DEBUG YES")).startsWith("-ERR 'script debug' is not served by the proxy");
+    }
+
+    @Test
     void anErrorOfOnePartIsTheWholeReply() {
         assertThat(client.say("MSET a")).startsWith("-ERR wrong number of arguments for 'mset' command");
         client.say("SCRIPT LOAD return");

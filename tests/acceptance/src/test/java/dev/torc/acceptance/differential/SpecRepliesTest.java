@@ -41,8 +41,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Large
 @ExtendWith(SoftAssertionsExtension.class)
 class SpecRepliesTest {
-    /** What Valkey has and Redis lacks. */
-    private static final Set<String> VALKEYS = Set.of("clusterscan", "commandlog", "client|capa", "script|show");
+    /** What Valkey has and Redis lacks, or has with another arity. */
+    private static final Set<String> VALKEYS =
+            Set.of("clusterscan", "commandlog", "client|capa", "script|show", "script|debug");
 
     /** Commands that have Valkey's arguments too, so that their COMMAND DOCS differ. */
     private static final Set<String> WITH_MORE_ARGUMENTS = Set.of("bgsave", "client|kill", "client|list");

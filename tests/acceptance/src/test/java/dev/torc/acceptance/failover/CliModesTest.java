@@ -144,7 +144,7 @@ class CliModesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_7", "REDIS_8"})
+    @EnumSource
     void aScriptThatIsMeantForTheDebuggerDoesNotRun(Cli cli) throws Exception {
         Files.writeString(folder.resolve("up.lua"), "return redis.call('incrby', KEYS[1], ARGV[1])");
         String eval = " --eval up.lua {k}" + cli + " , 5";

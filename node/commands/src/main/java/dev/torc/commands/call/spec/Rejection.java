@@ -25,7 +25,7 @@ public final class Rejection {
         String name = text(args, 0, QUOTED_MAX);
         if (name.equalsIgnoreCase("migrate")) {
             return "ERR Torc sends no keys to other servers: there is no '" + name
-                    + "' (expected: DUMP here and RESTORE there)";
+                    + "' (expected: torc sync, or DUMP here and RESTORE there)";
         }
         StringBuilder quoted = new StringBuilder();
         for (int i = 1; i < args.count() && quoted.length() < QUOTED_MAX; i++) {

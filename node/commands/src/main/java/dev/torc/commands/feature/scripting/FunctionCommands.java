@@ -10,6 +10,7 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbFormatException;
+import dev.torc.store.FormatLevel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,8 +48,8 @@ final class FunctionCommands {
     private static Library loadForAllServers(Call call, String source) {
         Library library = ScriptMachine.of(call).load(source);
         FormatLimit limit = OlderServers.of(call.server()).limit();
-        if (library.usesServer() && limit.level() < ServerLibrary.LEVEL) {
-            throw new CommandException(limit.refusal("a library that uses 'server'", ServerLibrary.LEVEL));
+        if (library.usesServer() && limit.level() < FormatLevel.SERVER_LIBRARY) {
+            throw new CommandException(limit.refusal("a library that uses 'server'", FormatLevel.SERVER_LIBRARY));
         }
         return library;
     }

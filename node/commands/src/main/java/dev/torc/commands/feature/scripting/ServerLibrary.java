@@ -4,7 +4,6 @@ import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
-import dev.torc.store.FormatLevel;
 
 /**
  * Valkey's library {@code server}: all of {@code redis}, and Valkey's constants. It is a table of its own, so that
@@ -12,9 +11,6 @@ import dev.torc.store.FormatLevel;
  */
 final class ServerLibrary {
     static final String NAME = "server";
-
-    /** The first format level whose servers have this library. */
-    static final int LEVEL = FormatLevel.BOUNDED_READS;
 
     /** The version of Valkey whose commands Torc has. */
     private static final String VERSION = "9.1.0";

@@ -29,7 +29,7 @@ class RejectionTest {
         CommandTable<String> withoutMigrate = CommandTable.<String>builder().build();
         assertThat(Rejection.unknown(withoutMigrate, Words.of("MIGRATE", "host", "6379", "key", "0", "1000")))
                 .isEqualTo("ERR Torc sends no keys to other servers: there is no 'MIGRATE' "
-                        + "(expected: DUMP here and RESTORE there)");
+                        + "(expected: torc sync, or DUMP here and RESTORE there)");
     }
 
     @Test
