@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** The options that name Debezium's topics in Kafka. A picocli mixin. */
 final class KafkaOptions {
     /** The options that mean nothing without {@code --kafka}. */
-    static final List<String> DETAILS = List.of("--kafka-config", "--topic-prefix", "--settle");
+    static final List<String> DETAILS = List.of("--kafka-config", "--topic-prefix", "--settle", "--assume-no-cascades");
 
     private static final int SETTLE_MS_MAX = 10_000;
 
@@ -43,6 +43,12 @@ final class KafkaOptions {
                     + " ${DEFAULT-VALUE})")
     private int settleMs = 250;
 
+    @Option(
+            names = "--assume-no-cascades",
+            description = "for MySQL: let the watermark rise although the topic of schema changes does not show a"
+                    + " table's foreign keys")
+    private boolean assumesNoCascades;
+
     boolean isGiven() {
         return brokers != null;
     }
@@ -60,6 +66,7 @@ final class KafkaOptions {
             throw new UsageException("--settle " + settleMs + " (expected: 0 to " + SETTLE_MS_MAX + ")");
         }
         KafkaAccess kafka = KafkaAccess.of(Objects.requireNonNull(brokers), config);
-        return new DebeziumSource.Options(kafka, prefix, names.name(prefix), Duration.ofMillis(settleMs));
+        return new DebeziumSource.Options(
+                kafka, prefix, names.name(prefix), Duration.ofMillis(settleMs), assumesNoCascades);
     }
 }

@@ -17,6 +17,7 @@ class KafkaOptionsTest {
             --kafka k:1 --replay-seconds 10               | --replay-seconds with --kafka
             --topic-prefix shop                           | --topic-prefix without --kafka
             --database postgresql://d/shop --settle 250   | --settle without --kafka
+            --assume-no-cascades                          | --assume-no-cascades without --kafka
             --kafka k:1 --topic-prefix shop.              | without a dot at the end
             --kafka k:1 --topic-prefix shop --settle -1   | --settle -1 (expected: 0 to
             """)

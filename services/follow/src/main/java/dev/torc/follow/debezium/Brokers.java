@@ -8,13 +8,17 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -22,6 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +36,9 @@ final class Brokers implements AutoCloseable {
     private static final int PARTITIONS_MAX = 5_000;
 
     private static final Duration CLOSING = Duration.ofSeconds(1);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final long SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final KafkaAccess access;
     private final String prefix;
@@ -48,12 +56,12 @@ final class Brokers implements AutoCloseable {
         return admin;
     }
 
-    /** Returns the connector's topics. There is at least one. */
+    /** Returns the connector's topics. At least one is not that of schema changes. */
     TopicLayout layout() throws IOException {
         List<String> names = await(admin().listTopics().names()).stream()
-                .filter(name -> name.startsWith(prefix + "."))
+                .filter(name -> (name + ".").startsWith(prefix + "."))
                 .toList();
-        if (names.isEmpty()) {
+        if (names.stream().allMatch(prefix::equals)) {
             throw new IOException(this + " shows no topic that begins with '" + prefix + ".' (expected: the"
                     + " topic.prefix of a connector that has sent an event, and the right to describe its topics)");
         }
@@ -89,6 +97,52 @@ final class Brokers implements AutoCloseable {
         await(admin().listOffsets(questions, new ListOffsetsOptions(level)).all())
                 .forEach((partition, answer) -> offsets.put(partition, answer.offset()));
         return offsets;
+    }
+
+    /**
+     * Reads committed records between some offsets, while a reader returns true.
+     *
+     * @throws TopicAuthorizationException if one of the topics may not be read
+     */
+    void read(
+            Map<TopicPartition, Long> starts,
+            Map<TopicPartition, Long> ends,
+            Predicate<ConsumerRecord<byte[], byte[]>> reader)
+            throws IOException {
+        Map<TopicPartition, Long> open = new HashMap<>(ends);
+        open.entrySet().removeIf(end -> starts.getOrDefault(end.getKey(), 0L) >= end.getValue());
+        if (open.isEmpty()) {
+            return;
+        }
+        Consumer<byte[], byte[]> consumer = consumer(
+                Map.of("client.id", "torc-follow", "fetch.max.wait.ms", 10),
+                Map.of("isolation.level", "read_committed", "auto.offset.reset", "none"));
+        try {
+            consumer.assign(Set.copyOf(open.keySet()));
+            open.keySet().forEach(partition -> consumer.seek(partition, starts.getOrDefault(partition, 0L)));
+            for (long heardNs = System.nanoTime(); !open.isEmpty(); ) {
+                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+                    heardNs = System.nanoTime();
+                    long end = ends.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L);
+                    if (record.offset() < end && !reader.test(record)) {
+                        return;
+                    }
+                }
+                open.entrySet().removeIf(end -> consumer.position(end.getKey()) >= end.getValue());
+                consumer.pause(consumer.assignment().stream()
+                        .filter(done -> !open.containsKey(done))
+                        .toList());
+                if (System.nanoTime() - heardNs > SILENCE_NS) {
+                    throw new TimeoutException("reading " + open.keySet());
+                }
+            }
+        } catch (TopicAuthorizationException e) {
+            throw e;
+        } catch (KafkaException e) {
+            throw failure(e);
+        } finally {
+            close(consumer);
+        }
     }
 
     /** Creates a consumer that commits no offsets and makes no topics. */

@@ -39,8 +39,9 @@ final class ChangeEvent {
         MESSAGE,
         /** Follows a delete, and has only its key. */
         TOMBSTONE,
-        /** One of Debezium's own heartbeats, the beginning or end of a transaction, or a change of the schema. */
+        /** One of Debezium's own heartbeats, or the beginning or end of a transaction. */
         NOTICE,
+        SCHEMA_CHANGE,
         /** JSON without Debezium's envelope, such as a flattened row. */
         UNKNOWN,
         NOT_JSON
@@ -76,12 +77,27 @@ final class ChangeEvent {
             case "t" -> Kind.TRUNCATE;
             case "r" -> Kind.SNAPSHOT;
             case "m" -> Kind.MESSAGE;
-            default -> payload.containsKey("ddl") ? Kind.NOTICE : Kind.UNKNOWN;
+            default ->
+                payload.containsKey("ddl") || payload.containsKey("tableChanges") ? Kind.SCHEMA_CHANGE : Kind.UNKNOWN;
         };
     }
 
     Kind kind() {
         return kind;
+    }
+
+    Vendor vendor() {
+        return Vendor.of(text(source.get("connector")));
+    }
+
+    /** Returns the statement of a schema change. */
+    String ddl() {
+        return text(value.payload().get("ddl"));
+    }
+
+    /** Returns the database of the tables that a schema change names without one. */
+    String defaultDatabase() {
+        return text(value.payload().get("databaseName"));
     }
 
     /** Whether the event is of the connector that writes the topics with a prefix. */
@@ -134,6 +150,20 @@ final class ChangeEvent {
         return !before().isEmpty();
     }
 
+    /** Whether the event's row has some columns, before or after the change. */
+    boolean hasColumns(Collection<String> columns) {
+        Map<?, ?> row = kind == Kind.DELETE ? before() : after();
+        return columns.stream().noneMatch(column -> MISSING.equals(find(row, column)));
+    }
+
+    /** Whether an update may have changed one of some columns. No columns stand for any. */
+    boolean mayChange(Collection<String> columns) {
+        return columns.isEmpty()
+                || columns.stream()
+                        .anyMatch(column -> isMissing(oldValue(column))
+                                || !Objects.equals(oldValue(column), find(after(), column)));
+    }
+
     /** Returns the row before an update or a delete. The key serves too, since a change of it comes as a delete. */
     Row oldRow(Collection<String> columns) throws UnusableException {
         Map<String, @Nullable String> row = new HashMap<>();
@@ -153,7 +183,7 @@ final class ChangeEvent {
     Row newRow(Collection<String> columns) throws UnusableException {
         Map<String, @Nullable String> row = new HashMap<>();
         for (String column : columns) {
-            Object found = find(object(value.payload(), "after"), column);
+            Object found = find(after(), column);
             found = UNAVAILABLE.equals(found) ? oldValue(column) : found;
             if (isMissing(found)) {
                 throw new UnusableException("has no value for the column " + column
@@ -169,7 +199,7 @@ final class ChangeEvent {
      * Those outside the key are null, zero, empty or the column's default then.
      */
     boolean mayHaveFillers(Collection<String> columns) {
-        return text(source.get("connector")).equals("postgresql")
+        return vendor() == Vendor.POSTGRESQL
                 && columns.stream().anyMatch(column -> looksLikeFiller(column) && isMissing(find(key(), column)));
     }
 
@@ -185,6 +215,10 @@ final class ChangeEvent {
 
     private Map<?, ?> before() {
         return object(value.payload(), "before");
+    }
+
+    private Map<?, ?> after() {
+        return object(value.payload(), "after");
     }
 
     private Map<?, ?> key() {

@@ -13,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -22,9 +24,10 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 
 /**
- * One pass through a connector's topics, while they stay the same. Topics with a rule are read whole. The others only
+ * One pass through a connector's topics, while they stay the same. Topics with marks are read whole. The others only
  * tell the time: each pauses after some records, and goes on near its end at the next look.
  */
 final class DebeziumReading implements ChangeSource.Reading {
@@ -49,6 +52,10 @@ final class DebeziumReading implements ChangeSource.Reading {
     /** The offsets behind the records that were handed over, in the order of the marks. */
     private final Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
 
+    /** The topics with marks whose unread records Kafka refuses. */
+    private final SortedSet<String> refused = new TreeSet<>();
+
+    private Map<TopicPartition, Long> ends = Map.of();
     private long lookedNs = System.nanoTime();
 
     DebeziumReading(
@@ -91,7 +98,7 @@ final class DebeziumReading implements ChangeSource.Reading {
             }
             fetch();
         } catch (OffsetOutOfRangeException e) {
-            if (e.partitions().stream().anyMatch(routes::hasRule)) {
+            if (e.partitions().stream().anyMatch(routes::isMarked)) {
                 source.lostRecords(true);
             }
             throw new ChangedException("Kafka has dropped records of " + e.partitions());
@@ -104,10 +111,24 @@ final class DebeziumReading implements ChangeSource.Reading {
         String problem = routes.problem();
         if (problem == null) {
             watermark.reach(offsets);
-            problem = watermark.problem(System.currentTimeMillis());
+            problem = refused.isEmpty()
+                    ? watermark.problem(System.currentTimeMillis())
+                    : brokers + " refuses the topics " + refused + " (expected: the right to read them)";
         }
         if (problem != null) {
             status.stoppedBy(problem);
+        }
+    }
+
+    /** Pauses refused topics until the next look. The others go on, and the watermark waits for the unread records. */
+    private void leaveOut(TopicAuthorizationException refusal) {
+        for (TopicPartition partition : consumer.assignment()) {
+            if (refusal.unauthorizedTopics().contains(partition.topic())) {
+                consumer.pause(List.of(partition));
+                if (routes.isMarked(partition) && consumer.position(partition) < ends.getOrDefault(partition, 0L)) {
+                    refused.add(partition.topic());
+                }
+            }
         }
     }
 
@@ -121,11 +142,11 @@ final class DebeziumReading implements ChangeSource.Reading {
         if (!brokers.layout().equals(routes.layout())) {
             throw new ChangedException("topics or partitions have come or gone");
         }
-        Map<TopicPartition, Long> ends = brokers.ends(startOffsets.offsets().keySet(), IsolationLevel.READ_UNCOMMITTED);
+        ends = brokers.ends(startOffsets.offsets().keySet(), IsolationLevel.READ_UNCOMMITTED);
         watermark.aimAt(ends);
         for (TopicPartition partition : consumer.paused()) {
             long nearEnd = ends.getOrDefault(partition, 0L) - StartOffsets.LAST_RECORDS;
-            if (nearEnd > consumer.position(partition)) {
+            if (!routes.isMarked(partition) && nearEnd > consumer.position(partition)) {
                 consumer.seek(partition, nearEnd);
             }
         }
@@ -138,21 +159,28 @@ final class DebeziumReading implements ChangeSource.Reading {
             Work.pause(waitNs, TimeUnit.NANOSECONDS);
             return;
         }
-        // The consumer counts whole milliseconds.
-        ConsumerRecords<byte[], byte[]> records = consumer.poll(Duration.ofMillis(Math.ceilDiv(waitNs, 1_000_000)));
+        ConsumerRecords<byte[], byte[]> records;
+        try {
+            // The consumer counts whole milliseconds.
+            records = consumer.poll(Duration.ofMillis(Math.ceilDiv(waitNs, 1_000_000)));
+        } catch (TopicAuthorizationException e) {
+            leaveOut(e);
+            return;
+        }
         if (!records.nextOffsets().isEmpty()) {
+            records.nextOffsets().keySet().forEach(partition -> refused.remove(partition.topic()));
             settling.add(records, System.nanoTime(), System.currentTimeMillis());
             consumer.pause(records.partitions().stream()
-                    .filter(partition -> !routes.hasRule(partition))
+                    .filter(partition -> !routes.isMarked(partition))
                     .toList());
         }
     }
 
-    private void add(ConsumerRecords<byte[], byte[]> records, ChangeBatch batch) {
+    private void add(ConsumerRecords<byte[], byte[]> records, ChangeBatch batch) throws ChangedException {
         long nowMs = System.currentTimeMillis();
         for (TopicPartition partition : records.partitions()) {
             List<ConsumerRecord<byte[], byte[]>> all = records.records(partition);
-            int from = routes.hasRule(partition) ? 0 : Math.max(0, all.size() - StartOffsets.LAST_RECORDS);
+            int from = routes.isMarked(partition) ? 0 : Math.max(0, all.size() - StartOffsets.LAST_RECORDS);
             for (ConsumerRecord<byte[], byte[]> record : all.subList(from, all.size())) {
                 long timeMs = routes.add(record, batch);
                 if (timeMs != 0) {
@@ -160,6 +188,7 @@ final class DebeziumReading implements ChangeSource.Reading {
                 }
             }
         }
+        routes.update();
         records.nextOffsets().forEach((partition, next) -> offsets.replace(partition, next.offset()));
     }
 

@@ -21,11 +21,14 @@ public final class DebeziumSource implements ChangeSource {
      * @param prefix the connector's {@code topic.prefix}
      * @param name of the follower. Of those with one name, one reads
      * @param settle after this time, readers of the database see a change that Debezium has sent
+     * @param assumesNoCascades whether the watermark of MySQL rises although the foreign keys of a table are not known
      */
-    public record Options(KafkaAccess kafka, String prefix, String name, Duration settle) {}
+    public record Options(KafkaAccess kafka, String prefix, String name, Duration settle, boolean assumesNoCascades) {}
 
     private final Options options;
+    private final List<Rule> rules;
     private final List<TableEvents> tables;
+    private final SchemaTopic schemaTopic;
     private final FollowStatus status;
     private final Brokers brokers;
     private @Nullable Election election;
@@ -35,29 +38,30 @@ public final class DebeziumSource implements ChangeSource {
         long startMs = System.currentTimeMillis();
         this.options = options;
         this.tables = rules.stream().map(rule -> new TableEvents(rule, startMs)).toList();
+        this.rules = rules;
+        this.schemaTopic = new SchemaTopic(options.prefix, rules);
         this.status = status;
         this.brokers = new Brokers(options.kafka, options.prefix);
     }
 
     @Override
     public void check() throws IOException {
+        warnings().forEach(LOG::warn);
+    }
+
+    List<String> warnings() throws IOException {
+        return TopicCheck.warnings(brokers, routes(), rules);
+    }
+
+    private Routes routes() throws IOException {
         TopicLayout layout = brokers.layout();
-        List<String> without = tables.stream()
-                .map(TableEvents::rule)
-                .filter(rule -> layout.topics().keySet().stream().noneMatch(topic -> layout.isOf(topic, rule)))
-                .map(Rule::table)
-                .toList();
-        if (!without.isEmpty()) {
-            LOG.warn(
-                    "These tables have no topic yet, and count as unchanged: {}. Check their names, the connector's"
-                            + " table.include.list, and the rights in Kafka",
-                    without);
-        }
+        schemaTopic.catchUp(brokers, layout);
+        return new Routes(layout, tables, schemaTopic, !options.assumesNoCascades);
     }
 
     @Override
     public boolean isFree() throws IOException {
-        String topic = brokers.layout().topics().firstKey();
+        String topic = brokers.layout().topics().tailMap(options.prefix + ".").firstKey();
         try {
             if (election == null) {
                 election = new Election(brokers, "torc-follow-" + options.name);
@@ -76,7 +80,7 @@ public final class DebeziumSource implements ChangeSource {
     @Override
     public Reading open(Marks heard) throws IOException {
         tables.forEach(TableEvents::beginAgain);
-        Routes routes = new Routes(brokers.layout(), tables);
+        Routes routes = routes();
         StartOffsets startOffsets = StartOffsets.find(brokers, routes, heard, hasLostRecords, options.settle);
         try {
             return new DebeziumReading(this, brokers, routes, startOffsets, options.settle, status);

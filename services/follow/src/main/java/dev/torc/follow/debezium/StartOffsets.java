@@ -47,6 +47,7 @@ record StartOffsets(LogName log, Map<TopicPartition, Long> offsets, boolean hasG
             return new StartOffsets(log, offsets, false);
         }
         marked.forEach(partition -> offsets.put(partition, of(ends, partition)));
+        offsets.putAll(routes.schemaTopic().learned()); // the schema must get each statement
         Work.pause(settle.toMillis(), TimeUnit.MILLISECONDS); // the skipped changes must be visible too
         // Another log with as many partitions has a topic that was made anew. Otherwise tables have come or gone.
         boolean hadTopics = !LogName.of(routes.layout().origin(List.of()), List.of(), _ -> "")

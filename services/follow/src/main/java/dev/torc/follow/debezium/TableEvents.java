@@ -4,18 +4,27 @@ import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.debezium.ChangeEvent.Kind;
 import dev.torc.follow.rules.Row;
 import dev.torc.follow.rules.Rule;
+import dev.torc.terminal.VisibleText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns the events of one rule's table into invalidations. An event that names no row invalidates the whole table. */
 final class TableEvents {
+    private static final Logger LOG = LoggerFactory.getLogger(TableEvents.class);
+
     private final Rule rule;
     private final List<String> columns;
     private final long startMs;
     private String transaction = "";
     private long rowsOfTransaction;
     private boolean isInSnapshot;
-    private boolean updatesHaveOldValues;
+
+    /** The table or partition of the last update, if that had old values. */
+    private @Nullable String withOldValues;
+
+    private boolean hasToldOfPartitions;
     private @Nullable UnusableException unusable;
     private long unusableMs;
 
@@ -49,7 +58,7 @@ final class TableEvents {
                     addRow(event, batch);
                     noteUsable(event, writtenMs);
                 }
-                case TRUNCATE -> batch.addTable(rule);
+                case TRUNCATE, SCHEMA_CHANGE -> batch.addTable(rule);
                 case TOMBSTONE, MESSAGE, NOTICE -> {}
                 case UNKNOWN ->
                     throw new UnusableException("lacks op or source (expected: Debezium's whole event, without"
@@ -61,6 +70,22 @@ final class TableEvents {
         } catch (UnusableException e) {
             addUnusable(e, writtenMs, batch);
         }
+    }
+
+    /** Takes an event of a table that is named like a partition of the rule's, unless it cannot be one. */
+    void addOfPartition(ChangeEvent event, long writtenMs, ChangeBatch batch) {
+        if (event.vendor() != Vendor.POSTGRESQL || !(event.kind() == Kind.TRUNCATE || event.hasColumns(columns))) {
+            return;
+        }
+        if (!hasToldOfPartitions) {
+            hasToldOfPartitions = true;
+            LOG.warn(
+                    "{} is taken for a partition of {}, by its name. Partitions with other names are missed, unless"
+                            + " the publication has publish_via_partition_root",
+                    VisibleText.ofLines(event.table()),
+                    rule.table());
+        }
+        add(event, writtenMs, batch);
     }
 
     void addUnusable(UnusableException why, long writtenMs, ChangeBatch batch) {
@@ -86,17 +111,19 @@ final class TableEvents {
         followSnapshot(event, batch);
         followTransaction(kind == Kind.SNAPSHOT ? "" : event.transaction(), batch);
         if (kind == Kind.UPDATE) {
-            updatesHaveOldValues = event.hasBefore();
+            withOldValues = event.hasBefore() ? event.table() : null;
         }
         if (kind != Kind.DELETE) {
-            addNames(event.newRow(columns), batch);
+            addNames(event.newRow(columns), event, batch);
         }
         if (kind == Kind.UPDATE || kind == Kind.DELETE) {
-            addNames(event.oldRow(columns), batch);
+            addNames(event.oldRow(columns), event, batch);
         }
         // Made-up old values would name the wrong keys. An update with old values proves that the table has REPLICA
         // IDENTITY FULL, so the blank columns of a delete are believed from then on.
-        if (kind == Kind.DELETE && !updatesHaveOldValues && event.mayHaveFillers(columns)) {
+        if (kind == Kind.DELETE
+                && event.mayHaveFillers(columns)
+                && !event.table().equals(withOldValues)) {
             batch.addTable(rule);
         }
     }
@@ -123,9 +150,9 @@ final class TableEvents {
         }
     }
 
-    private void addNames(Row row, ChangeBatch batch) {
+    private void addNames(Row row, ChangeEvent event, ChangeBatch batch) {
         if (rowsOfTransaction < ChangeBatch.HUGE_ROWS) {
-            batch.addRow(rule, row);
+            Spellings.add(rule, row, event.vendor(), batch);
         }
     }
 }

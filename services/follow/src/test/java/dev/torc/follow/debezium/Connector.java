@@ -41,8 +41,9 @@ final class Connector {
                 .until(condition);
     }
 
+    /** @param table empty for the topic of schema changes */
     String topic(String table) {
-        return prefix + ".public." + table;
+        return table.isEmpty() ? prefix : prefix + ".public." + table;
     }
 
     void create(String table, int partitions) throws Exception {

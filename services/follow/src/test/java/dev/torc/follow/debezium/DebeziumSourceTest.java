@@ -27,6 +27,13 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,11 +59,19 @@ class DebeziumSourceTest {
     private Producer<byte[], byte[]> producer;
     private TestCache cache;
     private FollowStatus status;
+    private boolean isMariadb;
+    private boolean assumesNoCascades;
 
     @BeforeAll
     static void startBroker(@TempDir Path directory) throws IOException {
         broker = LocalBroker.start(
-                JARS, FreePort.find(), FreePort.find(), directory, "transaction.state.log.num.partitions=1");
+                JARS,
+                FreePort.find(),
+                FreePort.find(),
+                directory,
+                "transaction.state.log.num.partitions=1",
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "allow.everyone.if.no.acl.found=true");
         admin = Admin.create(Map.of("bootstrap.servers", broker.address()));
     }
 
@@ -93,14 +108,20 @@ class DebeziumSourceTest {
         status = new FollowStatus(connector.prefix);
         KafkaAccess kafka = new KafkaAccess(address, given);
         return new DebeziumSource(
-                new DebeziumSource.Options(kafka, prefix, connector.prefix, Duration.ofMillis(20)), rules, status);
+                new DebeziumSource.Options(kafka, prefix, connector.prefix, Duration.ofMillis(20), assumesNoCascades),
+                rules,
+                status);
     }
 
     private void follow() throws Exception {
+        startFollower();
+        catchUp();
+    }
+
+    private void startFollower() throws IOException {
         List<Rule> rules = RulesFile.parse("rules.yml", RULES);
         DebeziumSource source = source(broker.address(), connector.prefix, rules);
         followers.add(DatabaseFollower.start(source, rules, cache.cluster(), status));
-        catchUp();
     }
 
     private void send(String table, int partition, String value) throws Exception {
@@ -116,7 +137,8 @@ class DebeziumSourceTest {
     private long beat() throws Exception {
         long beforeMs = System.currentTimeMillis();
         until(() -> System.currentTimeMillis() > beforeMs);
-        send("beats", 0, connector.update("beats", "null", "{'id':1}"));
+        String beat = connector.update("beats", "null", "{'id':1}");
+        send("beats", 0, isMariadb ? beat.replace("postgresql", "mariadb") : beat);
         return beforeMs + 1;
     }
 
@@ -249,6 +271,81 @@ class DebeziumSourceTest {
 
         send("beats", 0, productChange(1));
         until(() -> String.valueOf(status.problem()).contains("is in the topic " + connector.topic("beats")));
+    }
+
+    /** Lets all see and write a topic, but not read it. */
+    private AclBinding refuse(String table) throws Exception {
+        ResourcePattern topic = new ResourcePattern(ResourceType.TOPIC, connector.topic(table), PatternType.LITERAL);
+        AclBinding acl = new AclBinding(
+                topic, new AccessControlEntry("User:*", "*", AclOperation.WRITE, AclPermissionType.ALLOW));
+        admin.createAcls(List.of(acl)).all().get();
+        until(() -> !admin.describeAcls(acl.toFilter()).values().get().isEmpty());
+        return acl;
+    }
+
+    @Test
+    void aRefusedTopicStopsTheWatermarkButNotTheOtherTables() throws Exception {
+        connector.create("products", 1);
+        connector.create("users", 1);
+        AclBinding acl = refuse("products");
+        follow();
+        cache.set("product:1", "user:1");
+        send("products", 0, productChange(1));
+        for (int i = 0; i < 2 * StartOffsets.LAST_RECORDS; i++) {
+            send("products", 0, productChange(2));
+        }
+        assertWatermarkStandsWhileUsersChange();
+        until(() -> String.valueOf(status.problem()).contains("refuses the topics [" + connector.topic("products")));
+        assertThat(cache.existing("product:1", "user:1")).containsExactly("product:1");
+
+        admin.deleteAcls(List.of(acl.toFilter())).all().get();
+        catchUp();
+        assertThat(cache.existing("product:1")).isEmpty();
+    }
+
+    @Test
+    void unknownForeignKeysOfMysqlStopTheWatermarkButNotTheRows() throws Exception {
+        isMariadb = true;
+        connector.create("products", 1);
+        connector.create("users", 1);
+        connector.create("", 1);
+        send("", 0, Events.statement(connector.prefix, "CREATE TABLE public.products (id int)"));
+        send("", 0, Events.statement(connector.prefix, "CREATE TABLE public.users (id int)"));
+        AclBinding acl = refuse("");
+        assumesNoCascades = true;
+        follow();
+        stopFollowers();
+
+        assumesNoCascades = false;
+        cache.set("user:1");
+        startFollower();
+        assertWatermarkStandsWhileUsersChange();
+        until(() -> String.valueOf(status.problem()).contains("foreign keys of public.products are not known"));
+        assertThat(cache.existing("user:1")).isEmpty();
+
+        admin.deleteAcls(List.of(acl.toFilter())).all().get();
+        catchUp();
+    }
+
+    @Test
+    void aNewFollowerKnowsOldForeignKeysAndReadsWhatItHasMissed() throws Exception {
+        connector.create("products", 1);
+        connector.create("shops", 1);
+        connector.create("", 1);
+        String create = "CREATE TABLE public.products (shop int REFERENCES shops (id) ON DELETE CASCADE)";
+        send("", 0, Events.statement(connector.prefix, create));
+        follow();
+        assertMissedEventEndsProducts(
+                "shops", Events.event("d", "{'id':1}", "null", Events.postgres(connector.prefix, "shops", 1)));
+        assertMissedEventEndsProducts("", Events.statement(connector.prefix, "ALTER TABLE public.products DROP x"));
+    }
+
+    private void assertMissedEventEndsProducts(String table, String event) throws Exception {
+        stopFollowers();
+        cache.set("product:1", "user:1");
+        send(table, 0, event);
+        follow();
+        assertThat(cache.existing("product:1", "user:1")).containsExactly("user:1");
     }
 
     @Test

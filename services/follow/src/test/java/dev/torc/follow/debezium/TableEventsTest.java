@@ -66,7 +66,9 @@ class TableEventsTest {
         assertThat(names(event("c", "null", "{'id':2,'category':null}", SOURCE)))
                 .containsExactly("p:2");
         assertThat(names(event("d", ROW, "null", SOURCE))).containsExactly("p:1", "c:10");
-        assertThat(names(event("t", "null", "null", SOURCE))).containsExactly(TABLE);
+        assertThat(names(
+                        new ChangeEvent(null, event("t", "null", "null", SOURCE).getBytes(UTF_8))))
+                .containsExactly(TABLE);
         assertThat(table.problem()).isNull();
     }
 
@@ -78,6 +80,27 @@ class TableEventsTest {
                 .containsExactly("p:*ä\n", "c:true");
         assertThat(names(event("u", ROW, "{'id':1,'category':'__debezium_unavailable_value'}", SOURCE)))
                 .containsExactly("p:1", "c:10");
+    }
+
+    @Test
+    void negativeNumbersOfMysqlMayBeUnsigned() throws IOException {
+        table = table("products: {keys: 'p:{id}/{category}'}");
+        String row = "{'id':-9223372036854775808,'category':-1}";
+        assertThat(names(event("c", "null", row, Events.mariadb("shop", "products", 77))))
+                .containsExactlyInAnyOrder(
+                        "p:-9223372036854775808/-1",
+                        "p:9223372036854775808/-1",
+                        "p:-9223372036854775808/18446744073709551615",
+                        "p:9223372036854775808/18446744073709551615");
+        assertThat(names(event("c", "null", row, SOURCE))).containsExactly("p:-9223372036854775808/-1");
+    }
+
+    @Test
+    void uuidsOfSqlServerCountInBothCases() {
+        String row = "{'id':'6F9619FF-8B86-D011-B42D-00C04FC964FF','category':'ABC'}";
+        assertThat(names(event("c", "null", row, SOURCE.replace("postgresql", "sqlserver"))))
+                .containsExactly(
+                        "p:6F9619FF-8B86-D011-B42D-00C04FC964FF", "p:6f9619ff-8b86-d011-b42d-00c04fc964ff", "c:ABC");
     }
 
     @Test
@@ -97,12 +120,11 @@ class TableEventsTest {
                 parsed("{'schema':null,'payload':null}"),
                 parsed("{'ts_ms':5}"),
                 parsed("{'status':'END','id':'5:6','ts_ms':5,'event_count':1,'data_collections':[]}"),
-                parsed("{'source':{" + SOURCE + "},'ddl':'DROP TABLE t','tableChanges':[]}"),
-                parsed(event("m", "null", "null", SOURCE.replace("'txId':77", "'txId':null"))))) {
+                parsed(Events.message(SOURCE.replace("'txId':77", "'txId':null"))))) {
             assertThat(names(event)).isEmpty();
             assertThat(event.timeMs()).isZero();
         }
-        assertThat(parsed(event("m", "null", "null", SOURCE)).timeMs()).isEqualTo(77);
+        assertThat(parsed(Events.message(SOURCE)).timeMs()).isEqualTo(77);
     }
 
     @Test
@@ -163,6 +185,9 @@ class TableEventsTest {
         assertThat(names(delete.replace("postgresql", "mysql"))).containsExactly("p:1", "c:0");
         names(event("u", ROW, ROW, SOURCE));
         assertThat(names(delete)).containsExactly("p:1", "c:0");
+        assertThat(names(delete.replace("products", "products_2")))
+                .as("another partition")
+                .contains(TABLE);
     }
 
     @Test
