@@ -46,7 +46,12 @@ public final class DebeziumSource implements ChangeSource {
 
     @Override
     public void check() throws IOException {
-        warnings().forEach(LOG::warn);
+        brokers.layout();
+        try {
+            warnings().forEach(LOG::warn);
+        } catch (IOException e) {
+            LOG.warn("The tables' topics could not be checked: {}", e.getMessage());
+        }
     }
 
     List<String> warnings() throws IOException {
