@@ -64,6 +64,10 @@
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
          modules of a request's path take 4: their tests compute much, and some count allocations. -->
     <torc.test.compiler>1</torc.test.compiler>
+    <!-- The quick run leaves out Error Prone's warnings, which take half of its time. It has a folder of its own, since
+         Maven takes classes for checked whatever the options were. -->
+    <torc.analysis.options/>
+    <torc.analysis.folder>analysis</torc.analysis.folder>
     <torc.format.phase>none</torc.format.phase> <!-- only the profile "analysis" checks the format -->
   </properties>
 
@@ -176,7 +180,6 @@
           <java>
             <includes><include>*/src/*/java/**/*.java</include><include>*/*/src/*/java/**/*.java</include></includes>
             <palantirJavaFormat><version>2.103.0</version><formatJavadoc>true</formatJavadoc></palantirJavaFormat>
-            <removeUnusedImports/>
             <formatAnnotations/>
           </java>
         </configuration>
@@ -239,7 +242,7 @@
       <id>analysis</id>
       <properties><torc.format.phase>validate</torc.format.phase></properties>
       <build>
-        <directory>${project.basedir}/target/analysis</directory>
+        <directory>${project.basedir}/target/${torc.analysis.folder}</directory>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -248,7 +251,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:.*/(src/test|generated-test-sources)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
+                  <arg>-Xplugin:ErrorProne ${torc.analysis.options} -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:.*/(src/test|generated-test-sources)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -263,6 +266,10 @@
     <profile>
       <id>quick</id>
       <activation><property><name>torc.quick</name></property></activation>
+      <properties>
+        <torc.analysis.options>-XepDisableAllWarnings</torc.analysis.options>
+        <torc.analysis.folder>analysis-quick</torc.analysis.folder>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>

@@ -39,8 +39,8 @@ print_verdict() {
     esac
     verdict="$verdict passed in $((seconds / 60)) min $((seconds % 60)) s."
     if [ "$size" = quick ]; then
-        say "$verdict Left out: the large tests (other programs, clusters, stress, upgrades, packages)." \
-            "'./torc test --all' runs them."
+        say "$verdict Left out: the large tests (other programs, clusters, stress, upgrades, packages)" \
+            "and Error Prone's warnings. './torc test --all' has them."
     elif reports | grep -q '<skipped .*type="'; then
         say "$verdict Some were skipped, see above. build/install-programs installs most of what tests need."
     else
@@ -75,6 +75,10 @@ add_name() {
 }
 
 # ---- running ---------------------------------------------------------------------------------------------------------
+
+# The modules that the quick run leaves out. All their tests are large, and they bring many libraries.
+ONLY_LARGE='!tests/interleavings,!tests/spring,!client/spring-boot-versions/3.5,!client/spring-boot-versions/4.0'
+ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2'
 
 # Starts Spotless, Error Prone and NullAway, with less priority than the tests. Sets $analysis.
 # They run in a second Maven. A module waits for those that it uses, so checks within the build would leave one of two
@@ -136,7 +140,10 @@ run_tests() {
     : >"$work/tested"
     cd "$home" || exit
     case $size in
-        quick) start_analysis "$@" && set -- -DexcludedGroups=large -Dtorc.quick=true "$@" ;;
+        quick)
+            set -- -Dtorc.quick=true -pl "$ONLY_LARGE" "$@"
+            start_analysis "$@" && set -- -DexcludedGroups=large "$@"
+            ;;
         all) start_analysis "$@" ;;
         large) set -- -Dgroups=large "$@" ;;
         named) set -- -pl "$modules" -am -Dtest="$names" -Dsurefire.failIfNoSpecifiedTests=false "$@" ;;

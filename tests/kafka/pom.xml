@@ -8,26 +8,37 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Kafka broker for tests</name>
-  <dependencies>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>4.4.0</version></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>
-  </dependencies>
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.11.0</version>
-        <executions>
-          <execution>
-            <id>broker</id>
-            <phase>generate-resources</phase>
-            <goals><goal>copy-dependencies</goal></goals>
-            <configuration><outputDirectory>${project.build.directory}/broker</outputDirectory></configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- Maven finds "spotless:apply" for the whole project only if each module knows the plug-in. -->
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version></plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- Only large tests start the broker, so the quick run downloads nothing for it. -->
+    <profile>
+      <id>broker</id>
+      <activation><property><name>!torc.quick</name></property></activation>
+      <dependencies>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>4.4.0</version></dependency>
+        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.11.0</version>
+            <executions>
+              <execution>
+                <id>broker</id>
+                <phase>generate-resources</phase>
+                <goals><goal>copy-dependencies</goal></goals>
+                <configuration><outputDirectory>${project.build.directory}/broker</outputDirectory></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
