@@ -1,21 +1,26 @@
 package dev.torc.follow.debezium;
 
 import dev.torc.follow.apply.ChangedException;
+import dev.torc.nodes.Work;
 import dev.torc.relay.KafkaAccess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -23,6 +28,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -30,7 +36,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks Kafka about a connector's topics, and explains its failures. */
+/** Asks Kafka about a connector's topics, and explains its failures. A {@link Look} may ask on its own thread. */
 final class Brokers implements AutoCloseable {
     /** The marks of so many partitions fit into a shard. */
     private static final int PARTITIONS_MAX = 5_000;
@@ -43,6 +49,9 @@ final class Brokers implements AutoCloseable {
     private final KafkaAccess access;
     private final String prefix;
     private @Nullable Admin admin;
+
+    /** The partitions that had no leader at the last {@link #layout}. */
+    private volatile Set<TopicPartition> offline = Set.of();
 
     Brokers(KafkaAccess access, String prefix) {
         this.access = access;
@@ -66,11 +75,19 @@ final class Brokers implements AutoCloseable {
                     + " topic.prefix of a connector that has sent an event, and the right to describe its topics)");
         }
         SortedMap<String, TopicLayout.Topic> topics = new TreeMap<>();
-        await(admin().describeTopics(names).allTopicNames())
-                .forEach((name, topic) -> topics.put(
-                        name,
-                        new TopicLayout.Topic(
-                                topic.topicId(), topic.partitions().size())));
+        Set<TopicPartition> leaderless = new HashSet<>();
+        for (TopicDescription topic :
+                await(admin().describeTopics(names).allTopicNames()).values()) {
+            topics.put(
+                    topic.name(),
+                    new TopicLayout.Topic(topic.topicId(), topic.partitions().size()));
+            for (TopicPartitionInfo partition : topic.partitions()) {
+                if (partition.leader() == null || partition.leader().isEmpty()) {
+                    leaderless.add(new TopicPartition(topic.name(), partition.partition()));
+                }
+            }
+        }
+        offline = leaderless;
         int count =
                 topics.values().stream().mapToInt(TopicLayout.Topic::partitions).sum();
         if (count > PARTITIONS_MAX) {
@@ -80,11 +97,16 @@ final class Brokers implements AutoCloseable {
         return new TopicLayout(prefix, topics);
     }
 
+    /** Returns the first offsets of those partitions that are online. */
     Map<TopicPartition, Long> beginnings(Collection<TopicPartition> partitions) throws IOException {
         return offsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
     }
 
-    /** @param level whether the ends lie before or behind the records of open transactions */
+    /**
+     * Returns the ends of those partitions that are online.
+     *
+     * @param level whether the ends lie before or behind the records of open transactions
+     */
     Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions, IsolationLevel level) throws IOException {
         return offsets(partitions, OffsetSpec.latest(), level);
     }
@@ -93,10 +115,32 @@ final class Brokers implements AutoCloseable {
             Collection<TopicPartition> partitions, OffsetSpec which, IsolationLevel level) throws IOException {
         Map<TopicPartition, OffsetSpec> questions = new HashMap<>();
         partitions.forEach(partition -> questions.put(partition, which));
+        questions.keySet().removeAll(offline);
+        ListOffsetsResult answers = admin().listOffsets(questions, new ListOffsetsOptions(level));
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        await(admin().listOffsets(questions, new ListOffsetsOptions(level)).all())
-                .forEach((partition, answer) -> offsets.put(partition, answer.offset()));
+        for (TopicPartition partition : questions.keySet()) {
+            if (isAnswered(partition, answers.partitionResult(partition))) {
+                offsets.put(partition, await(answers.partitionResult(partition)).offset());
+            }
+        }
         return offsets;
+    }
+
+    /** Waits for a partition's answer. Returns false if it times out, or if Kafka finds that the leader is gone. */
+    private boolean isAnswered(TopicPartition partition, KafkaFuture<?> answer) throws IOException {
+        while (!offline.contains(partition)) {
+            try {
+                answer.get(1, TimeUnit.SECONDS);
+                return true;
+            } catch (java.util.concurrent.TimeoutException _) {
+                layout();
+            } catch (ExecutionException e) {
+                return !(e.getCause() instanceof TimeoutException);
+            } catch (InterruptedException _) {
+                throw Work.interrupted();
+            }
+        }
+        return false;
     }
 
     /**
@@ -194,7 +238,6 @@ final class Brokers implements AutoCloseable {
     public void close() {
         if (admin != null) {
             admin.close(CLOSING);
-            admin = null;
         }
     }
 }

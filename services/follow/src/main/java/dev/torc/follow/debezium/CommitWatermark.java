@@ -50,10 +50,15 @@ final class CommitWatermark {
         }
     }
 
-    /** Takes the partitions' ends, which were asked after the last call of {@link #saw}. */
-    void aimAt(Map<TopicPartition, Long> ends) {
+    /** Returns the latest time that a settled event has told. */
+    long seenMs() {
+        return seenMs;
+    }
+
+    /** Takes the ends of all partitions with marks, and what {@link #seenMs} was before they were asked. */
+    void aimAt(long aimMs, Map<TopicPartition, Long> ends) {
         if (nextMs == timeMs) {
-            nextMs = seenMs;
+            nextMs = aimMs;
             nextEnds = ends;
         }
     }

@@ -9,6 +9,7 @@ import dev.torc.nodes.Work;
 import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,10 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass through a connector's topics, while they stay the same. Topics with marks are read whole. The others only
@@ -55,7 +56,14 @@ final class DebeziumReading implements ChangeSource.Reading {
     /** The topics with marks whose unread records Kafka refuses. */
     private final SortedSet<String> refused = new TreeSet<>();
 
+    /** The consumer's positions. It would wait for a partition's leader before it tells one. */
+    private final Map<TopicPartition, Long> fetched;
+
+    /** The partitions with marks that did not tell their ends at the last look. */
+    private List<TopicPartition> offline = List.of();
+
     private Map<TopicPartition, Long> ends = Map.of();
+    private @Nullable Look look;
     private long lookedNs = System.nanoTime();
 
     DebeziumReading(
@@ -72,8 +80,10 @@ final class DebeziumReading implements ChangeSource.Reading {
         this.settling = new SettlingRecords(settle);
         this.status = status;
         this.consumer = brokers.consumer(DEFAULTS, MUSTS);
-        consumer.assign(startOffsets.offsets().keySet());
-        startOffsets.offsets().forEach(consumer::seek);
+        this.fetched = new HashMap<>(startOffsets.offsets());
+        fetched.keySet().removeAll(startOffsets.offline());
+        consumer.assign(fetched.keySet());
+        fetched.forEach(consumer::seek);
         routes.marked()
                 .forEach(partition ->
                         offsets.put(partition, startOffsets.offsets().get(partition)));
@@ -92,10 +102,7 @@ final class DebeziumReading implements ChangeSource.Reading {
     @Override
     public void read(ChangeBatch batch) throws IOException {
         try {
-            if (System.nanoTime() - lookedNs >= LOOK_NS) {
-                look();
-                lookedNs = System.nanoTime();
-            }
+            look();
             fetch();
         } catch (OffsetOutOfRangeException e) {
             if (e.partitions().stream().anyMatch(routes::isMarked)) {
@@ -111,13 +118,20 @@ final class DebeziumReading implements ChangeSource.Reading {
         String problem = routes.problem();
         if (problem == null) {
             watermark.reach(offsets);
-            problem = refused.isEmpty()
-                    ? watermark.problem(System.currentTimeMillis())
-                    : brokers + " refuses the topics " + refused + " (expected: the right to read them)";
+            problem = problemOfTopics();
         }
         if (problem != null) {
             status.stoppedBy(problem);
         }
+    }
+
+    private @Nullable String problemOfTopics() {
+        if (!offline.isEmpty()) {
+            return brokers + " has no leader for " + offline + " that answers (expected: running brokers)";
+        }
+        return refused.isEmpty()
+                ? watermark.problem(System.currentTimeMillis())
+                : brokers + " refuses the topics " + refused + " (expected: the right to read them)";
     }
 
     /** Pauses refused topics until the next look. The others go on, and the watermark waits for the unread records. */
@@ -125,29 +139,51 @@ final class DebeziumReading implements ChangeSource.Reading {
         for (TopicPartition partition : consumer.assignment()) {
             if (refusal.unauthorizedTopics().contains(partition.topic())) {
                 consumer.pause(List.of(partition));
-                if (routes.isMarked(partition) && consumer.position(partition) < ends.getOrDefault(partition, 0L)) {
+                if (routes.isMarked(partition)
+                        && fetched.getOrDefault(partition, 0L) < ends.getOrDefault(partition, 0L)) {
                     refused.add(partition.topic());
                 }
             }
         }
     }
 
-    /**
-     * The watermark waits for open transactions too. One may be committed, and not yet be marked so in each partition.
-     */
+    /** Takes the answer of the last look, and begins the next one when it is due. */
     private void look() throws IOException {
-        if (!source.isStillChosen()) {
-            throw new ChangedException("another follower takes over");
+        if (look != null && look.ends() instanceof Map<TopicPartition, Long> found) {
+            takeEnds(found, look.seenMs());
+            look = null;
         }
-        if (!brokers.layout().equals(routes.layout())) {
-            throw new ChangedException("topics or partitions have come or gone");
+        if (System.nanoTime() - lookedNs >= LOOK_NS) {
+            lookedNs = System.nanoTime();
+            if (!source.isStillChosen()) {
+                throw new ChangedException("another follower takes over");
+            }
+            if (look == null) {
+                look = new Look(brokers, routes.layout(), watermark.seenMs());
+            }
+            resume();
         }
-        ends = brokers.ends(startOffsets.offsets().keySet(), IsolationLevel.READ_UNCOMMITTED);
-        watermark.aimAt(ends);
+    }
+
+    private void takeEnds(Map<TopicPartition, Long> found, long seenMs) throws ChangedException {
+        if (startOffsets.offline().stream().anyMatch(found::containsKey)) {
+            throw new ChangedException("a partition is online again");
+        }
+        ends = found;
+        offline = offsets.keySet().stream()
+                .filter(partition -> !found.containsKey(partition))
+                .toList();
+        if (offline.isEmpty()) {
+            watermark.aimAt(seenMs, found);
+        }
+    }
+
+    private void resume() {
         for (TopicPartition partition : consumer.paused()) {
             long nearEnd = ends.getOrDefault(partition, 0L) - StartOffsets.LAST_RECORDS;
-            if (!routes.isMarked(partition) && nearEnd > consumer.position(partition)) {
+            if (!routes.isMarked(partition) && nearEnd > fetched.getOrDefault(partition, 0L)) {
                 consumer.seek(partition, nearEnd);
+                fetched.put(partition, nearEnd);
             }
         }
         consumer.resume(consumer.paused());
@@ -168,7 +204,10 @@ final class DebeziumReading implements ChangeSource.Reading {
             return;
         }
         if (!records.nextOffsets().isEmpty()) {
-            records.nextOffsets().keySet().forEach(partition -> refused.remove(partition.topic()));
+            records.nextOffsets().forEach((partition, next) -> {
+                fetched.put(partition, next.offset());
+                refused.remove(partition.topic());
+            });
             settling.add(records, System.nanoTime(), System.currentTimeMillis());
             consumer.pause(records.partitions().stream()
                     .filter(partition -> !routes.isMarked(partition))
@@ -209,6 +248,9 @@ final class DebeziumReading implements ChangeSource.Reading {
 
     @Override
     public void close() {
+        if (look != null) {
+            look.cancel();
+        }
         Brokers.close(consumer);
     }
 }

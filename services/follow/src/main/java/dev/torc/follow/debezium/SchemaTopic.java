@@ -40,6 +40,7 @@ final class SchemaTopic {
 
     private Schema schema;
     private State state = State.ABSENT;
+    private boolean wasOffline;
     private TopicLayout.@Nullable Topic topic;
 
     SchemaTopic(String prefix, List<Rule> rules) {
@@ -60,8 +61,13 @@ final class SchemaTopic {
         return state == State.FOLLOWED;
     }
 
+    /** Whether the schema may lack statements, since the topic was offline at the last {@link #catchUp}. */
+    boolean wasOffline() {
+        return wasOffline;
+    }
+
     Map<TopicPartition, Long> learned() {
-        return isFollowed() ? Map.copyOf(learned) : Map.of();
+        return isFollowed() && !wasOffline ? Map.copyOf(learned) : Map.of();
     }
 
     /** Brings the schema up to the topic's end. It invalidates nothing. */
@@ -79,7 +85,8 @@ final class SchemaTopic {
         }
         topic = now;
         state = now == null ? State.ABSENT : State.FOLLOWED;
-        Map<TopicPartition, Long> ends = brokers.ends(partitions, IsolationLevel.READ_COMMITTED);
+        Map<TopicPartition, Long> ends = brokers.ends(firsts.keySet(), IsolationLevel.READ_COMMITTED);
+        wasOffline = ends.size() < partitions.size();
         try {
             brokers.read(Map.copyOf(learned), ends, record -> {
                 ChangeEvent event = new ChangeEvent(record.key(), record.value());

@@ -52,7 +52,7 @@ final class TopicCheck {
     /** Returns the topics in which each partition's last record is from a snapshot of PostgreSQL. */
     private static Set<String> endingInSnapshot(Brokers brokers, List<TopicPartition> partitions) throws IOException {
         Map<TopicPartition, Long> starts = new HashMap<>(brokers.beginnings(partitions));
-        Map<TopicPartition, Long> ends = brokers.ends(partitions, IsolationLevel.READ_COMMITTED);
+        Map<TopicPartition, Long> ends = brokers.ends(starts.keySet(), IsolationLevel.READ_COMMITTED);
         ends.forEach((partition, end) -> starts.merge(partition, end - StartOffsets.LAST_RECORDS, Math::max));
         Map<TopicPartition, Boolean> isSnapshot = new HashMap<>();
         try {

@@ -27,9 +27,9 @@ class CommitWatermarkTest {
     void aTimeCountsWhenTheEndsThatWereAskedAfterItAreRead() {
         watermark.saw(500, NOW_MS, NOW_MS);
         watermark.reach(Map.of(ONE, 9L, TWO, 9L));
-        watermark.aimAt(Map.of(ONE, 10L, TWO, 20L));
+        watermark.aimAt(watermark.seenMs(), Map.of(ONE, 10L, TWO, 20L));
         watermark.saw(600, NOW_MS, NOW_MS);
-        watermark.aimAt(Map.of(ONE, 30L, TWO, 30L));
+        watermark.aimAt(watermark.seenMs(), Map.of(ONE, 30L, TWO, 30L));
         watermark.reach(Map.of(ONE, 30L, TWO, 19L));
         assertThat(watermark.timeMs()).isZero();
         watermark.reach(Map.of(ONE, 30L, TWO, 20L));
@@ -38,7 +38,7 @@ class CommitWatermarkTest {
 
     private long after(long eventMs, long writtenMs) {
         watermark.saw(eventMs, writtenMs, NOW_MS);
-        watermark.aimAt(Map.of());
+        watermark.aimAt(watermark.seenMs(), Map.of());
         watermark.reach(Map.of());
         return watermark.timeMs();
     }

@@ -56,6 +56,13 @@ final class Connector {
         }
     }
 
+    /** Creates a topic whose only partition lies on one broker. */
+    void createOn(int node, String table) {
+        NewTopic topic = new NewTopic(topic(table), Map.of(0, List.of(node)));
+        until(() -> admin.createTopics(List.of(topic)).topicId(topic.name()).get() != null);
+        until(() -> end(table, 0) == 0);
+    }
+
     void delete(String table) throws Exception {
         admin.deleteTopics(List.of(topic(table))).all().get();
         until(() -> !admin.listTopics().names().get().contains(topic(table)));

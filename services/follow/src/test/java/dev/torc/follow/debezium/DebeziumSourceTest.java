@@ -16,6 +16,7 @@ import dev.torc.relay.LocalBroker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ class DebeziumSourceTest {
             """;
 
     private static LocalBroker broker;
+    private static int controllerPort;
     private static Admin admin;
 
     private final List<DatabaseFollower> followers = new ArrayList<>();
@@ -64,10 +66,11 @@ class DebeziumSourceTest {
 
     @BeforeAll
     static void startBroker(@TempDir Path directory) throws IOException {
+        controllerPort = FreePort.find();
         broker = LocalBroker.start(
                 JARS,
                 FreePort.find(),
-                FreePort.find(),
+                controllerPort,
                 directory,
                 "transaction.state.log.num.partitions=1",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -246,11 +249,15 @@ class DebeziumSourceTest {
 
     /** Marks are stored twice behind a heartbeat, each time with the offset of a later event. */
     private void assertWatermarkStandsWhileUsersChange() throws Exception {
+        assertWatermarkStandsWhileUsersChange(1);
+    }
+
+    private void assertWatermarkStandsWhileUsersChange(int mark) throws Exception {
         long beatMs = beat();
         for (int i = 0; i < 2; i++) {
             send("users", 0, connector.update("users", "{'id':1}", "{'id':1}"));
             long end = connector.end("users", 0);
-            until(() -> cache.marks(status.source()).of(1).offset() > end);
+            until(() -> cache.marks(status.source()).of(mark).offset() > end);
         }
         assertThat(heardMs()).isLessThan(beatMs);
     }
@@ -301,6 +308,73 @@ class DebeziumSourceTest {
         admin.deleteAcls(List.of(acl.toFilter())).all().get();
         catchUp();
         assertThat(cache.existing("product:1")).isEmpty();
+    }
+
+    private static LocalBroker startSecondBroker(Path directory, int port) throws Exception {
+        Path meta = Files.createDirectories(directory.resolve("data")).resolve("meta.properties");
+        if (!Files.exists(meta)) {
+            String cluster = admin.describeCluster().clusterId().get();
+            Files.write(meta, List.of("version=1", "node.id=2", "cluster.id=" + cluster));
+        }
+        String listeners = "listeners=BROKER://127.0.0.1:" + port;
+        return LocalBroker.start(JARS, port, controllerPort, directory, "process.roles=broker", "node.id=2", listeners);
+    }
+
+    @Test
+    void offlinePartitionsStopTheWatermarkButNotTheOtherTables(@TempDir Path directory) throws Exception {
+        connector.create("users", 1);
+        follow(); // the group's offsets must lie on the first broker
+        int port = FreePort.find();
+        try (LocalBroker _ = startSecondBroker(directory, port)) {
+            connector.createOn(2, "products");
+            connector.createOn(2, "audit");
+            catchUp();
+            cache.set("user:1", "user:2");
+        }
+        assertOnlyProductsWait();
+        assertThat(cache.existing("user:1", "user:2")).containsExactly("user:2");
+
+        stopFollowers();
+        cache.set("user:1");
+        startFollower();
+        assertOnlyProductsWait();
+        assertThat(cache.existing("user:1", "user:2")).containsExactly("user:2");
+
+        // The marks are of no use now, and the end of the products is not known.
+        admin.createPartitions(Map.of(connector.topic("users"), NewPartitions.increaseTo(2, List.of(List.of(1)))))
+                .all()
+                .get();
+        until(() -> cache.marks(status.source()).partitions() == 3);
+        assertOnlyProductsWait();
+        stopFollowers();
+        cache.set("product:1");
+        try (LocalBroker _ = startSecondBroker(directory, port)) {
+            send("products", 0, productChange(1));
+            follow();
+            assertThat(cache.existing("product:1")).isEmpty();
+
+            connector.createOn(2, "");
+            String create = "CREATE TABLE public.products (owner int REFERENCES users (id) ON DELETE CASCADE)";
+            send("", 0, Events.statement(connector.prefix, create));
+            catchUp();
+            stopFollowers();
+        }
+
+        // A new follower reads a parent's delete while it cannot know the foreign key.
+        cache.set("product:1", "user:1");
+        send("users", 0, Events.event("d", "{'id':1}", "null", Events.postgres(connector.prefix, "users", 1)));
+        startFollower();
+        assertWatermarkStandsWhileUsersChange(2);
+        assertThat(cache.existing("user:1")).isEmpty();
+        try (LocalBroker _ = startSecondBroker(directory, port)) {
+            catchUp();
+            assertThat(cache.existing("product:1")).isEmpty();
+        }
+    }
+
+    private void assertOnlyProductsWait() throws Exception {
+        assertWatermarkStandsWhileUsersChange();
+        until(() -> String.valueOf(status.problem()).contains("no leader for [" + connector.topic("products") + "-0]"));
     }
 
     @Test
