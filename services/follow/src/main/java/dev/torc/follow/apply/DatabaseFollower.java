@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
  * The consumer of change data capture: invalidates what a source's changes name, and tells the shards how far that is
  * done. It keeps no state: how far each shard is lies in the shard, as its {@link Marks}.
  *
- * <p><b>Why no old value stays.</b> A source hands a change over only when readers of the database see it. The
- * invalidation then removes stored values and voids the leases of running loads. Any later load reads the new row. The
- * marks rise after the invalidations, in the same journal, and only if the shard has lost nothing in between.
+ * <p><b>Why no old value stays.</b> A source's position passes a change only if it has handed the change over when all
+ * readers of the database saw it. The invalidation then removes stored values and voids the leases of running loads.
+ * Any later load reads the new row. The marks rise after the invalidations, in the same journal, and only if the shard
+ * has lost nothing in between.
  *
  * <p>Each failure has the same cure: read the marks again, and read the log from the lowest on. Where the log cannot
  * tell what has changed since then, whole tables are invalidated. A shard that fails is left out until it answers

@@ -27,6 +27,7 @@ public final class FollowStatus {
     private volatile long backlogBytes = -1;
     private volatile long limitBytes = -1;
     private @Nullable String problem;
+    private @Nullable String advice;
     private long toldNs;
 
     /** @param name the follower's name, which its source has in the cache too */
@@ -48,6 +49,22 @@ public final class FollowStatus {
         problem = what;
     }
 
+    /**
+     * Notes what an administrator should mend although the watermark rises. The log gets it once.
+     *
+     * @param what null if there is nothing any more
+     */
+    public synchronized void advise(@Nullable String what) {
+        if (what != null && !what.equals(advice)) {
+            LOG.warn("The set-up of {} needs attention:\n{}", source, VisibleText.ofLines(what));
+        }
+        advice = what;
+    }
+
+    public synchronized @Nullable String advice() {
+        return advice;
+    }
+
     /** Notes that all shards have stored a later time. */
     synchronized void heard(long timeMs) {
         heardMs = timeMs;
@@ -60,6 +77,7 @@ public final class FollowStatus {
     /** Notes that another follower has the work, and with it any problem. */
     synchronized void standsBy() {
         problem = null;
+        advice = null;
     }
 
     void active(boolean active) {
@@ -109,6 +127,11 @@ public final class FollowStatus {
                         "torc_follow_problem",
                         "1 while something stops the watermark.",
                         problem() == null ? 0 : 1,
+                        label)
+                .gauge(
+                        "torc_follow_advice",
+                        "1 while the set-up needs attention, although the watermark rises.",
+                        advice() == null ? 0 : 1,
                         label)
                 .counter("torc_follow_rows_total", "Changed rows that were read.", rows.get(), label)
                 .counter("torc_follow_keys_total", "Keys that were invalidated.", keys.get(), label)

@@ -9,6 +9,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,10 +37,14 @@ public final class Database {
     private final String parameters;
     private final Properties login = new Properties();
 
+    private Database(String hosts, String name, String parameters) {
+        this.hosts = hosts;
+        this.name = name;
+        this.parameters = parameters;
+    }
+
     private Database(Matcher url, @Nullable String password) {
-        hosts = url.group("hosts");
-        name = url.group("name");
-        parameters = Objects.requireNonNullElse(url.group("parameters"), "");
+        this(url.group("hosts"), url.group("name"), Objects.requireNonNullElse(url.group("parameters"), ""));
         logIn("user", decoded(url.group("user")));
         logIn("password", password == null ? decoded(url.group("password")) : password);
     }
@@ -73,10 +79,23 @@ public final class Database {
      * Returns a standby of this database. It has the same login and parameters, such as TLS, unless it names its own.
      */
     public Database standby(String url) {
-        Database standby =
-                at(url.contains("?") ? url : url + parameters.replaceAll("(?<=[?&])targetServerType=\\w*&?", ""), null);
+        Database standby = at(url.contains("?") ? url : url + parametersForAnyServer(), null);
         login.forEach(standby.login::putIfAbsent);
         return standby;
+    }
+
+    /** Returns an address for each host of this one, be it the primary or not. */
+    List<Database> eachHost() {
+        List<Database> all = new ArrayList<>();
+        for (String host : hosts.split(",", -1)) {
+            all.add(new Database(host, name, parametersForAnyServer()));
+            all.getLast().login.putAll(login);
+        }
+        return all;
+    }
+
+    private String parametersForAnyServer() {
+        return parameters.replaceAll("(?<=[?&])targetServerType=\\w*&?", "");
     }
 
     public String name() {
@@ -108,6 +127,7 @@ public final class Database {
                         "replication", "database",
                         "preferQueryMode", "simple",
                         "assumeMinServerVersion", "10",
+                        "allowEncodingChanges", "true",
                         "socketTimeout", "30"),
                 "SET wal_sender_timeout = '20s'");
     }

@@ -49,8 +49,7 @@ public final class LocalPostgres implements AutoCloseable {
     private boolean isGuarded;
     private volatile @Nullable Process server;
 
-    private LocalPostgres(int port) throws IOException {
-        Path found = programs();
+    private LocalPostgres(@Nullable Path found, int port) throws IOException {
         if (found == null) {
             throw new IOException(
                     "PostgreSQL 14 or later is not installed. On Debian: apt install postgresql. Elsewhere,"
@@ -90,12 +89,17 @@ public final class LocalPostgres implements AutoCloseable {
      * @param settings such as {@code wal_level=replica}. ALTER SYSTEM can change them
      */
     public static LocalPostgres start(int port, String... settings) throws IOException {
-        return new LocalPostgres(port).initialize("--auth=trust", settings);
+        return start(programs(), port, settings);
+    }
+
+    /** Like {@link #start(int, String...)}, with the programs in a folder. */
+    public static LocalPostgres start(@Nullable Path programs, int port, String... settings) throws IOException {
+        return new LocalPostgres(programs, port).initialize("--auth=trust", settings);
     }
 
     /** Starts a new database with a random password, which its {@link #url} has. Other users cannot log in. */
     public static LocalPostgres startWithPassword(int port) throws IOException {
-        LocalPostgres postgres = new LocalPostgres(port);
+        LocalPostgres postgres = new LocalPostgres(programs(), port);
         postgres.isGuarded = true;
         return postgres.initialize("--auth=scram-sha-256");
     }
@@ -124,7 +128,8 @@ public final class LocalPostgres implements AutoCloseable {
     /** Starts a standby of this database. */
     public LocalPostgres standby(int standbysPort) throws IOException {
         String url = url();
-        return new LocalPostgres(standbysPort).make(List.of(), "pg_basebackup", "-d", url, "-R", "-N", "-c", "fast");
+        return new LocalPostgres(programs, standbysPort)
+                .make(List.of(), "pg_basebackup", "-d", url, "-R", "-N", "-c", "fast");
     }
 
     private LocalPostgres make(List<String> settings, String... command) throws IOException {

@@ -18,15 +18,29 @@ final class MissingSetup {
         PUBLISH
     }
 
+    /**
+     * ALTER TABLE waits for each open transaction that has used the table, and all new queries wait behind it. If it
+     * gives up, the table must not be published without its identity: hence the transaction.
+     */
+    private static final List<String> BEFORE_IDENTITIES =
+            List.of("BEGIN;", "SET LOCAL lock_timeout = '1s'; -- if a table is busy, run it all again from BEGIN");
+
     private final Set<String> problems = new LinkedHashSet<>();
     private final Map<String, Step> statements = new LinkedHashMap<>();
     private final Set<String> dangers = new LinkedHashSet<>();
+    private boolean losesChanges;
 
     void add(String problem, String... sql) {
         add(problem, Step.PREPARE, sql);
     }
 
     void add(String problem, Step step, String... sql) {
+        losesChanges = true;
+        advise(problem, step, sql);
+    }
+
+    /** Adds a problem that leaves no old value in the cache. */
+    void advise(String problem, Step step, String... sql) {
         problems.add(problem);
         for (String statement : sql) {
             statements.put(statement, step);
@@ -42,6 +56,12 @@ final class MissingSetup {
         problems.addAll(others.problems);
         statements.putAll(others.statements);
         dangers.addAll(others.dangers);
+        losesChanges |= others.losesChanges;
+    }
+
+    /** Whether an old value may stay in the cache, so that the watermark must stand still. */
+    boolean losesChanges() {
+        return losesChanges;
     }
 
     boolean isEmpty() {
@@ -57,11 +77,26 @@ final class MissingSetup {
             list(dangers, lines);
         } else if (!statements.isEmpty()) {
             lines.add("\nAn administrator runs this, in this order:\n");
-            statements.entrySet().stream()
-                    .sorted(Map.Entry.comparingByValue())
-                    .forEach(statement -> lines.add("  " + statement.getKey()));
+            sql().forEach(statement -> lines.add("  " + statement));
         }
         return String.join("\n", lines);
+    }
+
+    private List<String> sql() {
+        boolean locksTables = statements.containsValue(Step.SET_IDENTITY);
+        List<String> sql = new ArrayList<>();
+        for (Step step : Step.values()) {
+            if (step == Step.SET_IDENTITY && locksTables) {
+                sql.addAll(BEFORE_IDENTITIES);
+            }
+            statements.keySet().stream()
+                    .filter(each -> statements.get(each) == step)
+                    .forEach(sql::add);
+        }
+        if (locksTables) {
+            sql.add("COMMIT;");
+        }
+        return sql;
     }
 
     private static void list(Set<String> items, List<String> lines) {

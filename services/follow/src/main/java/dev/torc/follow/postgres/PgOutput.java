@@ -1,15 +1,16 @@
 package dev.torc.follow.postgres;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.torc.follow.apply.ChangeBatch;
-import dev.torc.follow.rules.Row;
 import dev.torc.follow.rules.Rule;
 import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,41 +21,61 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the messages of pgoutput, in version 1 of its protocol, into invalidations. PostgreSQL sends a transaction only
- * after its commit. So a row can be invalidated before the rest has come, and nothing is kept of earlier rows.
+ * after its commit. So a row can be invalidated before the rest has come.
  */
 final class PgOutput {
-    private static final int BOOLEAN = 16;
     private static final int BEAT_BYTES_MAX = 100;
 
-    /** Stands for a large value that an update has not changed, and the message therefore lacks. */
-    private static final Object UNCHANGED = new Object();
+    /** A row with more spellings than these invalidates its table. */
+    private static final int SPELLINGS_MAX = 16;
+
+    /** Why a message has no text for a value. */
+    private enum Lacking {
+        /** A large value that an update has not changed. */
+        UNCHANGED,
+        UNREADABLE
+    }
+
+    /** Decodes text in the stream's encoding. */
+    @FunctionalInterface
+    interface Decoder {
+        /** Returns null if Unicode lacks one of the characters. */
+        @Nullable String text(byte[] bytes, int from, int length) throws SQLException;
+    }
 
     /**
      * A relation's columns, as they were at a place in the log.
      *
-     * @param places of the columns that the rules need
-     * @param types of the needed columns; 0 for the others
-     * @param served the rules whose columns all come with their old values
-     * @param lacking the other rules of this relation
+     * @param slots for each column, where a row's array has its value; -1 if no rule needs it
+     * @param names the slots of the needed columns
+     * @param spellings by slot
+     * @param withNew the rules whose columns all come with their new values
+     * @param withOld those whose columns come with their old values too
      */
-    private record Layout(Map<String, Integer> places, int[] types, List<Rule> served, List<Rule> lacking) {}
+    private record Layout(
+            int[] slots,
+            Map<String, Integer> names,
+            List<Spelling> spellings,
+            List<Rule> withNew,
+            List<Rule> withOld) {}
 
     private final Map<Integer, List<Rule>> rulesByRelation;
     private final ToLongFunction<String> timeOfMessage;
+    private final Decoder decoder;
     private final Map<Integer, Layout> layouts = new HashMap<>();
     private final Map<String, Long> rowsByTable = new HashMap<>();
-    private final Set<Integer> transactions = new HashSet<>();
-    private final Set<Integer> booleans = new HashSet<>(Set.of(BOOLEAN));
+    private final Map<Integer, Spelling> domains = new HashMap<>();
+    private final List<Integer> transactions = new ArrayList<>();
+    private final List<Change> changes = new ArrayList<>();
     private int transaction;
-    private long commit;
-    private long lastNeededCommit;
     private long position;
     private long timeMs;
 
     /** @param timeOfMessage returns the time in a heartbeat, or 0 */
-    PgOutput(Map<Integer, List<Rule>> rulesByRelation, ToLongFunction<String> timeOfMessage) {
+    PgOutput(Map<Integer, List<Rule>> rulesByRelation, ToLongFunction<String> timeOfMessage, Decoder decoder) {
         this.rulesByRelation = rulesByRelation;
         this.timeOfMessage = timeOfMessage;
+        this.decoder = decoder;
     }
 
     /** Returns the end of the last transaction that was read whole, or 0. */
@@ -67,25 +88,30 @@ final class PgOutput {
         return timeMs;
     }
 
-    /** Returns the transactions whose changes were added to a batch. The caller empties the set. */
-    Set<Integer> transactions() {
-        return transactions;
+    /** Returns the changes that were added to batches since {@link #forget}. */
+    List<Change> changes() {
+        return List.copyOf(changes);
     }
 
-    /** Returns where the commit of the last of these transactions begins. */
-    long lastNeededCommit() {
-        return lastNeededCommit;
+    /** Returns the transactions of the {@link #changes}, in the order of their commits. */
+    List<Integer> transactions() {
+        return List.copyOf(transactions);
+    }
+
+    void forget() {
+        changes.clear();
+        transactions.clear();
     }
 
     /** @param message lies in an array */
-    void read(ByteBuffer message, ChangeBatch batch) throws IOException {
+    void read(ByteBuffer message, ChangeBatch batch) throws IOException, SQLException {
         try {
             byte kind = message.get();
             switch (kind) {
                 case 'B' -> begin(message);
                 case 'C' -> position = skip(message, 1 + Long.BYTES).getLong();
                 case 'R' -> relation(message);
-                case 'I', 'U', 'D' -> change(message, batch);
+                case 'I', 'U', 'D' -> change(kind == 'I', message, batch);
                 case 'T' -> truncate(message, batch);
                 case 'M' -> message(message);
                 case 'Y' -> type(message);
@@ -98,20 +124,19 @@ final class PgOutput {
     }
 
     private void begin(ByteBuffer message) {
-        commit = message.getLong();
-        transaction = skip(message, Long.BYTES).getInt();
+        transaction = skip(message, 2 * Long.BYTES).getInt();
         rowsByTable.clear();
     }
 
     /** A domain comes with the name of its base type. Built-in types have no schema. */
     private void type(ByteBuffer message) {
         int type = message.getInt();
-        if (name(message).isEmpty() && name(message).equals("bool")) {
-            booleans.add(type);
+        if (name(message).isEmpty()) {
+            domains.put(type, Spelling.ofType(name(message)));
         }
     }
 
-    private void relation(ByteBuffer message) {
+    private void relation(ByteBuffer message) throws SQLException {
         int relation = message.getInt();
         List<Rule> rules = rulesByRelation.get(relation);
         if (rules == null) {
@@ -121,92 +146,110 @@ final class PgOutput {
         name(message);
         Set<String> needed = new HashSet<>();
         rules.forEach(rule -> needed.addAll(rule.columns()));
-        int[] types = new int[Short.toUnsignedInt(skip(message, 1).getShort())];
-        Map<String, Integer> places = new HashMap<>();
-        for (int place = 0; place < types.length; place++) {
+        int[] slots = new int[Short.toUnsignedInt(skip(message, 1).getShort())];
+        Arrays.fill(slots, -1);
+        Map<String, Integer> names = new HashMap<>();
+        List<Spelling> spellings = new ArrayList<>();
+        Set<String> identity = new HashSet<>();
+        for (int place = 0; place < slots.length; place++) {
             boolean isInIdentity = (message.get() & 1) != 0;
-            String column = name(message);
-            int type = message.getInt();
+            String column = text(message, lengthOfName(message));
+            int type = skip(message, 1).getInt();
             skip(message, Integer.BYTES);
-            if (isInIdentity && needed.contains(column)) {
-                places.put(column, place);
-                types[place] = type;
-            }
-        }
-        Layout layout = new Layout(places, types, new ArrayList<>(), new ArrayList<>());
-        rules.forEach(rule -> (places.keySet().containsAll(rule.columns()) ? layout.served : layout.lacking).add(rule));
-        layouts.put(relation, layout);
-    }
-
-    /** An update without old values has changed no column of the identity, so its new values name all. */
-    private void change(ByteBuffer message, ChangeBatch batch) throws IOException {
-        int relation = message.getInt();
-        Layout layout = layouts.get(relation);
-        if (layout == null) {
-            if (rulesByRelation.containsKey(relation)) {
-                throw new IOException("a row of relation " + relation + " came before its columns");
-            }
-            return;
-        }
-        boolean hasOld = message.get() != 'N';
-        @Nullable Object[] first = values(message, layout);
-        @Nullable Object[] second = hasOld && message.hasRemaining() ? values(skip(message, 1), layout) : null;
-        Row row = row(layout, first, first);
-        Row newRow = second == null ? null : row(layout, second, first);
-        needed();
-        batch.countRow();
-        (row == null ? layout.served : List.<Rule>of()).forEach(batch::addTable);
-        layout.lacking.forEach(batch::addTable);
-        if (row != null) {
-            for (Rule rule : layout.served) {
-                long rows = rowsByTable.merge(rule.table(), 1L, Long::sum);
-                add(rule, row, rows, batch);
-                if (newRow != null) {
-                    add(rule, newRow, rows, batch);
+            if (column != null && needed.contains(column)) {
+                slots[place] = spellings.size();
+                names.put(column, slots[place]);
+                spellings.add(domains.getOrDefault(type, Spelling.ofType(type)));
+                if (isInIdentity) {
+                    identity.add(column);
                 }
             }
         }
+        layouts.put(
+                relation, new Layout(slots, names, spellings, within(names.keySet(), rules), within(identity, rules)));
     }
 
-    private static void add(Rule rule, Row row, long rowsSoFar, ChangeBatch batch) {
-        if (rowsSoFar < ChangeBatch.HUGE_ROWS) {
-            batch.addRow(rule, row);
-        } else if (rowsSoFar == ChangeBatch.HUGE_ROWS) {
-            batch.addTable(rule);
+    private static List<Rule> within(Set<String> columns, List<Rule> rules) {
+        return rules.stream()
+                .filter(rule -> columns.containsAll(rule.columns()))
+                .toList();
+    }
+
+    /** An update without old values has changed no column of the identity, so its new values name all. */
+    private void change(boolean isInsert, ByteBuffer message, ChangeBatch batch) throws IOException, SQLException {
+        int relation = message.getInt();
+        List<Rule> rules = rulesByRelation.get(relation);
+        Layout layout = layouts.get(relation);
+        if (rules == null) {
+            return;
+        } else if (layout == null) {
+            throw new IOException("a row of relation " + relation + " came before its columns");
+        }
+        boolean hasOld = message.get() != 'N';
+        @Nullable Object[] first = values(message, layout);
+        List<@Nullable Object[]> rows = spellings(layout, first, first);
+        boolean isKnown = !rows.isEmpty();
+        if (hasOld && message.hasRemaining()) {
+            isKnown &= rows.addAll(spellings(layout, values(skip(message, 1), layout), first));
+        }
+        batch.countRow();
+        for (Rule rule : rules) {
+            long rowsSoFar = rowsByTable.merge(rule.table(), 1L, Long::sum);
+            boolean isNamed = isKnown && (isInsert ? layout.withNew : layout.withOld).contains(rule);
+            if (isNamed && rowsSoFar < ChangeBatch.HUGE_ROWS) {
+                for (@Nullable Object[] values : rows) {
+                    add(new Change(rule, column -> (String) values[layout.names.getOrDefault(column, -1)]), batch);
+                }
+            } else if (rowsSoFar <= ChangeBatch.HUGE_ROWS) {
+                add(new Change(rule, null), batch);
+            }
         }
     }
 
-    private @Nullable Object[] values(ByteBuffer message, Layout layout) throws IOException {
-        @Nullable Object[] values = new Object[Short.toUnsignedInt(message.getShort())];
-        if (values.length != layout.types.length) {
+    private @Nullable Object[] values(ByteBuffer message, Layout layout) throws IOException, SQLException {
+        int columns = Short.toUnsignedInt(message.getShort());
+        if (columns != layout.slots.length) {
             throw new IOException(
-                    "a row has " + Plural.of(values.length, "column") + " (expected: " + layout.types.length + ")");
+                    "a row has " + Plural.of(columns, "column") + " (expected: " + layout.slots.length + ")");
         }
-        for (int place = 0; place < values.length; place++) {
+        @Nullable Object[] values = new Object[layout.spellings.size()];
+        for (int slot : layout.slots) {
             byte kind = message.get();
-            if (kind == 'u') {
-                values[place] = UNCHANGED;
-            } else if (kind != 'n' && layout.types[place] == 0) {
-                skip(message, message.getInt());
+            if (slot < 0) {
+                skip(message, kind == 'u' || kind == 'n' ? 0 : message.getInt());
+            } else if (kind == 'u') {
+                values[slot] = Lacking.UNCHANGED;
             } else if (kind != 'n') {
                 String text = text(message, message.getInt());
-                values[place] = booleans.contains(layout.types[place]) ? String.valueOf(text.equals("t")) : text;
+                values[slot] = text == null
+                        ? Lacking.UNREADABLE
+                        : layout.spellings.get(slot).usual(text);
             }
         }
         return values;
     }
 
-    /** Returns null if a needed value is in neither array. */
-    private static @Nullable Row row(Layout layout, @Nullable Object[] values, @Nullable Object[] old) {
-        for (int place : layout.places.values()) {
-            if (UNCHANGED.equals(values[place])) {
-                values[place] = old[place];
+    /** Returns a row in each of its spellings, or none if a value is in neither array. */
+    private static List<@Nullable Object[]> spellings(
+            Layout layout, @Nullable Object[] values, @Nullable Object[] old) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        rows.add(values);
+        for (int slot = 0; slot < values.length; slot++) {
+            values[slot] = Lacking.UNCHANGED.equals(values[slot]) ? old[slot] : values[slot];
+        }
+        for (int slot = 0; slot < values.length; slot++) {
+            if (values[slot] instanceof String usual) {
+                String shortest = layout.spellings.get(slot).shortest(usual);
+                for (int i = shortest.equals(usual) ? 0 : rows.size(); i > 0; i--) {
+                    rows.add(rows.get(i - 1).clone());
+                    rows.getLast()[slot] = shortest;
+                }
             }
-            if (UNCHANGED.equals(values[place])) {
-                return null;
+            if (values[slot] instanceof Lacking || rows.size() > SPELLINGS_MAX) {
+                return new ArrayList<>();
             }
         }
-        return column -> (String) values[layout.places.getOrDefault(column, -1)];
+        return rows;
     }
 
     private void truncate(ByteBuffer message, ChangeBatch batch) {
@@ -214,39 +257,51 @@ final class PgOutput {
         skip(message, 1);
         for (int i = 0; i < count; i++) {
             for (Rule rule : rulesByRelation.getOrDefault(message.getInt(), List.of())) {
-                needed();
-                batch.addTable(rule);
+                add(new Change(rule, null), batch);
             }
         }
     }
 
-    private void needed() {
-        transactions.add(transaction);
-        lastNeededCommit = commit;
+    private void add(Change change, ChangeBatch batch) {
+        change.addTo(batch);
+        changes.add(change);
+        if (transactions.isEmpty() || transactions.getLast() != transaction) {
+            transactions.add(transaction);
+        }
     }
 
     private void message(ByteBuffer message) {
         String prefix = name(skip(message, 1 + Long.BYTES));
         int length = message.getInt();
         if (prefix.equals(Heartbeat.PREFIX) && length <= BEAT_BYTES_MAX) {
-            timeMs = Math.max(timeMs, timeOfMessage.applyAsLong(text(message, length)));
+            timeMs = Math.max(timeMs, timeOfMessage.applyAsLong(ascii(message, length)));
         }
     }
 
-    /** Reads text that ends with a zero byte. */
+    /** Reads a name that ends with a zero byte. Only ASCII is decoded. */
     private static String name(ByteBuffer message) {
-        int from = message.position();
+        String name = ascii(message, lengthOfName(message));
+        skip(message, 1);
+        return name;
+    }
+
+    private static int lengthOfName(ByteBuffer message) {
+        ByteBuffer ahead = message.slice();
         int length = 0;
-        while (message.get() != 0) {
+        while (ahead.get() != 0) {
             length++;
         }
-        return new String(message.array(), message.arrayOffset() + from, length, UTF_8);
+        return length;
     }
 
-    private static String text(ByteBuffer message, int length) {
-        int from = message.position();
-        skip(message, length);
-        return new String(message.array(), message.arrayOffset() + from, length, UTF_8);
+    private static String ascii(ByteBuffer message, int length) {
+        int from = message.arrayOffset() + message.position();
+        return new String(skip(message, length).array(), from, length, US_ASCII);
+    }
+
+    private @Nullable String text(ByteBuffer message, int length) throws SQLException {
+        int from = message.arrayOffset() + message.position();
+        return decoder.text(skip(message, length).array(), from, length);
     }
 
     private static ByteBuffer skip(ByteBuffer message, int bytes) {

@@ -5,6 +5,7 @@ import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.LogName;
 import dev.torc.follow.rules.Rule;
 import dev.torc.store.marks.Marks;
+import dev.torc.store.marks.Marks.Mark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -21,8 +22,15 @@ import org.postgresql.PGConnection;
 import org.postgresql.replication.LogSequenceNumber;
 import org.postgresql.replication.PGReplicationStream;
 
-/** One stream of changes from the slot. Offsets are positions in PostgreSQL's log. */
+/**
+ * One stream of changes from the slot. Its marks have two offsets, both positions in PostgreSQL's log. All changes
+ * before {@link #READ} were invalidated. Those before {@link #SETTLED} were invalidated after all readers saw them. The
+ * two differ while a server lags: see {@link Visibility}.
+ */
 final class PostgresReading implements ChangeSource.Reading {
+    static final int SETTLED = 0;
+    static final int READ = 1;
+
     /** How long a batch takes more rows after its first one. */
     private static final long BATCH_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -36,16 +44,16 @@ final class PostgresReading implements ChangeSource.Reading {
     private final PgOutput output;
     private @Nullable PGReplicationStream stream;
     private long beginning;
+    private long confirmed;
     private boolean hasGap;
     private volatile @Nullable IOException heartbeatsFailure;
 
     /** This object closes the connection. */
     PostgresReading(PostgresSource source, Connection connection, LogName log, Catalog catalog, List<Rule> rules)
-            throws IOException, SQLException {
+            throws SQLException {
         this.source = source;
         this.connection = connection;
         this.log = log;
-        this.visibility = source.visibility(this::keepAlive);
         Map<Integer, List<Rule>> byRelation = new HashMap<>();
         for (Rule rule : rules) {
             for (Catalog.Relation relation : catalog.of(rule)) {
@@ -54,7 +62,8 @@ final class PostgresReading implements ChangeSource.Reading {
                         .add(rule);
             }
         }
-        this.output = new PgOutput(byRelation, heartbeat::timeOf);
+        this.output = new PgOutput(byRelation, heartbeat::timeOf, source.decoderOf(connection));
+        this.visibility = source.visibility();
     }
 
     /** Takes the slot. The driver must not confirm positions by itself: the cache may not have them. */
@@ -74,15 +83,18 @@ final class PostgresReading implements ChangeSource.Reading {
                     .withStatusInterval(STATUS_SECONDS, TimeUnit.SECONDS)
                     .withAutomaticFlush(false)
                     .start();
+            // The stream is silent while PostgreSQL skips a large transaction. The heartbeat notices if it is dead.
+            connection.setNetworkTimeout(Runnable::run, 0);
         } catch (SQLException e) {
-            throw source.streamFailure(e);
+            throw source.streamFailure(e, from);
         }
     }
 
     /** Notes where the stream begins. PostgreSQL skips what was confirmed, without an error. */
-    void begin(long wanted, long confirmed) {
-        beginning = Math.max(wanted, confirmed);
-        hasGap = wanted < confirmed;
+    void begin(long settled, long read, long confirmedAtStart) {
+        confirmed = confirmedAtStart;
+        beginning = Math.max(settled, confirmed);
+        hasGap = read < confirmed;
     }
 
     Visibility visibility() {
@@ -104,10 +116,6 @@ final class PostgresReading implements ChangeSource.Reading {
         return Objects.requireNonNull(stream);
     }
 
-    private void keepAlive() throws SQLException {
-        stream().forceUpdateStatus();
-    }
-
     @Override
     public LogName log() {
         return log;
@@ -121,33 +129,50 @@ final class PostgresReading implements ChangeSource.Reading {
     @Override
     public void read(ChangeBatch batch) throws IOException {
         try {
-            ByteBuffer message = stream().read();
-            if (message == null) {
-                throw new SQLException("the stream of changes has ended");
+            boolean hasRepeated = visibility.repeat(batch);
+            Mark before = place();
+            readStream(batch, !hasRepeated);
+            List<Integer> transactions = output.transactions();
+            if (!transactions.isEmpty()) {
+                visibility.expect(transactions, output.changes(), before);
+                output.forget();
             }
+        } catch (SQLException e) {
+            throw reason(source.failure(e));
+        }
+        source.report(visibility.complaints());
+    }
+
+    private void readStream(ChangeBatch batch, boolean mayWait) throws IOException, SQLException {
+        try {
+            ByteBuffer message = next(mayWait);
             long beginNs = System.nanoTime();
             while (message != null) {
                 output.read(message, batch);
-                message = batch.isFull() || System.nanoTime() - beginNs > BATCH_NS
-                        ? null
-                        : stream().readPending();
+                message = batch.isFull() || System.nanoTime() - beginNs > BATCH_NS ? null : next(false);
             }
-        } catch (SQLException e) {
-            throw reason(source.streamFailure(e));
         } catch (OutOfMemoryError e) {
             source.giveSlotUp(); // each reading would fail at the same row
             throw new IOException(
                     "a row is larger than the follower's memory (expected: a higher -Xmx in TORC_JAVA_OPTS)", e);
         }
-        if (!output.transactions().isEmpty()) {
-            try {
-                visibility.awaitPrimary(output.transactions());
-                visibility.awaitStandbys(output.lastNeededCommit() + 1);
-            } catch (SQLException e) {
-                throw reason(source.failure(e));
+    }
+
+    private @Nullable ByteBuffer next(boolean mayWait) throws IOException {
+        try {
+            ByteBuffer message = mayWait ? stream().read() : stream().readPending();
+            if (message == null && mayWait) {
+                throw new SQLException("the stream of changes has ended");
             }
-            output.transactions().clear();
+            return message;
+        } catch (SQLException e) {
+            throw reason(source.streamFailure(e, place().offset()));
         }
+    }
+
+    /** Returns the place behind all that was read. */
+    private Mark place() {
+        return new Mark(Math.max(beginning, output.position()), output.timeMs(), false);
     }
 
     /** Returns why the heartbeat has closed the stream, if it has. */
@@ -157,18 +182,22 @@ final class PostgresReading implements ChangeSource.Reading {
 
     @Override
     public Marks position() {
-        Marks.Mark mark = new Marks.Mark(Math.max(beginning, output.position()), output.timeMs(), false);
-        return new Marks(log.text(), 1, new TreeMap<>(Map.of(0, mark)));
+        Mark settled = visibility.settled(place());
+        Mark read = new Mark(place().offset(), settled.timeMs(), false);
+        return new Marks(log.text(), 2, new TreeMap<>(Map.of(SETTLED, settled, READ, read)));
     }
 
+    /** The slot does not wait for standbys, since one that is down would make the primary keep its log. */
     @Override
     public void stored(Marks position) throws IOException {
-        long due = source.confirmations().stored(position.of(0).offset(), System.nanoTime());
-        if (due != 0) {
+        long offset = visibility.settledAtPrimary(position.of(READ)).offset();
+        long due = source.confirmations().stored(offset, System.nanoTime());
+        if (due > confirmed) {
+            confirmed = due;
             stream().setFlushedLSN(LogSequenceNumber.valueOf(due));
             stream().setAppliedLSN(LogSequenceNumber.valueOf(due));
             try {
-                keepAlive();
+                stream().forceUpdateStatus();
             } catch (SQLException e) {
                 throw reason(source.failure(e));
             }

@@ -1,5 +1,8 @@
 package dev.torc.follow.postgres;
 
+import static dev.torc.follow.postgres.PostgresReading.READ;
+import static dev.torc.follow.postgres.PostgresReading.SETTLED;
+
 import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.ChangedException;
 import dev.torc.follow.apply.FollowStatus;
@@ -13,12 +16,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,36 +29,63 @@ import org.slf4j.LoggerFactory;
 public final class PostgresSource implements ChangeSource {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSource.class);
 
-    /** PostgreSQL's codes for a slot that it has given up, a removed part of the log, and a missing publication. */
-    private static final Set<String> SLOT_IS_USELESS = Set.of("55000", "58P01", "42704");
+    /**
+     * The errors that come again at each reading of the same place: bad data, a value beyond a limit, damage, a removed
+     * part of the log, and a publication that did not exist yet.
+     */
+    private static final Pattern LASTING_ERROR = Pattern.compile("(22|54|XX)...|58P01|42704");
+
+    /** The backlog of a slot without a limit at which the follower warns. */
+    private static final long UNBOUNDED_WARNING_BYTES = 5L << 30;
 
     /**
      * @param standbys those from which applications load values
      * @param replay how far a shard may go back without a gap
+     * @param allowsUnboundedSlot whether to make a slot that may fill the database's disk
      */
     public record Options(
-            Database database, List<Database> standbys, String slot, String publication, Duration replay) {}
+            Database database,
+            List<Database> standbys,
+            String slot,
+            String publication,
+            Duration replay,
+            boolean allowsUnboundedSlot) {
+        public Options(Database database, List<Database> standbys, String slot, String publication, Duration replay) {
+            this(database, standbys, slot, publication, replay, false);
+        }
+    }
 
     private final Options options;
     private final List<Rule> rules;
     private final FollowStatus status;
     private final ReplicationSlot slot;
     private final TableCheck tables;
+    private final TableVersions versions = new TableVersions();
     private final SlotConfirmations confirmations;
+    private final LeftoverSlots leftovers;
+    private final UnloggedChanges unlogged;
     private @Nullable Connection control;
-    /** How the publication had each relation at the last reading. */
-    private Map<Long, String> knownEntries = Map.of();
+    /** What the tables lack, if the watermark must stand still for it. */
+    private List<String> tableProblems = List.of();
 
+    private String lastStreamError = "";
     private boolean isSlotUseless;
     private volatile boolean isBacklogHigh;
 
     public PostgresSource(Options options, List<Rule> rules, FollowStatus status) {
+        this(options, rules, status, Duration.ofMinutes(1));
+    }
+
+    /** @param leftoverPause between two looks for {@link LeftoverSlots} */
+    PostgresSource(Options options, List<Rule> rules, FollowStatus status, Duration leftoverPause) {
         this.options = options;
         this.rules = rules;
         this.status = status;
         this.slot = new ReplicationSlot(options.slot);
         this.tables = new TableCheck(options.publication);
         this.confirmations = new SlotConfirmations(options.replay);
+        this.leftovers = new LeftoverSlots(options.database, options.standbys, slot, leftoverPause);
+        this.unlogged = new UnloggedChanges(rules);
     }
 
     /** Returns the name of a follower's slot, and of its publication unless it is given another. */
@@ -63,7 +93,7 @@ public final class PostgresSource implements ChangeSource {
         return "torc_" + follower.replace('-', '_');
     }
 
-    /** Removes a follower's slot, and returns whether there was one. */
+    /** Removes a follower's slot at all hosts of an address, and returns whether the primary had one. */
     public static boolean dropSlot(Database database, String name) throws IOException {
         try (Connection connection = database.connect()) {
             ReplicationSlot slot = new ReplicationSlot(name);
@@ -74,6 +104,7 @@ public final class PostgresSource implements ChangeSource {
             if (state != null) {
                 slot.drop(connection);
             }
+            new LeftoverSlots(database, List.of(), slot, Duration.ZERO).dropBefore(Long.MAX_VALUE);
             return state != null;
         } catch (SQLException e) {
             throw database.failure(e);
@@ -90,29 +121,52 @@ public final class PostgresSource implements ChangeSource {
     @Override
     public void check() throws IOException {
         try {
-            MissingSetup needs = ServerCheck.of(control());
-            Catalog catalog = Catalog.read(control(), options.publication, rules);
-            needs.addAll(tables.ofPublication(catalog));
-            needs.addAll(tables.ofTables(control(), catalog, rules));
-            require(needs);
-            slot.state(control());
-            try (Visibility visibility = visibility(() -> {})) {
-                visibility.awaitStandbys(0);
-            }
+            checkSetup(true);
             options.database.connectForLog().close();
         } catch (SQLException e) {
             throw failure(e);
         }
     }
 
-    Visibility visibility(Visibility.Meanwhile meanwhile) throws IOException, SQLException {
-        return new Visibility(control(), options.standbys, status, meanwhile);
+    /**
+     * Throws if nothing can be followed. What only some tables lack is reported, and the others are followed.
+     *
+     * @param isStart whether a publication without any of the rules' tables is refused too
+     */
+    private Catalog checkSetup(boolean isStart) throws SQLException, IOException {
+        MissingSetup ofServer = ServerCheck.of(control());
+        MissingSetup ofLimit = options.allowsUnboundedSlot ? new MissingSetup() : ServerCheck.ofSlotLimit(control());
+        Catalog catalog = Catalog.read(control(), options.publication, rules);
+        MissingSetup ofTables = tables.of(control(), catalog, rules);
+        MissingSetup all = new MissingSetup();
+        List.of(ofServer, ofLimit, ofTables).forEach(all::addAll);
+        // A slot that is there already fills the disk only if nobody reads it.
+        if (!ofServer.isEmpty()
+                || (slot.state(control()) == null && !ofLimit.isEmpty())
+                || catalog.publication() == null
+                || (isStart && !catalog.publishesAny())) {
+            throw new IOException(options.database + " is not ready to be followed:\n" + all);
+        }
+        tableProblems = ofTables.losesChanges() ? List.of("not all tables can be followed:\n" + all) : List.of();
+        status.advise(all.isEmpty() || ofTables.losesChanges() ? null : all.toString());
+        report(List.of());
+        return catalog;
     }
 
-    private void require(MissingSetup needs) throws IOException {
-        if (!needs.isEmpty()) {
-            throw new IOException(options.database + " is not ready to be followed:\n" + needs);
+    /** Reports what holds the watermark back: these complaints, and what the tables lack. */
+    void report(List<String> complaints) {
+        if (!complaints.isEmpty() || !tableProblems.isEmpty()) {
+            status.stoppedBy(
+                    Stream.concat(complaints.stream(), tableProblems.stream()).collect(Collectors.joining("; ")));
         }
+    }
+
+    Visibility visibility() throws SQLException {
+        return new Visibility(control(), options.standbys);
+    }
+
+    PgOutput.Decoder decoderOf(Connection forLog) throws SQLException {
+        return ServerText.prepare(forLog, control(), options.publication);
     }
 
     @Override
@@ -132,13 +186,17 @@ public final class PostgresSource implements ChangeSource {
         ReplicationSlot.State state = slot.state(connection);
         if (state != null) {
             status.backlog(state.backlogBytes(), state.limitBytes());
-            boolean isHigh = state.limitBytes() > 0 && state.backlogBytes() > state.limitBytes() / 2;
+            boolean isBounded = state.limitBytes() >= 0;
+            boolean isHigh = state.backlogBytes() > (isBounded ? state.limitBytes() / 2 : UNBOUNDED_WARNING_BYTES);
             if (isHigh && !isBacklogHigh) {
                 LOG.warn(
-                        "Slot {} keeps {} of log. At {} PostgreSQL gives it up, and all tables are invalidated",
+                        "Slot {} keeps {} of log. {}",
                         slot.name(),
                         Quantity.written(state.backlogBytes()),
-                        Quantity.written(state.limitBytes()));
+                        isBounded
+                                ? "At " + Quantity.written(state.limitBytes())
+                                        + " PostgreSQL gives it up, and all tables are invalidated"
+                                : "It has no limit, and may fill the database's disk");
             }
             isBacklogHigh = isHigh;
         }
@@ -150,36 +208,30 @@ public final class PostgresSource implements ChangeSource {
         Connection forLog = null;
         PostgresReading reading = null;
         try {
-            MissingSetup needs = ServerCheck.of(control());
-            Catalog catalog = Catalog.read(control(), options.publication, rules);
-            needs.addAll(tables.ofPublication(catalog));
-            MissingSetup ofTables = tables.ofTables(control(), catalog, rules);
-            if (!needs.isEmpty()) {
-                needs.addAll(ofTables); // the publication's SQL is safe only together with the tables'
-            }
-            require(needs);
-            if (!ofTables.isEmpty()) {
-                status.stoppedBy("a table has changed:\n" + ofTables);
-            }
-            prepareSlot();
+            Catalog catalog = checkSetup(false);
+            boolean wasMissing = prepareSlot();
             forLog = options.database.connectForLog();
-            LogName log = LogName.of(
-                    origin(forLog) + catalog.publication(),
-                    rules,
-                    rule -> catalog.of(rule).toString());
+            LogName log = versions.name(origin(forLog) + catalog.publication(), rules, catalog);
+            if (wasMissing && !heard.equals(Marks.NONE)) {
+                explainMissingSlot(log.hasOriginOf(heard.log()));
+            }
             long end = endOfLog();
-            long wanted = log.hasOriginOf(heard.log()) && heard.of(0).offset() <= end
-                    ? heard.of(0).offset()
-                    : 0;
+            long read = Math.max(heard.of(SETTLED).offset(), heard.of(READ).offset());
+            boolean isSameLog = log.hasOriginOf(heard.log()) && read <= end;
+            long settled = isSameLog ? heard.of(SETTLED).offset() : 0;
             reading = new PostgresReading(this, forLog, log, catalog, rules);
-            reading.stream(options.slot, options.publication, wanted);
+            reading.stream(options.slot, options.publication, settled);
             ReplicationSlot.State state = watch(control()); // nobody else can confirm a position now
-            reading.begin(wanted, state == null ? end : state.confirmed());
+            if (state == null || !state.isInUse()) {
+                throw new IOException(options.database + " has ended the stream of changes");
+            }
+            reading.begin(settled, isSameLog ? read : 0, state.confirmed());
+            boolean isWhole = tableProblems.isEmpty();
             reading.beat(options.database, connection -> {
-                requireUnchanged(catalog, connection);
-                return ofTables.isEmpty();
+                requireUnchanged(catalog, state.reader(), connection);
+                return isWhole;
             });
-            awaitUnloggedChanges(reading, catalog, heard);
+            unlogged.expect(reading, catalog, heard, settled < state.confirmed());
             return reading;
         } catch (SQLException | IOException e) {
             if (reading != null) {
@@ -195,44 +247,37 @@ public final class PostgresSource implements ChangeSource {
         return Long.parseLong(String.valueOf(Database.ask(control(), "SELECT pg_current_wal_flush_lsn() - '0/0'")));
     }
 
-    /**
-     * Waits until readers see all changes that the stream will lack, since their tables are invalidated next. A row
-     * that was written before its table joined the publication is never sent, even if its commit comes later.
-     */
-    private void awaitUnloggedChanges(PostgresReading reading, Catalog catalog, Marks heard)
-            throws SQLException, IOException {
-        Map<Long, String> entries = new HashMap<>();
-        List<Long> joined = new ArrayList<>();
-        for (Rule rule : rules) {
-            for (Catalog.Relation relation : catalog.of(rule)) {
-                String entry = catalog.publication() + "/" + relation.entry();
-                entries.put(relation.oid(), entry);
-                if (!entry.equals(knownEntries.get(relation.oid()))
-                        && !reading.log().agreesOn(rule, heard.log())) {
-                    joined.add(relation.oid());
-                }
-            }
-        }
-        if (reading.hasGap() || !reading.log().text().equals(heard.log())) {
-            reading.visibility().awaitWriters(joined);
-            reading.visibility().awaitStandbys(endOfLog());
-        }
-        knownEntries = entries;
-    }
-
-    private void prepareSlot() throws SQLException, IOException {
+    /** Makes the slot if there is no usable one. Returns whether there was none at all. */
+    private boolean prepareSlot() throws SQLException, IOException {
         ReplicationSlot.State state = slot.state(control());
-        if (state != null && (state.isLost() || isSlotUseless)) {
+        boolean isLost = state != null && (state.isLost() || isSlotUseless);
+        if (isLost) {
             LOG.warn("Slot {} is lost: PostgreSQL cannot send its changes any more", slot.name());
             slot.drop(control());
-            state = null;
         }
         isSlotUseless = false;
-        if (state == null) {
+        if (state == null || isLost) {
             slot.create(
                     options.database,
                     () -> status.stoppedBy(
                             "the new slot waits for a long or a prepared transaction: see pg_stat_activity"));
+        }
+        return state == null;
+    }
+
+    private void explainMissingSlot(boolean isSameServer) {
+        if (isSameServer) {
+            LOG.warn(
+                    "Slot {} was dropped. Patroni does that unless its configuration has ignore_slots: [{name: {}}]",
+                    slot.name(),
+                    slot.name());
+        } else {
+            LOG.warn(
+                    "Slot {} may be left at the former primary, where it can stop VACUUM on this one. The follower drops"
+                            + " it at the hosts that --database and --standby name. At any other, run:"
+                            + " SELECT pg_drop_replication_slot('{}');",
+                    slot.name(),
+                    slot.name());
         }
     }
 
@@ -246,11 +291,12 @@ public final class PostgresSource implements ChangeSource {
     }
 
     /** Runs on the heartbeat's thread. */
-    private void requireUnchanged(Catalog catalog, Connection connection) throws SQLException, IOException {
+    private void requireUnchanged(Catalog catalog, int reader, Connection connection) throws SQLException, IOException {
         ReplicationSlot.State state = watch(connection);
-        if (state == null || !state.isInUse()) {
+        if (state == null || state.reader() != reader) {
             throw new IOException(options.database + " has ended the stream of changes");
         }
+        leftovers.primaryIsAt(state.confirmed());
         if (ServerCheck.waitsForFollower(connection)) {
             throw new ChangedException("synchronous_standby_names has changed");
         }
@@ -263,10 +309,17 @@ public final class PostgresSource implements ChangeSource {
         return confirmations;
     }
 
-    /** Notes an error of the stream. After some errors the slot must be made anew. */
-    IOException streamFailure(SQLException e) {
-        if (e.getSQLState() != null && SLOT_IS_USELESS.contains(e.getSQLState())) {
-            giveSlotUp();
+    /**
+     * Notes an error of the stream. A new slot costs all cached values. So the slot is given up only if PostgreSQL
+     * itself, and not the driver, has twice refused to pass the same place.
+     */
+    IOException streamFailure(SQLException e, long position) {
+        if (e instanceof PSQLException refusal
+                && refusal.getServerErrorMessage() != null
+                && LASTING_ERROR.matcher(String.valueOf(e.getSQLState())).matches()) {
+            String error = e.getSQLState() + " at " + position;
+            isSlotUseless |= error.equals(lastStreamError);
+            lastStreamError = error;
         }
         return failure(e);
     }
@@ -278,13 +331,14 @@ public final class PostgresSource implements ChangeSource {
 
     /** Gives the connection up, since it may be broken. */
     IOException failure(SQLException e) {
-        close();
+        Database.close(control);
+        control = null;
         return options.database.failure(e);
     }
 
     @Override
     public void close() {
+        leftovers.close();
         Database.close(control);
-        control = null;
     }
 }

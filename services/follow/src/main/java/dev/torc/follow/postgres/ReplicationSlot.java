@@ -16,23 +16,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The follower's replication slot. Readers see every commit before its confirmed position. */
+/** The follower's replication slot. The primary shows every commit before its confirmed position. */
 record ReplicationSlot(String name) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationSlot.class);
     private static final long LOOK_MS = 20;
     private static final long SLOW_SECONDS = 5;
 
     private static final String STATE = """
-            SELECT active, wal_status = 'lost', database = current_database() AND plugin = 'pgoutput',
+            SELECT active_pid, wal_status = 'lost', database = current_database() AND plugin = 'pgoutput',
                 confirmed_flush_lsn - '0/0', pg_current_wal_lsn() - restart_lsn,
                 pg_size_bytes(current_setting('max_slot_wal_keep_size'))
             FROM pg_replication_slots WHERE slot_name = ?""";
 
     /**
+     * @param reader the process that has the slot, or 0
      * @param confirmed PostgreSQL sends nothing from before this position
-     * @param limitBytes the backlog at which PostgreSQL gives the slot up
+     * @param limitBytes the backlog at which PostgreSQL gives the slot up, or -1
      */
-    record State(boolean isInUse, boolean isLost, long confirmed, long backlogBytes, long limitBytes) {}
+    record State(int reader, boolean isLost, long confirmed, long backlogBytes, long limitBytes) {
+        boolean isInUse() {
+            return reader != 0;
+        }
+    }
 
     /** Returns null if there is no such slot. */
     @Nullable State state(Connection connection) throws SQLException {
@@ -46,7 +51,7 @@ record ReplicationSlot(String name) {
                     throw new SQLException("slot " + name + " serves another database or program (expected: another"
                             + " --name for this follower)");
                 }
-                return new State(row.getBoolean(1), row.getBoolean(2), row.getLong(4), row.getLong(5), row.getLong(6));
+                return new State(row.getInt(1), row.getBoolean(2), row.getLong(4), row.getLong(5), row.getLong(6));
             }
         }
     }

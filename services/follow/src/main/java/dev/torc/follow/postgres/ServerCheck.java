@@ -27,18 +27,10 @@ final class ServerCheck {
             throw new SQLException("this is a standby (expected: the primary; --standby names those that are read)");
         }
         MissingSetup needs = new MissingSetup();
+        Hosting hosting = Hosting.of(connection);
         String level = ask(connection, "SHOW wal_level");
         if (!"logical".equals(level)) {
-            needs.add(
-                    "wal_level is " + level + " (expected: logical)",
-                    "ALTER SYSTEM SET wal_level = logical; -- takes effect when PostgreSQL has been restarted");
-        }
-        // Only PostgreSQL itself can bound the slot of a follower that is dead.
-        if (is(connection, "current_setting('max_slot_wal_keep_size') = '-1'")) {
-            needs.add(
-                    "max_slot_wal_keep_size has no limit, so the slot of a stopped follower would fill the disk",
-                    "ALTER SYSTEM SET max_slot_wal_keep_size = '10GB'; -- for all slots; less than the free disk",
-                    "SELECT pg_reload_conf();");
+            hosting.needLogicalLog("wal_level is " + level + " (expected: logical)", needs);
         }
         if (is(connection, "current_setting('server_encoding') = 'SQL_ASCII'")) {
             needs.add("the encoding is SQL_ASCII, so a row may have bytes that are no text (expected: any other)");
@@ -48,8 +40,20 @@ final class ServerCheck {
                     + " (expected: the names of the standbys)");
         }
         if (!is(connection, MAY_REPLICATE)) {
-            String user = ask(connection, "SELECT quote_ident(current_user)");
-            needs.add("user " + user + " may not read the log", "ALTER ROLE " + user + " REPLICATION;");
+            String user = String.valueOf(ask(connection, "SELECT quote_ident(current_user)"));
+            needs.add("user " + user + " may not read the log", hosting.grantReplication(user));
+        }
+        return needs;
+    }
+
+    /** Checks that PostgreSQL bounds a slot. Nobody else can do that for a follower that is dead. */
+    static MissingSetup ofSlotLimit(Connection connection) throws SQLException {
+        MissingSetup needs = new MissingSetup();
+        if (is(connection, "current_setting('max_slot_wal_keep_size') = '-1'")) {
+            Hosting.of(connection)
+                    .needSlotLimit(
+                            "max_slot_wal_keep_size has no limit, so the slot of a stopped follower would fill the disk",
+                            needs);
         }
         return needs;
     }

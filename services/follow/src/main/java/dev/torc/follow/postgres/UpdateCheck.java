@@ -75,8 +75,9 @@ final class UpdateCheck {
         }
         // A table without generated columns needs the option too, because a migration may add one.
         if (version >= GENERATED_COLUMNS_SINCE && !sendsGeneratedColumns(connection)) {
-            needs.add(
+            needs.advise(
                     "publication " + sqlName + " leaves generated columns out",
+                    MissingSetup.Step.PREPARE,
                     "ALTER PUBLICATION " + sqlName + " SET (publish_generated_columns = stored);");
         }
         try (PreparedStatement query = connection.prepareStatement(TABLES)) {

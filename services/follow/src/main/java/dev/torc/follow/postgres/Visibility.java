@@ -2,121 +2,228 @@ package dev.torc.follow.postgres;
 
 import static dev.torc.follow.postgres.Database.ask;
 
-import dev.torc.follow.apply.FollowStatus;
+import dev.torc.follow.apply.ChangeBatch;
+import dev.torc.follow.rules.Rule;
 import dev.torc.nodes.Work;
-import java.io.IOException;
+import dev.torc.store.marks.Marks.Mark;
+import java.io.InterruptedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until readers see commits. PostgreSQL sends a commit when it is on disk, but shows it later: after a
- * synchronous standby has answered. Standbys show it later still. A load in that gap would put the old row back into
- * the cache.
+ * Sees to it that each change is invalidated after readers see it. PostgreSQL sends a commit when it is on disk, but
+ * shows it later: after a synchronous standby has answered. Standbys show it later still. A load in that gap would put
+ * the old row back into the cache.
+ *
+ * <p>The usual gap is short, and is waited for. A server that takes longer must not hold the others up. So the change
+ * is invalidated at once, and again when that server shows it: see {@link UnseenChanges}. The watermark stays before
+ * the oldest such change.
  */
 final class Visibility implements AutoCloseable {
+    /** Stands for a place in the log while a transaction may have written rows that the log will never have. */
+    static final Mark BEFORE_WRITERS = new Mark(1, 0, false);
+
+    /** Stands for a place in the log while whole tables wait for a standby. */
+    private static final Mark BEFORE_TABLES = new Mark(2, 0, false);
+
     private static final long PAUSE_MIN_US = 100;
     private static final long PAUSE_MAX_US = 20_000;
-    private static final long COMPLAIN_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long ROWS_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Whole tables are waited for longer, since it costs the database much to load them twice. */
+    private static final long TABLES_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long WRITERS_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final String WRITERS = """
             FROM pg_locks WHERE relation = ANY (?::oid[]) AND mode = 'RowExclusiveLock' AND granted
                 AND database = (SELECT oid FROM pg_database WHERE datname = current_database())""";
 
-    /** Something to do during a wait. It ends the wait by throwing. */
-    @FunctionalInterface
-    interface Meanwhile {
-        void run() throws IOException, SQLException;
-    }
+    /** A standby that shows this commit shows all earlier ones. */
+    private static final String COMMIT_NOW =
+            "SELECT pg_current_xact_id() FROM pg_logical_emit_message(true, ?, ''::text)";
 
     @FunctionalInterface
     private interface Condition {
-        boolean holds() throws IOException, SQLException;
+        boolean holds() throws SQLException;
     }
 
-    private final Connection primary;
-    private final Map<Database, Connection> standbys = new LinkedHashMap<>();
-    private final FollowStatus status;
-    private final Meanwhile meanwhile;
+    /** Open transactions that wrote to some relations, and the tables of these. Both texts are arrays in SQL. */
+    private record Writers(String transactions, String relations, List<Rule> tables) {}
 
-    /** @param primary stays open after {@link #close} */
-    Visibility(Connection primary, List<Database> standbys, FollowStatus status, Meanwhile meanwhile)
-            throws IOException {
-        this.primary = primary;
-        this.status = status;
-        this.meanwhile = meanwhile;
-        for (Database standby : standbys) {
-            try {
-                this.standbys.put(standby, standby.connect());
-            } catch (SQLException e) {
-                close();
-                throw standby.failure(e);
+    private record Primary(Connection connection) implements UnseenChanges.Server {
+        @Override
+        public List<Integer> unseen(List<Integer> transactions) throws SQLException {
+            SeenTransactions now =
+                    SeenTransactions.parse(String.valueOf(ask(connection, "SELECT pg_current_snapshot()")));
+            return transactions.stream().filter(id -> !now.sees(id)).distinct().toList();
+        }
+
+        @Override
+        public String complaint() {
+            return "PostgreSQL does not show a commit yet. Does it wait for a synchronous standby?";
+        }
+    }
+
+    private final Primary primary;
+    private final UnseenChanges atPrimary;
+    private final Map<Standby, UnseenChanges> atStandbys = new LinkedHashMap<>();
+    private final List<UnseenChanges> atAll = new ArrayList<>();
+    private @Nullable Writers writers;
+    private long writersLookNs = System.nanoTime();
+
+    /** @param connection to the primary. It stays open after {@link #close} */
+    Visibility(Connection connection, List<Database> standbys) throws SQLException {
+        this.primary = new Primary(connection);
+        this.atPrimary = new UnseenChanges(primary);
+        String identity = String.valueOf(ask(connection, "SELECT " + Standby.IDENTITY));
+        for (Database address : standbys) {
+            Standby standby = new Standby(address, identity);
+            atStandbys.put(standby, new UnseenChanges(standby));
+        }
+        atAll.add(atPrimary);
+        atAll.addAll(atStandbys.values());
+    }
+
+    /**
+     * Call this before changes of the stream are invalidated.
+     *
+     * @param transactions theirs, in the order of the commits
+     * @param before the place in the log before the changes
+     */
+    void expect(List<Integer> transactions, List<Change> changes, Mark before)
+            throws SQLException, InterruptedIOException {
+        long endNs = System.nanoTime() + ROWS_WAIT_NS;
+        if (!await(() -> primary.unseen(transactions).isEmpty(), endNs)) {
+            atPrimary.add(primary.unseen(transactions), changes, before);
+        }
+        for (Map.Entry<Standby, UnseenChanges> at : atStandbys.entrySet()) {
+            if (!at.getValue().isEmpty() || !awaitStandby(at.getKey(), transactions, endNs)) {
+                at.getValue().add(List.of(transactions.getLast()), changes, before);
             }
         }
     }
 
-    /** Waits until a new query at the primary sees some committed transactions. */
-    void awaitPrimary(Collection<Integer> transactions) throws IOException, SQLException {
-        await(
-                () -> {
-                    SeenTransactions now =
-                            SeenTransactions.parse(String.valueOf(ask(primary, "SELECT pg_current_snapshot()")));
-                    return transactions.stream().allMatch(now::sees);
-                },
-                "PostgreSQL does not show a commit yet. Does it wait for a synchronous standby?");
+    /**
+     * Call this before whole tables are invalidated for changes that the primary shows, and the stream lacks.
+     *
+     * @return whether all standbys show these changes too
+     */
+    boolean expectTables(List<Rule> tables) throws SQLException, InterruptedIOException {
+        if (atStandbys.isEmpty() || tables.isEmpty()) {
+            return true;
+        }
+        long id = Long.parseLong(String.valueOf(ask(primary.connection, COMMIT_NOW, Heartbeat.PREFIX)));
+        List<Integer> now = List.of((int) id);
+        long endNs = System.nanoTime() + TABLES_WAIT_NS;
+        boolean isSeen = true;
+        for (Map.Entry<Standby, UnseenChanges> at : atStandbys.entrySet()) {
+            if (!awaitStandby(at.getKey(), now, endNs)) {
+                at.getValue().addFirst(now, Change.ofTables(tables), BEFORE_TABLES);
+                isSeen = false;
+            }
+        }
+        return isSeen;
     }
 
-    /** Waits for the transactions that have written to some relations and are still open. */
-    void awaitWriters(Collection<Long> relations) throws IOException, SQLException {
+    /** Has whole tables invalidated as soon as the standbys show all that the primary shows now. */
+    void owe(List<Rule> tables) throws SQLException, InterruptedIOException {
+        if (expectTables(tables)) {
+            atPrimary.addFirst(List.of(), Change.ofTables(tables), BEFORE_TABLES);
+        }
+    }
+
+    /**
+     * Call this before tables are invalidated because some of their relations have joined the publication. A row that
+     * was written before that is never sent, even if its commit comes later.
+     *
+     * @return whether all transactions that had written to the relations have ended
+     */
+    boolean expectWriters(Collection<Long> relations, List<Rule> tables) throws SQLException, InterruptedIOException {
         String oids = relations.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
-        String writers = ask(primary, "SELECT array_agg(virtualtransaction) " + WRITERS, oids);
+        String open = ask(primary.connection, "SELECT array_agg(virtualtransaction) " + WRITERS, oids);
+        if (open != null) {
+            Writers found = new Writers(open, oids, tables);
+            writers = await(() -> haveEnded(found), System.nanoTime() + TABLES_WAIT_NS) ? null : found;
+        }
+        return writers == null;
+    }
+
+    private boolean haveEnded(Writers some) throws SQLException {
+        String stillOpen = "SELECT 1 " + WRITERS + " AND virtualtransaction = ANY (?::text[])";
+        return ask(primary.connection, stillOpen, some.relations, some.transactions) == null;
+    }
+
+    /** Adds changes that readers see by now to a batch, for their second invalidation. Returns whether it added any. */
+    boolean repeat(ChangeBatch batch) throws SQLException, InterruptedIOException {
+        Writers open = writers;
+        if (open != null && System.nanoTime() - writersLookNs > WRITERS_LOOK_NS) {
+            writersLookNs = System.nanoTime();
+            if (haveEnded(open)) {
+                expectTables(open.tables);
+                atPrimary.addFirst(List.of(), Change.ofTables(open.tables), BEFORE_WRITERS);
+                writers = null;
+            }
+        }
+        boolean hasAdded = false;
+        for (UnseenChanges unseen : atAll) {
+            hasAdded |= unseen.moveSeenTo(batch);
+        }
+        return hasAdded;
+    }
+
+    /** Returns how far the changes up to a place in the log need no second invalidation. */
+    Mark settled(Mark read) {
+        Mark place = writers == null ? read : BEFORE_WRITERS;
+        for (UnseenChanges unseen : atAll) {
+            place = unseen.limit(place);
+        }
+        return place;
+    }
+
+    /** Like {@link #settled}, for the primary's readers alone. */
+    Mark settledAtPrimary(Mark read) {
+        return atPrimary.limit(read);
+    }
+
+    /** Returns what has kept {@link #settled} from rising for some seconds. */
+    List<String> complaints() {
+        List<String> complaints = new ArrayList<>();
+        atAll.stream().map(UnseenChanges::complaint).filter(Objects::nonNull).forEach(complaints::add);
         if (writers != null) {
-            String stillOpen = "SELECT 1 " + WRITERS + " AND virtualtransaction = ANY (?::text[])";
-            await(
-                    () -> ask(primary, stillOpen, oids, writers) == null,
+            complaints.add(
                     "a transaction is still open that may have written to a table before the publication had it");
         }
+        return complaints;
     }
 
-    /** Waits until all standbys have replayed the log up to a position. */
-    void awaitStandbys(long position) throws IOException, SQLException {
-        for (Map.Entry<Database, Connection> standby : standbys.entrySet()) {
-            await(
-                    () -> replayed(standby.getKey(), standby.getValue()) >= position,
-                    "the standby " + standby.getKey() + " has not replayed a commit yet");
-        }
+    private static boolean awaitStandby(Standby standby, List<Integer> transactions, long endNs)
+            throws SQLException, InterruptedIOException {
+        return await(() -> standby.unseen(transactions).isEmpty() || standby.hasFailed(), endNs)
+                && !standby.hasFailed();
     }
 
-    private static long replayed(Database standby, Connection connection) throws IOException {
-        try {
-            String position = ask(connection, "SELECT pg_last_wal_replay_lsn() - '0/0' WHERE pg_is_in_recovery()");
-            if (position == null) {
-                throw new IOException(standby + " is no standby (expected: a server that replays the primary's log)");
-            }
-            return Long.parseLong(position);
-        } catch (SQLException e) {
-            throw standby.failure(e);
-        }
-    }
-
-    private void await(Condition condition, String complaint) throws IOException, SQLException {
-        long beginNs = System.nanoTime();
+    private static boolean await(Condition condition, long endNs) throws SQLException, InterruptedIOException {
         for (long pauseUs = PAUSE_MIN_US; !condition.holds(); pauseUs = Math.min(2 * pauseUs, PAUSE_MAX_US)) {
-            if (System.nanoTime() - beginNs > COMPLAIN_NS) {
-                status.stoppedBy(complaint);
+            if (System.nanoTime() - endNs > 0) {
+                return false;
             }
-            meanwhile.run();
             Work.pause(pauseUs, TimeUnit.MICROSECONDS);
         }
+        return true;
     }
 
     @Override
     public void close() {
-        standbys.values().forEach(Database::close);
+        atStandbys.keySet().forEach(Standby::close);
     }
 }

@@ -181,7 +181,7 @@ class ChangedRowsTest {
     }
 
     @Test
-    void aMissingColumnStopsTheWatermarkUntilItIsBack() throws IOException {
+    void aMissingColumnStopsTheWatermarkUntilItIsBack() throws Exception {
         long beforeMs =
                 stop("ALTER TABLE products RENAME category TO kind", "column category of products does not exist");
         awaitOtherTablesWork();
@@ -193,7 +193,7 @@ class ChangedRowsTest {
     }
 
     @Test
-    void anotherTypeStopsTheWatermarkUntilTheFollowerStartsAgain() throws IOException {
+    void anotherTypeStopsTheWatermarkUntilTheFollowerStartsAgain() throws Exception {
         long beforeMs =
                 stop("ALTER TABLE products ALTER id TYPE text", "id of products has changed from integer to text");
         awaitOtherTablesWork();
@@ -226,10 +226,28 @@ class ChangedRowsTest {
             statement.execute("UPDATE products SET price = 4");
             postgres.run("ALTER PUBLICATION cached ADD TABLE products");
             following.awaitProblem("a transaction is still open");
+            awaitOtherTablesWork();
             cache.set("product:1");
             writer.commit();
         }
         following.catchUp();
+        assertThat(cache.existing("product:1")).isEmpty();
+    }
+
+    @Test
+    void aNewFollowerWaitsForSuchARowToo() throws Exception {
+        postgres.run("ALTER PUBLICATION cached DROP TABLE products");
+        try (Connection writer = postgres.database().connect();
+                Statement statement = writer.createStatement()) {
+            writer.setAutoCommit(false);
+            statement.execute("UPDATE products SET price = 4");
+            postgres.run("ALTER PUBLICATION cached ADD TABLE products");
+            following.awaitProblem("a transaction is still open");
+            following.stop();
+            cache.set("product:1");
+            writer.commit();
+        }
+        following.start();
         assertThat(cache.existing("product:1")).isEmpty();
     }
 
@@ -279,13 +297,11 @@ class ChangedRowsTest {
     }
 
     /** Waits until the marks have passed a change of another table. */
-    private void awaitOtherTablesWork() throws IOException {
+    private void awaitOtherTablesWork() throws Exception {
         cache.set("event[1]");
         postgres.run("UPDATE events SET note = 'new'");
         await().atMost(TestCache.PATIENCE)
                 .until(() -> cache.existing("event[1]").isEmpty());
-        long offset = cache.marks(following.source).of(0).offset();
-        await().atMost(TestCache.PATIENCE)
-                .until(() -> cache.marks(following.source).of(0).offset() > offset);
+        following.awaitRead();
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** PostgreSQL sends a commit before its readers see it. A load in that gap must not keep the old row. */
 @Large
 class LateVisibilityTest {
-    private static final String RULES = "products: {keys: 'product:{id}'}";
+    private static final String RULES = "products: {keys: 'product:{id}'}\noffers: {keys: 'offer:{id}'}";
     private static final String PRICE = "SELECT price FROM products";
 
     private static LocalPostgres postgres;
@@ -28,8 +28,9 @@ class LateVisibilityTest {
         postgres = TestPostgres.start("synchronous_standby_names=absent", "synchronous_commit=local");
         postgres.run(
                 "CREATE TABLE products (id int PRIMARY KEY, price int)",
+                "CREATE TABLE offers (id int PRIMARY KEY)",
                 "INSERT INTO products VALUES (1, 0)",
-                "CREATE PUBLICATION cached FOR TABLE products");
+                "CREATE PUBLICATION cached FOR TABLE products, offers");
     }
 
     @AfterAll
@@ -49,7 +50,9 @@ class LateVisibilityTest {
             following.awaitProblem("does not show a commit yet");
 
             assertThat(TestPostgres.ask(postgres, PRICE)).isEqualTo(old);
-            following.cache.set("product:1");
+            following.cache.set("product:1", "offer:1");
+            postgres.run("INSERT INTO offers VALUES (1)");
+            following.awaitGone("offer:1");
             postgres.run("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
             assertThat(commit.get()).isTrue();
             following.catchUp();

@@ -8,6 +8,7 @@ import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +47,9 @@ class PgOutputTest {
         return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
-    private PgOutput read(byte[]... messages) throws IOException {
-        PgOutput output = new PgOutput(Map.of(PRODUCTS, rules), _ -> 0);
+    private PgOutput read(byte[]... messages) throws IOException, SQLException {
+        PgOutput output = new PgOutput(
+                Map.of(PRODUCTS, rules), _ -> 0, (bytes, from, length) -> new String(bytes, from, length, UTF_8));
         for (byte[] message : messages) {
             output.read(ByteBuffer.wrap(message), batch);
         }
@@ -55,7 +57,7 @@ class PgOutputTest {
     }
 
     @Test
-    void thePositionPassesATransactionOnlyAtItsEnd() throws IOException {
+    void thePositionPassesATransactionOnlyAtItsEnd() throws Exception {
         PgOutput output = read(BEGIN, relation('\1'), UPDATE);
         assertThat(batch.keys()).containsExactly("product:4", "product:5");
         assertThat(output.transactions()).containsExactly(900);
@@ -66,19 +68,19 @@ class PgOutputTest {
     }
 
     @Test
-    void aRowWithoutItsOldValuesEndsTheTable() throws IOException {
+    void aRowWithoutItsOldValuesEndsTheTable() throws Exception {
         read(BEGIN, relation('\0'), UPDATE);
         assertThat(batch.tables()).isEqualTo(rules);
     }
 
     @Test
-    void aRowThatLacksANeededValueEndsTheTable() throws IOException {
+    void aRowThatLacksANeededValueEndsTheTable() throws Exception {
         read(BEGIN, relation('\1'), message('U', PRODUCTS, 'N', (short) 1, 'u'));
         assertThat(batch.tables()).isEqualTo(rules);
     }
 
     @Test
-    void damagedMessagesGetAnOrdinaryError() {
+    void damagedMessagesGetAnOrdinaryError() throws SQLException {
         Random random = new Random(Long.getLong("torc.seed", 1));
         int refused = 0;
         for (int round = 0; round < 20_000; round++) {

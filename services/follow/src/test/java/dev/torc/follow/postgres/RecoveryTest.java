@@ -236,6 +236,42 @@ class RecoveryTest {
         }
     }
 
+    /** The pause is longer than the five seconds after which the driver would give a stream up. */
+    @Test
+    void aPauseOfTheNetworkCostsNeitherTheSlotNorTheTables() throws Exception {
+        try (Forwarder network = new Forwarder(postgres)) {
+            following.database = network.database();
+            following.start();
+            cache.set(KEYS);
+            network.pause();
+            postgres.run(CHANGE_FIRST);
+            Thread.sleep(7_000);
+            network.resume();
+            following.catchUp();
+            assertThat(cache.existing(KEYS)).containsExactly("product:2", "session:1");
+
+            network.cut();
+            following.catchUp();
+            assertThat(cache.existing(KEYS)).containsExactly("product:2", "session:1");
+            assertThat(following.status.gaps()).isZero();
+        }
+    }
+
+    @Test
+    void aRowThatPostgresCannotSendCostsTheSlotAndNotAllLaterRows() throws Exception {
+        following.close();
+        postgres = TestPostgres.empty(15);
+        prepare(postgres);
+        postgres.run(
+                "CREATE TABLE others (id int PRIMARY KEY)",
+                "ALTER PUBLICATION cached ADD TABLE others WHERE (1 / id > 0)");
+        following.start();
+        cache.set(KEYS);
+        following.commit("INSERT INTO others VALUES (0)", CHANGE_FIRST);
+        assertThat(cache.existing(KEYS)).containsExactly("session:1");
+        assertThat(following.status.gaps()).isPositive();
+    }
+
     private void assertRecoveredFromAGap() throws IOException {
         assertStartEndsTheTable();
         assertThat(following.status.gaps()).isPositive();

@@ -29,12 +29,17 @@ import picocli.CommandLine;
 class SetupTest {
     private final StringWriter printed = new StringWriter();
 
+    /** Throws what a follower would say at its start, whether it goes on or not. */
     static void check(Database database, String rules) throws IOException {
         PostgresSource.Options options =
                 new PostgresSource.Options(database, List.of(), "torc_shop", "Shop's", Duration.ZERO);
-        try (PostgresSource source =
-                new PostgresSource(options, RulesFile.parse("rules.yml", rules), new FollowStatus("shop"))) {
+        FollowStatus status = new FollowStatus("shop");
+        try (PostgresSource source = new PostgresSource(options, RulesFile.parse("rules.yml", rules), status)) {
             source.check();
+        }
+        String said = status.problem() == null ? status.advice() : status.problem();
+        if (said != null) {
+            throw new IOException(said);
         }
     }
 
@@ -77,8 +82,7 @@ class SetupTest {
 
     @Test
     void aPublicationThatLeavesSomethingOutIsMended() throws Exception {
-        LocalPostgres postgres = TestPostgres.empty();
-        TestPostgres.assumeVersion(postgres, 15);
+        LocalPostgres postgres = TestPostgres.empty(15);
         postgres.run(
                 "CREATE TABLE products (id int PRIMARY KEY)",
                 "CREATE PUBLICATION \"Shop's\" FOR TABLE products WHERE (id > 5) WITH (publish = 'insert')");
@@ -93,9 +97,8 @@ class SetupTest {
 
     @Test
     void publicationsOfSchemasAndOfAllTablesCount() throws Exception {
-        TestPostgres.assumeVersion(TestPostgres.empty(), 15);
         for (String tables : List.of("ALL TABLES", "TABLES IN SCHEMA public")) {
-            LocalPostgres postgres = TestPostgres.empty();
+            LocalPostgres postgres = TestPostgres.empty(15);
             postgres.run("CREATE TABLE products (id int PRIMARY KEY)", "CREATE PUBLICATION cached FOR " + tables);
             try (Following following = new Following(postgres, "products: {keys: 'product:{id}'}").start()) {
                 following.cache.set("product:1");

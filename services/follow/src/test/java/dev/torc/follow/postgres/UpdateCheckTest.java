@@ -8,7 +8,11 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.torc.follow.TestPostgres;
 import dev.torc.peers.Large;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,8 +31,7 @@ class UpdateCheckTest {
 
     /** Makes a table of products with one row, and a column that is described by {@code extra}. */
     private static LocalPostgres shop(int version, String extra) throws IOException, SQLException {
-        LocalPostgres postgres = TestPostgres.empty();
-        TestPostgres.assumeVersion(postgres, version);
+        LocalPostgres postgres = TestPostgres.empty(version);
         postgres.run(
                 "CREATE TABLE products (id int PRIMARY KEY, category int NOT NULL, extra int " + extra + ")",
                 "INSERT INTO products (id, category) VALUES (1, 1)");
@@ -45,6 +48,30 @@ class UpdateCheckTest {
             postgres.run(statement, UPDATE);
         }
         SetupTest.check(postgres.database(), rules);
+    }
+
+    @Test
+    void aBusyTableIsNeitherQueuedForNorPublishedWithoutItsIdentity() throws Exception {
+        LocalPostgres postgres = shop(14, "");
+        postgres.run("ALTER TABLE products DROP CONSTRAINT products_pkey");
+        List<String> errors = new ArrayList<>();
+        try (Connection report = postgres.database().connect();
+                Connection administrator = postgres.database().connect();
+                Statement reads = report.createStatement();
+                Statement runs = administrator.createStatement()) {
+            report.setAutoCommit(false);
+            reads.execute("SELECT FROM products");
+            for (String sql : SetupTest.sqlIn(advice(postgres, BY_KEY))) {
+                try {
+                    runs.execute(sql);
+                } catch (SQLException e) {
+                    errors.add(e.getMessage()); // psql goes on too
+                }
+            }
+            postgres.run(UPDATE);
+        }
+        assertThat(errors.getFirst()).contains("lock timeout");
+        followAdvice(postgres, BY_KEY);
     }
 
     private static void assertNoSql(LocalPostgres postgres, String rules, String reason) {
@@ -128,8 +155,7 @@ class UpdateCheckTest {
 
     @Test
     void aListOfColumnsOnAPartitionedTableCountsForItsPartitions() throws Exception {
-        LocalPostgres postgres = TestPostgres.empty();
-        TestPostgres.assumeVersion(postgres, 15);
+        LocalPostgres postgres = TestPostgres.empty(15);
         postgres.run(
                 "CREATE TABLE products (id int PRIMARY KEY, category int) PARTITION BY RANGE (id)",
                 "CREATE TABLE early PARTITION OF products DEFAULT",
