@@ -1,5 +1,6 @@
 package dev.torc.follow;
 
+import dev.torc.follow.mysql.MysqlDatabase;
 import dev.torc.follow.postgres.Database;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.terminal.UsageException;
@@ -22,13 +23,14 @@ final class DatabaseOptions {
     @Option(
             names = "--database",
             paramLabel = "URL",
-            description = "postgresql://USER@HOST:PORT/DATABASE; for TLS add ?sslmode=verify-full&sslrootcert=FILE")
+            description = "postgresql://USER@HOST:PORT/DATABASE, or mysql:// or mariadb://; for TLS add"
+                    + " ?sslmode=verify-full&sslrootcert=FILE")
     private @Nullable String url;
 
     @Option(
             names = "--database-password-file",
             paramLabel = "FILE",
-            description = "its first line is the password (default: PGPASSWORD, or ~/.pgpass)")
+            description = "its first line is the password (default: PGPASSWORD or ~/.pgpass; MYSQL_PWD)")
     private @Nullable Path passwordFile;
 
     @Option(
@@ -46,12 +48,19 @@ final class DatabaseOptions {
     /** @throws UsageException if the address is missing or wrong */
     Database database() throws IOException {
         if (url == null) {
-            throw new UsageException("--database is missing (expected: postgresql://USER@HOST/DATABASE)");
+            throw new UsageException("--database is missing (expected: postgresql://USER@HOST/DATABASE, or mysql://)");
         }
         return Database.at(url, NodeAccess.firstLine(passwordFile));
     }
 
-    /** Whether the address is one for the built-in driver. */
+    /** Returns the database if the address is one of MySQL or MariaDB, and otherwise null. */
+    @Nullable MysqlDatabase mysql() throws IOException {
+        return url != null && MysqlDatabase.isOne(url)
+                ? MysqlDatabase.at(url, NodeAccess.firstLine(passwordFile))
+                : null;
+    }
+
+    /** Whether an address that is not {@link #mysql}'s is one for the built-in driver. */
     boolean isPostgres() {
         return url == null || !url.startsWith("jdbc:") || url.startsWith("jdbc:postgresql://");
     }

@@ -4,6 +4,8 @@ import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.debezium.DebeziumSource;
+import dev.torc.follow.mysql.MysqlDatabase;
+import dev.torc.follow.mysql.MysqlSource;
 import dev.torc.follow.postgres.Database;
 import dev.torc.follow.postgres.PostgresSource;
 import dev.torc.follow.rules.Rule;
@@ -44,6 +46,7 @@ import picocli.CommandLine.Spec;
             "",
             "It has no state of its own. Run two, and the second stands by. docs/database.md has the rules. Examples:",
             "  torc follow --database postgresql://db/shop --server localhost:7000 rules.yml",
+            "  torc follow --database mysql://cache@db/shop --server localhost:7000 rules.yml",
             "  torc follow --kafka broker:9092 --topic-prefix shop --server localhost:7000 rules.yml"
         })
 public final class FollowCommand extends TerminalCommand {
@@ -69,7 +72,8 @@ public final class FollowCommand extends TerminalCommand {
     @Option(
             names = "--standby",
             paramLabel = "URL",
-            description = "a standby from which applications load values; invalidations wait for it. May be repeated")
+            description =
+                    "a standby or replica that applications load from; the watermark waits for it. May be repeated")
     private List<String> standbys = new ArrayList<>();
 
     @Option(
@@ -105,6 +109,10 @@ public final class FollowCommand extends TerminalCommand {
             FollowStatus status = new FollowStatus(options.name());
             return follow(new DebeziumSource(options, rules, status), rules, cluster, status);
         }
+        MysqlDatabase mysql = database.mysql();
+        if (mysql != null) {
+            return follow(mysql, rulesFile, cluster);
+        }
         Database postgres = database.database();
         List<Rule> rules = RulesFile.read(rulesFile);
         String name = database.name(postgres.name());
@@ -114,15 +122,33 @@ public final class FollowCommand extends TerminalCommand {
 
     private void requireOneSource() {
         for (String option : kafka.isGiven() ? OF_POSTGRES : KafkaOptions.DETAILS) {
-            if (Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(option)) {
+            if (isGiven(option)) {
                 throw terminal.wrongOption(option + (kafka.isGiven() ? " with" : " without")
                         + " --kafka (expected: the options of one source, PostgreSQL or Debezium)");
             }
         }
         if (!kafka.isGiven() && !database.isGiven()) {
-            throw terminal.wrongOption("--database is missing (expected: postgresql://USER@HOST/DATABASE, or --kafka"
-                    + " and --topic-prefix for Debezium's events)");
+            throw terminal.wrongOption("--database is missing (expected: postgresql://USER@HOST/DATABASE, mysql://, or"
+                    + " --kafka and --topic-prefix for Debezium's events)");
         }
+    }
+
+    private boolean isGiven(String option) {
+        return Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private int follow(MysqlDatabase mysql, Path file, Cluster cluster) throws IOException, InterruptedException {
+        for (String option : List.of("--publication", "--replay-seconds")) {
+            if (isGiven(option)) {
+                throw terminal.wrongOption(option + " with " + mysql + " (expected: only with PostgreSQL)");
+            }
+        }
+        String name = database.name(mysql.name());
+        List<MysqlDatabase> replicas = standbys.stream().map(mysql::replica).toList();
+        List<Rule> rules = RulesFile.read(file);
+        FollowStatus status = new FollowStatus(name);
+        return follow(
+                new MysqlSource(new MysqlSource.Options(mysql, replicas, name), rules, status), rules, cluster, status);
     }
 
     private ChangeSource postgres(Database postgres, String name, List<Rule> rules, FollowStatus status) {

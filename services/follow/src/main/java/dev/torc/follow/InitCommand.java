@@ -1,7 +1,10 @@
 package dev.torc.follow;
 
+import dev.torc.follow.init.MysqlTables;
 import dev.torc.follow.init.Proposal;
 import dev.torc.follow.init.Table;
+import dev.torc.follow.mysql.MysqlDatabase;
+import dev.torc.follow.mysql.Session;
 import dev.torc.follow.postgres.Database;
 import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
@@ -19,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code torc follow init}: proposes rules from the primary keys of a database. */
 @Command(
         name = "init",
-        description = "Print rules that fit the primary keys of a PostgreSQL database.",
+        description = "Print rules that fit the primary keys of a database in PostgreSQL, MySQL or MariaDB.",
         footer = {"", "It only reads. An example:", "  torc follow init --database postgresql://db/shop > rules.yml"})
 final class InitCommand extends TerminalCommand {
     @Parameters(paramLabel = "TABLE", description = "a table's name, or SCHEMA.NAME (default: all tables)")
@@ -40,8 +43,8 @@ final class InitCommand extends TerminalCommand {
                 .filter(each -> each.name().equalsIgnoreCase(form))
                 .findFirst()
                 .orElseThrow(() -> terminal.wrongOption("--as " + form + " (expected: keys, caches or spring)"));
-        Database postgres = database.database();
-        Proposal proposal = new Proposal(tables(postgres), chosen);
+        MysqlDatabase mysql = database.mysql();
+        Proposal proposal = new Proposal(named(mysql == null ? tables(database.database()) : tables(mysql)), chosen);
         if (!proposal.hasRules()) {
             List<String> reasons = proposal.yaml()
                     .lines()
@@ -49,19 +52,28 @@ final class InitCommand extends TerminalCommand {
                     .filter(line -> !line.isEmpty())
                     .map(line -> "\n  " + line.substring("# ".length()))
                     .toList();
-            throw new IOException(postgres + " has no table for a rule" + String.join("", reasons));
+            throw new IOException((mysql == null ? database.database() : mysql) + " has no table for a rule"
+                    + String.join("", reasons));
         }
         terminal.out().print(proposal.yaml());
         return ExitCode.OK;
     }
 
-    private List<Table> tables(Database postgres) throws IOException {
-        List<Table> all;
+    private static List<Table> tables(MysqlDatabase mysql) throws IOException {
+        try (Session session = mysql.connect()) {
+            return MysqlTables.readAll(session);
+        }
+    }
+
+    private static List<Table> tables(Database postgres) throws IOException {
         try (Connection connection = postgres.connect()) {
-            all = Table.readAll(connection);
+            return Table.readAll(connection);
         } catch (SQLException e) {
             throw postgres.failure(e);
         }
+    }
+
+    private List<Table> named(List<Table> all) throws IOException {
         for (String name : names) {
             if (all.stream().noneMatch(table -> table.isCalled(name))) {
                 throw new IOException("there is no table " + name + " (expected: a name as the catalog has it, and"

@@ -84,7 +84,7 @@ class InitCommandTest {
                 products:
                   keys: ["product:{id}"]
                   query: "SELECT name, category_id FROM products WHERE id = {id}"
-                  # Tags from foreign keys. Columns outside the primary key need REPLICA IDENTITY FULL.
+                  # Tags from foreign keys. In PostgreSQL, columns outside the primary key need REPLICA IDENTITY FULL.
                   # tags: ["category:{category_id}"]
 
                 # scratch is left out: it is unlogged.

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of an application, as PostgreSQL's catalog describes it.
+ * A table of an application, as the catalog describes it.
  *
  * @param sqlName as SQL needs it
  * @param isVisible whether the search path finds it without its schema
@@ -54,12 +54,17 @@ public record Table(
      * @param isComparable whether the inspector knows the spellings of its type
      * @param keyPlace its place in the primary key, from 1 on; 0 if it is not in it
      */
-    record Column(String name, String sqlName, String type, boolean isComparable, boolean isGenerated, int keyPlace) {}
+    record Column(String name, String sqlName, String type, boolean isComparable, boolean isGenerated, int keyPlace) {
+        /** Returns the condition that the column has a key's value. MySQL's binary strings are hexadecimal there. */
+        String equalTo(String value) {
+            return sqlName + " = " + (type.matches("(var)?binary") ? "UNHEX(" + value + ")" : value);
+        }
+    }
 
     /** A foreign key. */
     record Reference(String table, List<String> columns) {}
 
-    /** Returns all tables except partitions and those of the system and of extensions. */
+    /** Returns PostgreSQL's tables except partitions and those of the system and of extensions. */
     public static List<Table> readAll(Connection connection) throws SQLException {
         Map<Long, Table> tables = new LinkedHashMap<>();
         try (Statement statement = connection.createStatement()) {

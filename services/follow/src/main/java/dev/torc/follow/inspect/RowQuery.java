@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 
 /** A rule's query. A key's values are its parameters, and each run is a transaction that is rolled back. */
-final class RowQuery implements AutoCloseable {
+final class RowQuery implements Query {
     private static final int SECONDS_MAX = 20;
 
     /** The class of SQL states for a value that does not fit its type. */
@@ -67,7 +67,8 @@ final class RowQuery implements AutoCloseable {
     }
 
     /** Lets PostgreSQL check the query without running it. Not all other drivers can do that. */
-    void check() throws SQLException {
+    @Override
+    public void check() throws SQLException {
         try {
             if (isPostgres && statement.getParameterMetaData().getParameterCount() != parameters.size()) {
                 throw new SQLException("its parameters do not fit (expected: {column} without quotes, and ?? for a ?)");
@@ -77,7 +78,8 @@ final class RowQuery implements AutoCloseable {
         }
     }
 
-    Answer run(Map<String, String> values) throws SQLException {
+    @Override
+    public Answer run(Map<String, String> values) throws SQLException {
         for (String column : parameters) {
             if (!values.containsKey(column)) {
                 return Answer.useless("the query needs " + column + ", which the key lacks");
