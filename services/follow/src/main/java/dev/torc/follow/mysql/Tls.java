@@ -1,10 +1,13 @@
 package dev.torc.follow.mysql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.nio.file.Files;
+import java.io.ByteArrayInputStream;
+import dev.torc.text.TextFile;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -97,7 +100,7 @@ record Tls(Mode mode, @Nullable Path authorities) {
         if (authorities != null) {
             store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            try (InputStream file = Files.newInputStream(authorities)) {
+            try (InputStream file = new ByteArrayInputStream(TextFile.read(authorities).text().getBytes(UTF_8))) {
                 for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
                     store.setCertificateEntry(String.valueOf(store.size()), each);
                 }
