@@ -3,10 +3,8 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.failover.TestCluster.Shape;
-import dev.torc.follow.postgres.LocalPostgres;
-import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
-import dev.torc.peers.Programs;
+import dev.torc.peers.MysqlServer.Kind;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +15,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Writers change a real PostgreSQL, and readers load its rows into a cluster by FETCH, while processes are killed and
+ * Writers change a real database, and readers load its rows into a cluster by FETCH, while processes are killed and
  * slots move. When the figure has passed a commit, nobody reads the value from before it.
  *
  * <p>Each fault comes once, in a random order; {@code -Dtorc.rounds=N} plays more.
@@ -33,7 +33,7 @@ class FollowerFaultsTest {
     private enum Blow {
         FOLLOWER_KILLED,
         PRIMARY_KILLED,
-        POSTGRES_KILLED,
+        DATABASE_KILLED,
         SHARD_BACK_FROM_OLD_FILES,
         SLOTS_MOVED,
         TABLE_REWRITTEN
@@ -43,23 +43,34 @@ class FollowerFaultsTest {
 
     @Test
     void nobodyReadsAValueThatTheFigureHasPassed(@TempDir Path home) throws Exception {
-        Programs.require(LocalPostgres.programs() != null, "PostgreSQL is not installed (Debian's package postgresql)");
+        try (VersionedTable table = VersionedTable.InPostgres.start()) {
+            play(table, home);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theSameHoldsForTheBinaryLog(Kind kind, @TempDir Path home) throws Exception {
+        try (VersionedTable table = VersionedTable.InMysql.start(kind)) {
+            play(table, home);
+        }
+    }
+
+    private void play(VersionedTable table, Path home) throws Exception {
         System.out.println("A follower's faults with -Dtorc.seed=" + SEED);
         Path log = home.resolve("follower.log");
         Path rules = Files.writeString(home.resolve("rules.yml"), VersionedRows.RULES);
-        try (LocalPostgres postgres = LocalPostgres.start(FreePort.find());
-                TestCluster cluster = new TestCluster(home, new Shape(1, 2, 1, false, false), "--appendonly", "no")) {
-            postgres.run(VersionedRows.TABLE);
+        try (TestCluster cluster = new TestCluster(home, new Shape(1, 2, 1, false, false), "--appendonly", "no")) {
             List<String> nodes = cluster.clientPorts().stream()
                     .map(port -> TestCluster.HOST + ":" + port)
                     .toList();
-            List<String> follow = List.of(
-                    "follow", "--database", postgres.url(), "--nodes", String.join(",", nodes), rules.toString());
+            List<String> follow =
+                    List.of("follow", "--database", table.url(), "--nodes", String.join(",", nodes), rules.toString());
             try (TorcJvm follower = new TorcJvm(log, follow);
-                    VersionedRows rows = new VersionedRows(postgres.database(), cluster.clientPorts(), SEED)) {
+                    VersionedRows rows = new VersionedRows(table, cluster.clientPorts(), SEED)) {
                 for (Blow blow : blows()) {
                     rows.awaitWork();
-                    strike(blow, cluster, postgres, follower, follow, rows);
+                    strike(blow, cluster, table, follower, follow, rows);
                     rows.checkAllOnceVouchedFor();
                     assertThat(rows.oldReads()).as("after " + blow).isEmpty();
                 }
@@ -82,7 +93,7 @@ class FollowerFaultsTest {
     private void strike(
             Blow blow,
             TestCluster cluster,
-            LocalPostgres postgres,
+            VersionedTable table,
             TorcJvm follower,
             List<String> follow,
             VersionedRows rows)
@@ -90,8 +101,8 @@ class FollowerFaultsTest {
         int shard = random.nextInt(2);
         switch (blow) {
             case FOLLOWER_KILLED -> follower.start(follow);
-            case TABLE_REWRITTEN -> rows.rewriteAll(postgres);
-            case POSTGRES_KILLED -> postgres.restart();
+            case TABLE_REWRITTEN -> rows.rewriteAll();
+            case DATABASE_KILLED -> table.restart();
             case PRIMARY_KILLED -> {
                 cluster.node(cluster.members(shard).getFirst()).kill();
                 cluster.startMissing();

@@ -1,16 +1,11 @@
 package dev.torc.acceptance.failover;
 
-import dev.torc.follow.postgres.Database;
-import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * and a page that only its tag invalidates. A reader notes each value that is older than its node's watermark allows.
  */
 final class VersionedRows implements AutoCloseable {
-    private static final int ROWS = 300;
-
+    static final int ROWS = 300;
     static final String RULES = "items: {keys: 'item:{id}', tags: 'shows:{id}'}";
+
+    /** Makes the table in PostgreSQL. */
     static final String[] TABLE = {
         "CREATE TABLE items (id int PRIMARY KEY, version int)",
         "INSERT INTO items SELECT generate_series(0, " + (ROWS - 1) + "), 0",
         "CREATE PUBLICATION torc_postgres FOR TABLE items"
     };
 
-    private static final List<String> MARKS = List.of("REGION", "MARKS", "database:postgres");
     private static final int READERS = 2;
     private static final int ANSWER_MS = 30_000;
     private static final int WORK = 50;
@@ -48,7 +43,8 @@ final class VersionedRows implements AutoCloseable {
     /** @param endMs when the commit had returned */
     private record Commit(int version, long endMs) {}
 
-    private final Database database;
+    private final VersionedTable table;
+    private final List<String> marks;
     private final List<Integer> ports;
     private final Map<Integer, Queue<Commit>> commits = new ConcurrentHashMap<>();
     private final Queue<String> oldReads = new ConcurrentLinkedQueue<>();
@@ -61,8 +57,9 @@ final class VersionedRows implements AutoCloseable {
     private int leaps;
     private volatile boolean isOpen = true;
 
-    VersionedRows(Database database, List<Integer> ports, long seed) {
-        this.database = database;
+    VersionedRows(VersionedTable table, List<Integer> ports, long seed) {
+        this.table = table;
+        this.marks = List.of("REGION", "MARKS", "database:" + table.name());
         this.ports = ports;
         for (int i = 0; i <= READERS; i++) {
             Random random = new Random(seed + i);
@@ -107,8 +104,8 @@ final class VersionedRows implements AutoCloseable {
     }
 
     /** Raises the version of all rows, of which the log tells nothing, since the table is written anew. */
-    void rewriteAll(LocalPostgres postgres) throws IOException {
-        postgres.run("ALTER TABLE items ALTER version TYPE int USING version + " + LEAP);
+    void rewriteAll() throws IOException {
+        table.rewriteAll(LEAP);
         leaps++;
         long endMs = System.currentTimeMillis();
         for (int id = 0; id < ROWS; id++) {
@@ -129,26 +126,22 @@ final class VersionedRows implements AutoCloseable {
     /** Connections of one thread. After a failure it opens new ones. */
     private final class Client implements AutoCloseable {
         private final Map<Integer, RespConnection> nodes = new HashMap<>();
-        private @Nullable Connection connection;
+        private VersionedTable.@Nullable Client connection;
 
-        private int ask(String sql) throws SQLException {
+        private VersionedTable.Client database() throws IOException, SQLException {
             if (connection == null) {
-                connection = database.connect();
+                connection = table.connect();
             }
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(sql)) {
-                row.next();
-                return row.getInt(1);
-            }
+            return connection;
         }
 
         void write(int id) {
             try {
-                int version = ask("UPDATE items SET version = version + 1 WHERE id = " + id + " RETURNING version");
+                int version = database().raise(id);
                 commits.computeIfAbsent(id, _ -> new ConcurrentLinkedQueue<>())
                         .add(new Commit(version, System.currentTimeMillis()));
                 writes.incrementAndGet();
-            } catch (SQLException e) {
+            } catch (IOException | SQLException e) {
                 close();
             }
         }
@@ -173,7 +166,7 @@ final class VersionedRows implements AutoCloseable {
 
         /** The marks are read before and after the value, since a slot may arrive with lower ones. */
         private long read(RespConnection node, int id, String key) throws IOException, SQLException {
-            List<RespReply> replies = node.callAll(List.of(MARKS, List.of("FETCH", key, "WAIT", "0"), MARKS));
+            List<RespReply> replies = node.callAll(List.of(marks, List.of("FETCH", key, "WAIT", "0"), marks));
             if (replies.stream().anyMatch(reply -> !reply.isAggregate() && !reply.isError())) {
                 throw new IOException("the node has ended");
             }
@@ -186,7 +179,7 @@ final class VersionedRows implements AutoCloseable {
             if (value.kind() != RespReply.NULL_BULK) {
                 check(id, key, Integer.parseInt(value.text()), heardMs);
             } else if (lease.kind() != RespReply.NULL_BULK) {
-                String version = String.valueOf(ask("SELECT version FROM items WHERE id = " + id));
+                String version = String.valueOf(database().version(id));
                 String tag = key.startsWith("page:") ? "shows:" + id : "unrelated";
                 node.call("SET", key, version, "LEASE", lease.text(), "TAGS", "1", tag);
             }
@@ -218,7 +211,7 @@ final class VersionedRows implements AutoCloseable {
                     connection.close();
                 }
             } catch (SQLException _) {
-                // PostgreSQL was killed.
+                // The database was killed.
             }
             connection = null;
         }
