@@ -1,7 +1,5 @@
 package dev.torc.follow.mysql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,7 +98,7 @@ record Tls(Mode mode, @Nullable Path authorities) {
         if (authorities != null) {
             store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            try (InputStream file = new ByteArrayInputStream(TextFile.read(authorities).text().getBytes(UTF_8))) {
+            try (InputStream file = new ByteArrayInputStream(TextFile.read(authorities).bytes())) {
                 for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
                     store.setCertificateEntry(String.valueOf(store.size()), each);
                 }
