@@ -97,7 +97,8 @@ public final class MysqlSource implements ChangeSource {
         if (!catalog.caseTraps().isEmpty()) {
             LOG.warn(
                     "The collation of {} ignores case. Keys and tags are invalidated as the row spells them, and in"
-                            + " small letters. If the application makes them from what users type, let it lower the case",
+                            + " small letters. If the application makes them from what users type, let it lower"
+                            + " the case, and write {column|lower}",
                     VisibleText.of(String.join(", ", catalog.caseTraps())));
         }
     }

@@ -1,11 +1,11 @@
 package dev.torc.follow.mysql;
 
 import dev.torc.terminal.UsageException;
+import dev.torc.text.TextFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.io.ByteArrayInputStream;
-import dev.torc.text.TextFile;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -98,7 +98,8 @@ record Tls(Mode mode, @Nullable Path authorities) {
         if (authorities != null) {
             store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            try (InputStream file = new ByteArrayInputStream(TextFile.read(authorities).bytes())) {
+            try (InputStream file =
+                    new ByteArrayInputStream(TextFile.read(authorities).bytes())) {
                 for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
                     store.setCertificateEntry(String.valueOf(store.size()), each);
                 }
