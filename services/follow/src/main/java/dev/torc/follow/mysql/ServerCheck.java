@@ -37,7 +37,7 @@ final class ServerCheck {
     }
 
     /**
-     * From 9.6 on, MySQL logs the rows that a foreign key's action changes, unless it is told to leave that to InnoDB.
+     * From 9.6 on, MySQL logs the rows that a cascade changes, unless it leaves cascades to InnoDB.
      */
     boolean logsCascades() {
         return has("innodb_native_foreign_keys", "OFF");
