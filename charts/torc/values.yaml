@@ -76,7 +76,7 @@ relay:
 # Followers invalidate the keys of rows that change: see "A database" in docs/kubernetes.md. They run if `database` or
 # `kafka` is set.
 follow:
-  # postgresql://USER@HOST:5432/DATABASE, without the password.
+  # postgresql://USER@HOST:5432/DATABASE or mysql://USER@HOST:3306/DATABASE, without the password.
   database: ""
   # Existing secrets with that user's password, and with the authority of the database's certificate.
   password: {secret: "", key: password}

@@ -55,7 +55,7 @@ public final class FollowCommand extends TerminalCommand {
     private static final int PORT_MAX = 65_535;
     private static final Pattern ADDRESS = Pattern.compile("(?:\\[?(.+?)]?:)?([1-9][0-9]{0,4})");
     private static final List<String> OF_POSTGRES =
-            List.of("--database", "--database-password-file", "--publication", "--standby", "--replay-seconds");
+            List.of("--database", "--database-password-file", "--publication", "--standby", "--replay-seconds", "--allow-unbounded-slot");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -82,6 +82,12 @@ public final class FollowCommand extends TerminalCommand {
             description = "how long PostgreSQL keeps applied changes, for a shard that fails over (default:"
                     + " ${DEFAULT-VALUE})")
     private int replaySeconds = 10;
+
+    @Option(
+            names = "--allow-unbounded-slot",
+            description = "start although PostgreSQL has no max_slot_wal_keep_size. A stopped follower's slot can then"
+                    + " fill its disk")
+    private boolean allowsUnboundedSlot;
 
     @Mixin
     private KafkaOptions kafka = new KafkaOptions();
@@ -138,7 +144,7 @@ public final class FollowCommand extends TerminalCommand {
     }
 
     private int follow(MysqlDatabase mysql, Path file, Cluster cluster) throws IOException, InterruptedException {
-        for (String option : List.of("--publication", "--replay-seconds")) {
+        for (String option : List.of("--publication", "--replay-seconds", "--allow-unbounded-slot")) {
             if (isGiven(option)) {
                 throw terminal.wrongOption(option + " with " + mysql + " (expected: only with PostgreSQL)");
             }
@@ -158,7 +164,8 @@ public final class FollowCommand extends TerminalCommand {
                 standbys.stream().map(postgres::standby).toList(),
                 slot,
                 Objects.requireNonNullElse(publication, slot),
-                Duration.ofSeconds(replaySeconds));
+                Duration.ofSeconds(replaySeconds),
+                allowsUnboundedSlot);
         return new PostgresSource(options, rules, status);
     }
 

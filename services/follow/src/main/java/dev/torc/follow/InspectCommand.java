@@ -3,6 +3,8 @@ package dev.torc.follow;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.inspect.Findings;
 import dev.torc.follow.inspect.Inspector;
+import dev.torc.follow.mysql.MysqlDatabase;
+import dev.torc.follow.mysql.Session;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
 import dev.torc.nodes.Cluster;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -94,14 +97,24 @@ final class InspectCommand extends TerminalCommand {
 
     private List<Findings> inspect(List<Rule> rules, Cluster cluster) throws IOException {
         ProgressLine line = terminal.progress();
-        try (Connection connection = database.connectToAny();
-                Inspector inspector = new Inspector(
-                        connection,
-                        database.isPostgres(),
-                        cluster,
-                        rules,
-                        options(connection),
-                        progress -> line.showIfDue(() -> text(progress)))) {
+        Consumer<Inspector.Progress> shown = progress -> line.showIfDue(() -> text(progress));
+        MysqlDatabase mysql = database.mysql();
+        if (mysql != null) {
+            try (Session session = mysql.connect()) {
+                return inspect(new Inspector(session, cluster, rules, options(mysql.name()), shown), rules, line);
+            }
+        }
+        try (Connection connection = database.connectToAny()) {
+            Inspector.Options options = options(Objects.requireNonNullElse(connection.getCatalog(), ""));
+            return inspect(
+                    new Inspector(connection, database.isPostgres(), cluster, rules, options, shown), rules, line);
+        } catch (SQLException e) {
+            throw new IOException("the database: " + e.getMessage(), e);
+        }
+    }
+
+    private List<Findings> inspect(Inspector inspector, List<Rule> rules, ProgressLine line) throws IOException {
+        try (inspector) {
             List<Findings> all = new ArrayList<>();
             for (Rule rule : rules) {
                 if (canBeInspected(rule)) {
@@ -113,15 +126,13 @@ final class InspectCommand extends TerminalCommand {
                 }
             }
             return all;
-        } catch (SQLException e) {
-            throw new IOException("the database: " + e.getMessage(), e);
         } finally {
             line.end();
         }
     }
 
-    private Inspector.Options options(Connection connection) throws SQLException {
-        String name = database.nameIfAny(Objects.requireNonNullElse(connection.getCatalog(), ""));
+    private Inspector.Options options(String databaseName) {
+        String name = database.nameIfAny(databaseName);
         return new Inspector.Options(samples, rate, name == null ? null : new FollowStatus(name).source(), grace);
     }
 

@@ -119,6 +119,20 @@ class InitCommandTest {
         assertThat(tagsOf(all, "role", Map.of("movie", "7"))).containsExactly("film:7");
     }
 
+    @Test
+    void parentsTagHasTheColumnsThatItsChildrenReferTo() throws IOException {
+        postgres.run("""
+                CREATE TABLE seat (hall int, place int, code text UNIQUE, PRIMARY KEY (hall, place));
+                CREATE TABLE ticket (id int PRIMARY KEY, p int, h int, FOREIGN KEY (p, h) REFERENCES seat (place, hall));
+                CREATE TABLE repair (id int PRIMARY KEY, code text REFERENCES seat (code))""");
+        String all = init().out().replace("# tags:", "tags:").replace("# - ", "- ");
+        Map<String, String> row = Map.of("hall", "1", "h", "1", "place", "2", "p", "2", "code", "x");
+
+        assertThat(tagsOf(all, "seat", row)).containsExactly("seat:2:1", "seat:x");
+        assertThat(tagsOf(all, "ticket", row)).containsExactly("seat:2:1");
+        assertThat(tagsOf(all, "repair", row)).containsExactly("seat:x");
+    }
+
     private static List<String> tagsOf(String yaml, String table, Map<String, String> row) throws IOException {
         return RulesFile.parse("rules.yml", yaml).stream()
                 .filter(rule -> rule.table().equals(table))
@@ -135,8 +149,9 @@ class InitCommandTest {
                 interval=1 day 02:03:04;date=2024-02-29;inet=2001:db8::1;cidr=2001:db8::/32;macaddr=08:00:2b:01:02:03
                 text=a:1;char(5)=a:1  ;bytea=\\x3a00;bool=true;numeric=1.50;real=0.1;float8=1e+100;money=1.50;bit(3)=101
                 uuid=a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11;jsonb={"a": 1};int[]={1,2};oid=7;mood=so:so;moment=10:30:00
-                tsrange=["2024-02-29 10:30:00",)""".lines().flatMap(line -> Stream.of(line.split(";"))).toList();
+                tsrange=["2024-02-29 10:30:00",);pair=(1,2);feeling=so:so""".lines().flatMap(line -> Stream.of(line.split(";"))).toList();
         postgres.run("CREATE TYPE mood AS ENUM ('so:so'); CREATE DOMAIN moment AS time");
+        postgres.run("CREATE TYPE pair AS (a int, b int); CREATE DOMAIN feeling AS mood");
         try (TestCache cache = new TestCache()) {
             for (int i = 0; i < values.size(); i++) {
                 String[] typed = values.get(i).split("=", 2);

@@ -35,8 +35,9 @@ public interface ChangeSource extends AutoCloseable {
         boolean hasGap();
 
         /**
-         * Adds the next changes to a batch, and returns when readers of the database see them. It waits about a second
-         * at most for a first change.
+         * Adds the next changes to a batch. A change that readers of the database do not see yet is added again when
+         * they do, and the position's time stays before it until then. It waits about a second at most for a first
+         * change, unless the database is silent.
          */
         void read(ChangeBatch batch) throws IOException;
 

@@ -70,7 +70,8 @@ public final class MysqlTables {
                 commonType(row.text(2), row.text(3)),
                 COMPARABLE.matcher(row.text(2)).matches(),
                 false,
-                primaryKey.indexOf(name) + 1);
+                primaryKey.indexOf(name) + 1,
+ null);
     }
 
     /** Returns a type under PostgreSQL's name, by which a proposal finds its Java type. */

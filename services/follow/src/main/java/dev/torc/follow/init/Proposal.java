@@ -1,11 +1,13 @@
 package dev.torc.follow.init;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import dev.torc.follow.rules.RulesFile;
 import dev.torc.follow.rules.Template;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +23,7 @@ public final class Proposal {
             # `torc follow inspect` compares each column of a query with the value's field of the same name.
             """;
     private static final String FOREIGN_TAGS =
-            "# Tags from foreign keys. Columns outside the primary key need REPLICA IDENTITY FULL.\n";
+            "# Tags from foreign keys. In PostgreSQL, columns outside the primary key need REPLICA IDENTITY FULL.\n";
     private static final Map<String, String> JAVA_TYPES = Map.of(
             "int2", "Short",
             "int4", "Integer",
@@ -42,12 +44,13 @@ public final class Proposal {
     private final Form form;
     private final StringBuilder yaml = new StringBuilder(HEAD);
     private final Set<String> prefixes = new HashSet<>();
-    private final Set<String> referredTo = new HashSet<>();
+    private final Map<String, List<Table.Reference>> referencesTo;
     private int rules;
 
     public Proposal(List<Table> tables, Form form) {
         this.form = form;
-        tables.forEach(table -> table.references().forEach(reference -> referredTo.add(reference.table())));
+        this.referencesTo =
+                tables.stream().flatMap(table -> table.references().stream()).collect(groupingBy(Table.Reference::table));
         tables.forEach(this::add);
     }
 
@@ -165,25 +168,45 @@ public final class Proposal {
         String columns = (others.isEmpty() ? table.primaryKey() : others)
                 .stream().limit(QUERY_COLUMNS_MAX).map(Table.Column::sqlName).collect(joining(", "));
         String condition = table.primaryKey().stream()
-                .map(column -> column.sqlName() + " = " + place(column.name()))
+                .map(Proposal::comparison)
                 .collect(joining(" AND "));
         String fixed = "SELECT " + columns + " FROM " + table.sqlName() + " WHERE ";
-        yaml.append("  query: " + quoted(fixed.replace("{", "{{").replace("}", "}}") + condition) + "\n");
+        yaml.append("  query: " + quoted(literal(fixed) + condition) + "\n");
+    }
+
+    private static String comparison(Table.Column column) {
+        String cast = column.cast() == null ? "" : "::" + literal(column.cast());
+        String value = place(column.name());
+        return column.sqlName() + cast + " = " + (column.isHexadecimal() ? "UNHEX(" + value + ")" : value) + cast;
+    }
+
+    private static String literal(String text) {
+        return text.replace("{", "{{").replace("}", "}}");
     }
 
     /** A row and the rows that refer to it have one tag, so that a change of any of them ends a page about the row. */
     private void addTags(Table table) {
-        List<String> foreign = table.references().stream()
-                .filter(reference -> reference.columns().stream().noneMatch(Proposal::hasBrace))
-                .map(reference -> tag(reference.table(), reference.columns()))
-                .toList();
         List<String> key = table.primaryKey().stream().map(Table.Column::name).toList();
-        if (referredTo.contains(table.name())) {
-            yaml.append("  tags:\n    - " + tag(table.name(), key) + "\n");
-            yaml.append(foreign.isEmpty() ? "" : "    " + FOREIGN_TAGS);
-            foreign.forEach(tag -> yaml.append("    # - " + tag + "\n"));
-        } else if (!foreign.isEmpty()) {
-            yaml.append("  " + FOREIGN_TAGS + "  # tags: [" + String.join(", ", foreign) + "]\n");
+        List<String> all = table.columns().stream().map(Table.Column::name).toList();
+        Set<String> own = new LinkedHashSet<>();
+        Set<String> optional = new LinkedHashSet<>();
+        for (Table.Reference reference : referencesTo.getOrDefault(table.name(), List.of())) {
+            List<String> targets = reference.targets().isEmpty() ? key : reference.targets();
+            // A table of the same name in another schema may have other columns.
+            if (all.containsAll(targets) && targets.stream().noneMatch(Proposal::hasBrace)) {
+                (key.containsAll(targets) ? own : optional).add(tag(table.name(), targets));
+            }
+        }
+        table.references().stream()
+                .filter(reference -> reference.columns().stream().noneMatch(Proposal::hasBrace))
+                .forEach(reference -> optional.add(tag(reference.table(), reference.columns())));
+        if (!own.isEmpty()) {
+            yaml.append("  tags:\n");
+            own.forEach(tag -> yaml.append("    - " + tag + "\n"));
+            yaml.append(optional.isEmpty() ? "" : "    " + FOREIGN_TAGS);
+            optional.forEach(tag -> yaml.append("    # - " + tag + "\n"));
+        } else if (!optional.isEmpty()) {
+            yaml.append("  " + FOREIGN_TAGS + "  # tags: [" + String.join(", ", optional) + "]\n");
         }
     }
 

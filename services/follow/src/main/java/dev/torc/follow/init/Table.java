@@ -32,7 +32,8 @@ public record Table(
                 attname, quote_ident(attname), base.typname,
                 base.typcategory IN ('B', 'E', 'N', 'S') AND base.typname <> 'money'
                     OR base.typname IN ('uuid', 'date', 'timestamp', 'timestamptz', 'json', 'jsonb'),
-                attgenerated <> '', coalesce(array_position(conkey, attnum), 0)
+                attgenerated <> '', coalesce(array_position(conkey, attnum), 0),
+                CASE WHEN base.typtype = 'c' OR base.typtype = 'e' AND t.typtype = 'd' THEN base.oid::regtype::text END
             FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
             LEFT JOIN pg_constraint ON conrelid = c.oid AND contype = 'p'
             LEFT JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND NOT attisdropped
@@ -46,23 +47,34 @@ public record Table(
     private static final String REFERENCES = """
             SELECT conrelid, relname, ARRAY(
                 SELECT attname::text FROM pg_attribute WHERE attrelid = conrelid AND attnum = ANY (conkey)
-                ORDER BY array_position(conkey, attnum))
+                ORDER BY array_position(conkey, attnum)), ARRAY(
+                SELECT attname::text FROM pg_attribute WHERE attrelid = confrelid AND attnum = ANY (confkey)
+                ORDER BY array_position(confkey, attnum))
             FROM pg_constraint JOIN pg_class c ON c.oid = confrelid
             WHERE contype = 'f' AND conparentid = 0 ORDER BY conkey, conname""";
 
     /**
      * @param isComparable whether the inspector knows the spellings of its type
      * @param keyPlace its place in the primary key, from 1 on; 0 if it is not in it
+     * @param cast the type that a comparison with a parameter must name, if any
      */
-    record Column(String name, String sqlName, String type, boolean isComparable, boolean isGenerated, int keyPlace) {
-        /** Returns the condition that the column has a key's value. MySQL's binary strings are hexadecimal there. */
-        String equalTo(String value) {
-            return sqlName + " = " + (type.matches("(var)?binary") ? "UNHEX(" + value + ")" : value);
+    record Column(String name, String sqlName, String type, boolean isComparable, boolean isGenerated, int keyPlace, @Nullable String cast) {
+        /** Returns whether a key has the value in hexadecimal digits, as for MySQL's binary strings. */
+        boolean isHexadecimal() {
+            return type.matches("(var)?binary");
         }
     }
 
-    /** A foreign key. */
-    record Reference(String table, List<String> columns) {}
+    /**
+     * A foreign key.
+     *
+     * @param targets the other table's columns; none stands for its primary key
+     */
+    record Reference(String table, List<String> columns, List<String> targets) {
+        Reference(String table, List<String> columns) {
+            this(table, columns, List.of());
+        }
+    }
 
     /** Returns PostgreSQL's tables except partitions and those of the system and of extensions. */
     public static List<Table> readAll(Connection connection) throws SQLException {
@@ -83,14 +95,17 @@ public record Table(
             try (ResultSet row = statement.executeQuery(REFERENCES)) {
                 while (row.next()) {
                     Table table = tables.get(row.getLong(1));
-                    Array columns = row.getArray(3);
                     if (table != null) {
-                        table.references.add(new Reference(row.getString(2), List.of((String[]) columns.getArray())));
+                        table.references.add(new Reference(row.getString(2), names(row.getArray(3)), names(row.getArray(4))));
                     }
                 }
             }
         }
         return List.copyOf(tables.values());
+    }
+
+    private static List<String> names(Array array) throws SQLException {
+        return List.of((String[]) array.getArray());
     }
 
     private static Table table(ResultSet row) throws SQLException {
@@ -111,7 +126,8 @@ public record Table(
                 row.getString(9),
                 row.getBoolean(10),
                 row.getBoolean(11),
-                row.getInt(12));
+                row.getInt(12),
+                row.getString(13));
     }
 
     public boolean isCalled(String text) {

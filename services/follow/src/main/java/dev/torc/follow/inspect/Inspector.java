@@ -1,6 +1,7 @@
 package dev.torc.follow.inspect;
 
 import dev.torc.follow.apply.Digest;
+import dev.torc.follow.mysql.Session;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.Template;
 import dev.torc.nodes.Cluster;
@@ -48,8 +49,7 @@ public final class Inspector implements AutoCloseable {
     private record Suspect(
             byte[] key, Map<String, String> columns, long gaps, Digest value, Digest row, Verdict difference) {}
 
-    private final Connection database;
-    private final boolean isPostgres;
+    private final Query.Factory queries;
     private final CacheReader cache;
     private final List<Rule> rules;
     private final Options options;
@@ -68,6 +68,16 @@ public final class Inspector implements AutoCloseable {
             Options options,
             Consumer<Progress> progress)
             throws SQLException {
+        this(readOnly(database, isPostgres), cluster, rules, options, progress);
+    }
+
+    /** The same for MySQL or MariaDB. */
+    public Inspector(
+            Session database, Cluster cluster, List<Rule> rules, Options options, Consumer<Progress> progress) {
+        this(text -> new MysqlQuery(database, text), cluster, rules, options, progress);
+    }
+
+    private static Query.Factory readOnly(Connection database, boolean isPostgres) throws SQLException {
         if (isPostgres) {
             try (Statement statement = database.createStatement()) {
                 // The address may make the driver ignore setReadOnly. A policy that hides rows makes a query fail.
@@ -76,8 +86,12 @@ public final class Inspector implements AutoCloseable {
         }
         database.setReadOnly(true);
         database.setAutoCommit(false);
-        this.database = database;
-        this.isPostgres = isPostgres;
+        return text -> new RowQuery(database, isPostgres, text);
+    }
+
+    private Inspector(
+            Query.Factory queries, Cluster cluster, List<Rule> rules, Options options, Consumer<Progress> progress) {
+        this.queries = queries;
         this.cache = new CacheReader(cluster);
         this.rules = rules;
         this.options = options;
@@ -92,7 +106,7 @@ public final class Inspector implements AutoCloseable {
         List<Rule> neighbours = rules.stream()
                 .filter(other -> databaseOf(other) == databaseOf(rule))
                 .toList();
-        try (RowQuery query = new RowQuery(database, isPostgres, text)) {
+        try (Query query = queries.prepare(text)) {
             query.check();
             KeySample sample = KeySample.take(
                     cache.client(),
@@ -128,7 +142,7 @@ public final class Inspector implements AutoCloseable {
     }
 
     private void compare(
-            byte[] key, List<Map<String, String>> readings, RowQuery query, Findings findings, List<Suspect> suspects)
+            byte[] key, List<Map<String, String>> readings, Query query, Findings findings, List<Suspect> suspects)
             throws IOException, SQLException {
         rate.take(readings.size());
         long gaps = cache.gaps();
@@ -147,7 +161,7 @@ public final class Inspector implements AutoCloseable {
         }
     }
 
-    private void confirm(Rule rule, List<Suspect> suspects, RowQuery query, Findings findings)
+    private void confirm(Rule rule, List<Suspect> suspects, Query query, Findings findings)
             throws IOException, SQLException {
         InvalidationWait invalidations = new InvalidationWait(cache.client(), options.source, options.grace);
         findings.waited(invalidations.await(() -> tell(rule, Step.WAITING, suspects.size())), cache.seesWrites());

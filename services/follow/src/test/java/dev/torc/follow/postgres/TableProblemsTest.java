@@ -99,6 +99,19 @@ class TableProblemsTest {
     }
 
     @Test
+    void aRuleThatLowersTheCaseMayUseSuchAColumn() throws IOException {
+        postgres.run(
+                "CREATE EXTENSION citext",
+                "CREATE TABLE users (name citext PRIMARY KEY)",
+                "ALTER PUBLICATION cached ADD TABLE users");
+        following.rules = "users: {keys: 'user:{name|lower}'}";
+        following.start();
+        cache.set("user:ann", "user:bob");
+        following.commit("INSERT INTO users VALUES ('Ann')");
+        assertThat(cache.existing("user:ann", "user:bob")).containsExactly("user:bob");
+    }
+
+    @Test
     void paddedTextAndScaledNumbersHaveTwoSpellings() throws IOException {
         postgres.run(
                 "CREATE DOMAIN amount AS numeric(6, 2)",
