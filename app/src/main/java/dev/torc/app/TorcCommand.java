@@ -10,6 +10,7 @@ import dev.torc.app.process.Version;
 import dev.torc.app.proxy.ProxyCommand;
 import dev.torc.app.regions.RegionsCommand;
 import dev.torc.app.script.ScriptCommand;
+import dev.torc.app.shield.ShieldCommand;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
 import dev.torc.follow.FollowCommand;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Model.OptionSpec;
             CheckCommand.class,
             ClusterCommand.class,
             CacheCommand.class,
+            ShieldCommand.class,
             ConsoleCommand.class,
             SqlCommand.class,
             ScriptCommand.class,

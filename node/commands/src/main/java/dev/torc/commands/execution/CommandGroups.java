@@ -22,6 +22,7 @@ import dev.torc.commands.feature.region.RegionCommands;
 import dev.torc.commands.feature.scripting.ScriptingCommands;
 import dev.torc.commands.feature.server.ModuleCommands;
 import dev.torc.commands.feature.server.ServerCommands;
+import dev.torc.commands.feature.shield.ShieldCommands;
 import dev.torc.commands.feature.users.UserCommands;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,6 +42,7 @@ public final class CommandGroups {
             GeoCommands::register,
             StreamCommands::register,
             CachingCommands::register,
+            ShieldCommands::register,
             RegionCommands::register,
             PubSubCommands::register,
             ScriptingCommands::register,

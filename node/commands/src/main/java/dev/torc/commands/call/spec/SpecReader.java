@@ -20,6 +20,7 @@ final class SpecReader {
             "server",
             "torc",
             "caching",
+            "shield",
             "region",
             "memcached",
             "hash",
