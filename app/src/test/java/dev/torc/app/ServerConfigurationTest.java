@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.settings.CommandLine;
 import dev.torc.settings.Settings;
 import dev.torc.settings.SettingsException;
+import dev.torc.settings.ShieldRule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -147,5 +148,31 @@ class ServerConfigurationTest {
     void aShortOptionDoesNotTurnADatabaseIntoACache() throws IOException {
         String file = file("redis.conf", "save 60 1");
         assertThatThrownBy(() -> load(file + " -p 7000")).hasMessageContaining("--port 7000");
+    }
+
+    @Test
+    void rulesOfTheShieldAddUpAndOutlastARewrite() throws IOException {
+        String text = "shield a:* b:* WITHIN 50\nshield c:* strict\nshield b:* within 70\n";
+        Settings settings = load(file("torc.conf", text) + " --shield d:* e:* --shield f:* strict");
+        assertThat(values(settings, "shield")).containsExactly("a:* c:* strict b:* within 70 d:* e:* f:* strict");
+
+        assertThat(settings.set(List.of("shield", "g:* within 5"), true)).contains("expected: 10 to 600000");
+        assertThat(settings.set(List.of("shield", "g\"'\\[:* STRICT within 500 c:*"), true))
+                .isNull();
+        assertThat(values(load(file("new.conf", settings.rewrite(text))), "shield"))
+                .containsExactly("g\"'\\[:* within 500 strict c:*");
+        assertThat(settings.set(List.of("shield", ""), true)).isNull();
+        assertThat(values(load(file("new.conf", settings.rewrite(text))), "shield"))
+                .containsExactly("");
+
+        assertThatThrownBy(() -> load("--shield strict")).hasMessageContaining("expected: a pattern before it");
+    }
+
+    @Test
+    void aRewriteKeepsAPatternWithASpace() throws IOException {
+        String text = "shield \"a b:*\" within 2000\n";
+        Settings settings = load(file("torc.conf", text));
+        assertThat(load(file("new.conf", settings.rewrite(text))).memory.shield.value())
+                .containsExactly(new ShieldRule("a b:*", 2_000, false));
     }
 }

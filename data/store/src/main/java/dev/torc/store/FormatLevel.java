@@ -28,6 +28,9 @@ public final class FormatLevel {
     /** The level from which functions leave room for other {@link Notes}. */
     public static final int ROOM_FOR_NOTES = BOUNDED_READS;
 
+    /** The level from which a server obeys the shield's rules. Older ones keep stored rules, and pass over them. */
+    public static final int SHIELD = BOUNDED_READS;
+
     /** The level of this version. */
     public static final int CURRENT = BOUNDED_READS;
 

@@ -2,6 +2,7 @@ package dev.torc.settings;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names keys that the shield protects. In words it is {@code pattern [WITHIN ms] [STRICT]}.
@@ -41,7 +42,7 @@ public record ShieldRule(String pattern, int withinMs, boolean isStrict) {
     }
 
     private static void add(List<ShieldRule> rules, String pattern) throws InvalidValueException {
-        if (pattern.isEmpty() || pattern.length() > PATTERN_MAX) {
+        if (!isPattern(pattern)) {
             throw new InvalidValueException(
                     "a pattern of length " + pattern.length() + " (expected: 1 to " + PATTERN_MAX + ")");
         }
@@ -54,11 +55,32 @@ public record ShieldRule(String pattern, int withinMs, boolean isStrict) {
 
     private static int time(String word) throws InvalidValueException {
         int ms = word.matches("[0-9]{1,9}") ? Integer.parseInt(word) : 0;
-        if (ms < WITHIN_MS_MIN || ms > WITHIN_MS_MAX) {
+        if (!isTime(ms)) {
             throw new InvalidValueException(
                     "WITHIN '" + word + "' (expected: " + WITHIN_MS_MIN + " to " + WITHIN_MS_MAX + " milliseconds)");
         }
         return ms;
+    }
+
+    /** Returns the options as the number that files and managers keep: twice the time, plus 1 for STRICT. */
+    public long options() {
+        return 2L * withinMs + (isStrict ? 1 : 0);
+    }
+
+    /** Returns the rule with these {@link #options}, or null if no command could have made it. */
+    public static @Nullable ShieldRule of(String pattern, long options) {
+        long withinMs = options / 2;
+        return isPattern(pattern) && isTime(withinMs)
+                ? new ShieldRule(pattern, (int) withinMs, options % 2 == 1)
+                : null;
+    }
+
+    private static boolean isPattern(String text) {
+        return !text.isEmpty() && text.length() <= PATTERN_MAX;
+    }
+
+    private static boolean isTime(long ms) {
+        return ms >= WITHIN_MS_MIN && ms <= WITHIN_MS_MAX;
     }
 
     /** Returns the words that {@link #parse} turns into this rule. */

@@ -3,7 +3,7 @@ package dev.torc.settings;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code shield}: the {@link ShieldRule}s of this server alone. */
+/** {@code shield}: the {@link ShieldRule}s that this server brings along. In a cluster they hold on all nodes. */
 public final class ShieldSetting extends WordsSetting<List<ShieldRule>> {
     ShieldSetting(Spec spec) {
         super(spec, List.of());

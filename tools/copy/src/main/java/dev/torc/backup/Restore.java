@@ -131,6 +131,7 @@ public final class Restore {
                     return copier.written();
                 }
             });
+            definitions.carryRules(ShardNotes.rules(notes), true, false);
             carryPast(notes, client, remarks);
             lowerMarks(marks, client, remarks);
             Map<String, String> users = ShardNotes.users(notes);
@@ -144,7 +145,7 @@ public final class Restore {
             watch.check(losses);
             losses.lines().forEach(line -> remarks.add(VisibleText.of(line)));
             Set<Loss> failures = losses.reasons();
-            failures.removeAll(Set.of(Loss.USERS, Loss.ATTRIBUTES));
+            failures.removeAll(Set.of(Loss.USERS, Loss.ATTRIBUTES, Loss.SHIELD_RULES));
             if (options.replaces) {
                 failures.remove(Loss.EVICTED); // a cache in use evicts all the time
             }

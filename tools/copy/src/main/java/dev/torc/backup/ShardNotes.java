@@ -3,6 +3,7 @@ package dev.torc.backup;
 import dev.torc.copy.DatabaseKey;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Glob;
+import dev.torc.settings.ShieldRule;
 import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
@@ -24,13 +25,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Gathers the {@link Notes} that a shard had at the end of its file: functions, users and unfinished work. */
+/** Gathers the {@link Notes} that a shard had at the end of its file: functions, rules, users and unfinished work. */
 final class ShardNotes implements RdbWalk.Visitor {
     /** A note in a dump: database, number and text. */
     private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) ([0-9]{1,18}) (.*)");
 
     private final Set<Notes.Note> notes = new LinkedHashSet<>();
     private final Map<String, Long> past = new TreeMap<>();
+    private final Map<String, ShieldRule> rules = new TreeMap<>();
     private final SparedNotes patterns = new SparedNotes();
     private final Predicate<DatabaseKey> isOwn;
     private int lastDatabase;
@@ -58,6 +60,8 @@ final class ShardNotes implements RdbWalk.Visitor {
         }
         if (text.startsWith(Notes.PAST)) {
             past.compute(text, (_, _) -> number == 0 ? null : number);
+        } else if (text.startsWith(Notes.SHIELD)) {
+            rules.compute(text.substring(Notes.SHIELD.length()), (pattern, _) -> ShieldRule.of(pattern, number));
         }
         patterns.follow(db, text, number);
     }
@@ -132,6 +136,13 @@ final class ShardNotes implements RdbWalk.Visitor {
                     .forEach(text -> texts.put(text.replaceFirst("(?si).*?name=(\\S+).*", "$1"), text));
         }
         return texts;
+    }
+
+    /** Returns the shield's stored rules, by pattern. Each shard's file repeats them. */
+    static Map<String, ShieldRule> rules(List<ShardNotes> shards) {
+        Map<String, ShieldRule> all = new TreeMap<>();
+        shards.forEach(shard -> all.putAll(shard.rules));
+        return all;
     }
 
     /** Returns the users' lines of ACL LIST, by name. Format level 2 also notes users that are deleted. */

@@ -5,6 +5,7 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
+import dev.torc.nodes.Work;
 import dev.torc.store.hashing.SlotSet;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Carries a source's functions and users to a target, and counts the losses that no write shows: functions, users and
+ * Carries a source's functions, rules and users to a target, and counts the losses that no write shows: such things and
  * scripts that stay behind, and keys that the target has evicted. It also notices when moving slots or a failing target
  * spoil a copy. It asks both sides, so it works for every kind of source. Safe for use by several threads.
  *
@@ -84,15 +85,22 @@ public final class Audit implements AutoCloseable {
             throw new FatalException("slots of the source have moved. Start again when they rest");
         }
         watch.check(losses);
-        carry(Loss.FUNCTIONS);
-        carry(Loss.USERS);
+        carry(
+                Loss.FUNCTIONS,
+                Definitions::libraries,
+                (wanted, deletes) -> definitions.carryLibraries(wanted, replaces, deletes));
+        carry(
+                Loss.SHIELD_RULES,
+                Definitions::rules,
+                (wanted, deletes) -> definitions.carryRules(wanted, replaces, deletes));
+        carryUsers();
         countScripts();
     }
 
     /** Names what is certain to stay behind, and changes nothing. */
     public synchronized List<String> foresee() throws IOException {
         if (!addsUsers) {
-            carry(Loss.USERS);
+            carryUsers();
         }
         countScripts();
         return losses.lines();
@@ -104,11 +112,20 @@ public final class Audit implements AutoCloseable {
         losses.set(Loss.SCRIPTS, Collections.max(scripts));
     }
 
-    /** @param what functions or users */
-    private void carry(Loss what) throws IOException {
-        Map<String, String> wanted = new TreeMap<>();
+    private void carryUsers() throws IOException {
+        carry(Loss.USERS, Definitions::users, (wanted, deletes) -> definitions.carryUsers(wanted, addsUsers, deletes));
+    }
+
+    /** Brings definitions of one kind to the target. */
+    private interface Carrier<T> {
+        void carry(Map<String, T> wanted, boolean deletes) throws IOException;
+    }
+
+    private <T> void carry(Loss what, Work.Step<ClusterClient, List<Map<String, T>>> list, Carrier<T> carrier)
+            throws IOException {
+        Map<String, T> wanted = new TreeMap<>();
         try {
-            (what == Loss.USERS ? Definitions.users(from) : Definitions.libraries(from)).forEach(wanted::putAll);
+            list.run(from).forEach(wanted::putAll);
         } catch (RefusedException e) {
             if (e.isForTheMoment()) {
                 throw e;
@@ -123,11 +140,7 @@ public final class Audit implements AutoCloseable {
                 && hadDefinitions
                 && !(wanted.isEmpty()
                         && from.atAll(NodeClient::databases).stream().allMatch(Map::isEmpty));
-        if (what == Loss.USERS) {
-            definitions.carryUsers(wanted, addsUsers, deletes);
-        } else {
-            definitions.carryLibraries(wanted, replaces, deletes);
-        }
+        carrier.carry(wanted, deletes);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package dev.torc.copy;
 
 import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.ListedRule;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.Work;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.settings.ShieldRule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,10 +16,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what a server has beside its keys to a target: libraries of functions, and users. One thread uses it.
+ * Carries what a server has beside its keys to a target: libraries of functions, rules of the shield, and users. One
+ * thread uses it.
  *
  * <p>Users are carried only with {@code --users}, because a copy of data must not open the target to new passwords
  * unasked.
@@ -30,6 +34,9 @@ public final class Definitions {
 
     /** The names of the libraries that were wanted at the last call, or could not be deleted. */
     private final Set<String> known = new HashSet<>();
+
+    /** The patterns of the rules that were wanted at the last call, or could not be removed. */
+    private final Set<String> knownRules = new HashSet<>();
 
     /** The lines of ACL LIST that were written to the target, by the users' names. */
     private final Map<String, String> created = new TreeMap<>();
@@ -63,6 +70,38 @@ public final class Definitions {
             }
         }
         count(Loss.FUNCTIONS, behind);
+    }
+
+    /**
+     * Stores rules of the shield, and counts those that stay behind. The flags are those of {@link #carryLibraries}.
+     *
+     * @param wanted the rules by pattern
+     */
+    public void carryRules(Map<String, ShieldRule> wanted, boolean replaces, boolean deletes) throws IOException {
+        Map<String, String> behind = new TreeMap<>();
+        List<Map<String, ShieldRule>> present = present(wanted, behind, Definitions::rules);
+        for (String pattern : knownRules) {
+            if (deletes && !wanted.containsKey(pattern)) {
+                behind.put(pattern, shield("REMOVE", List.of(pattern)));
+            }
+        }
+        knownRules.removeIf(pattern -> behind.getOrDefault(pattern, "").isEmpty());
+        for (ShieldRule rule : wanted.values()) {
+            String pattern = rule.pattern();
+            if (!present.stream().allMatch(at -> replaces ? rule.equals(at.get(pattern)) : at.containsKey(pattern))) {
+                behind.put(pattern, shield("ADD", rule.words()));
+            }
+            if (behind.getOrDefault(pattern, "").isEmpty()) {
+                knownRules.add(pattern);
+            }
+        }
+        count(Loss.SHIELD_RULES, behind);
+    }
+
+    private String shield(String subcommand, List<String> words) throws IOException {
+        return everywhere(Stream.concat(Stream.of("SHIELD", subcommand), words.stream())
+                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
+                .toArray());
     }
 
     /**
@@ -118,10 +157,8 @@ public final class Definitions {
     }
 
     /** Returns what each primary of the target has. If it does not tell, all that is wanted stays behind. */
-    private List<Map<String, String>> present(
-            Map<String, String> wanted,
-            Map<String, String> behind,
-            Work.Step<ClusterClient, List<Map<String, String>>> list)
+    private <T> List<Map<String, T>> present(
+            Map<String, T> wanted, Map<String, String> behind, Work.Step<ClusterClient, List<Map<String, T>>> list)
             throws IOException {
         try {
             return wanted.isEmpty() ? List.of() : list.run(target);
@@ -161,6 +198,26 @@ public final class Definitions {
                 texts.put(name.text(), new String(Objects.requireNonNull(code.bytes()), StandardCharsets.ISO_8859_1));
             }
             return texts;
+        });
+    }
+
+    /**
+     * Returns the shield's stored rules of each primary, by pattern. Those of settings stay with their servers.
+     *
+     * @throws RefusedException if this user may not list them
+     */
+    public static List<Map<String, ShieldRule>> rules(ClusterClient side) throws IOException {
+        return side.atAll(node -> {
+            Map<String, ShieldRule> rules = new TreeMap<>();
+            if (node.info("shield").number("shield_stored_rules") == 0) {
+                return rules; // this user need not have the right to list them
+            }
+            for (ListedRule listed : ListedRule.allAt(node)) {
+                if (listed.isStored()) {
+                    rules.put(listed.pattern(), new ShieldRule(listed.pattern(), listed.withinMs(), listed.isStrict()));
+                }
+            }
+            return rules;
         });
     }
 

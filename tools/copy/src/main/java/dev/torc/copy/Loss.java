@@ -14,6 +14,7 @@ public enum Loss {
             "keys without their tags, FRESH time or memcached's flags"),
     IDEMPOTENT_IDS("stream without its idempotent ids", "streams without their idempotent ids"),
     FUNCTIONS("library of functions", "libraries of functions"),
+    SHIELD_RULES("rule of the shield", "rules of the shield"),
     USERS("user", "users"),
     SCRIPTS(
             "cached script, which clients load again after NOSCRIPT",

@@ -9,6 +9,7 @@ import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.VisibleText;
 import dev.torc.text.Plural;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -54,10 +55,11 @@ final class CheckCommand extends TerminalCommand {
                 count -> line.showIfDue(() -> Plural.grouped(count, "key") + " compared"))) {
             comparison.compareAll(true);
             comparison.confirm();
-            List<String> libraries = comparison.compareFunctions();
-            long count = comparison.count() + libraries.size();
+            List<String> definitions = new ArrayList<>(comparison.compareFunctions());
+            definitions.addAll(comparison.compareRules());
+            long count = comparison.count() + definitions.size();
             line.end();
-            libraries.forEach(library -> terminal.println(VisibleText.of(library)));
+            definitions.forEach(definition -> terminal.println(VisibleText.of(definition)));
             comparison.lines(Math.max(0, shown)).forEach(terminal::println);
             terminal.println(Plural.grouped(comparison.keys(), "key") + " compared, "
                     + Plural.grouped(count, "differs", "differ"));

@@ -10,6 +10,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ClusterClient.Request;
 import dev.torc.nodes.RefusedException;
+import dev.torc.settings.ShieldRule;
 import dev.torc.snapshot.HeldValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -233,6 +234,21 @@ final class Comparison implements AutoCloseable {
             }
             return accepted.contains(reason);
         });
+    }
+
+    /** Returns a line for each stored rule of the shield that the target lacks. It may have more rules of its own. */
+    List<String> compareRules() throws IOException {
+        Map<String, ShieldRule> wanted = new TreeMap<>();
+        try {
+            Definitions.rules(from.client).forEach(wanted::putAll);
+            List<Map<String, ShieldRule>> present = wanted.isEmpty() ? List.of() : Definitions.rules(to.client);
+            return wanted.values().stream()
+                    .filter(rule -> !present.stream().allMatch(at -> rule.equals(at.get(rule.pattern()))))
+                    .map(rule -> "rule " + String.join(" ", rule.words()) + ": missing at the target")
+                    .toList();
+        } catch (RefusedException e) {
+            return List.of("the shield's rules cannot be compared: " + e.getMessage());
+        }
     }
 
     /** Returns a line for each library of functions that differs. */

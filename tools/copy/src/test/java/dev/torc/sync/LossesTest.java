@@ -344,4 +344,28 @@ class LossesTest {
         }
         assertThat(target.text("INFO", "keyspace")).contains("db3:keys=1");
     }
+
+    @Test
+    void storedRulesOfTheShieldComeAlongOrAreCounted() throws IOException {
+        int source = lab.port("torc");
+        int target = lab.port("torc");
+        ask(source, "SHIELD", "ADD", "p:*", "STRICT");
+        ask(source, "CONFIG", "SET", "shield", "setting:*");
+        ask(target, "SHIELD", "ADD", "own:*");
+        assertThat(run(source, target, "check")).contains("rule p:* strict: missing at the target", "1 differs");
+
+        Losses losses = new Losses();
+        for (int port : new int[] {target, lab.port("redis7")}) {
+            assertThat(losses.lines()).isEmpty();
+            try (Audit audit = new Audit(SyncLab.side(source), SyncLab.side(port), true, false, losses)) {
+                audit.run();
+            }
+        }
+        assertThat(losses.lines())
+                .singleElement()
+                .asString()
+                .contains("1 rule of the shield", "p:* (ERR unknown command");
+        assertThat(run(source, target, "check")).startsWith("0 ");
+        assertThat(ask(target, "INFO", "shield")).contains("shield_rules:2");
+    }
 }

@@ -4,6 +4,7 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.shield.StoredRules;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.User;
 import dev.torc.store.Keyspace;
@@ -19,8 +20,9 @@ import org.slf4j.Logger;
 /**
  * Definitions as {@link Notes} of a shard, which is where older versions keep them.
  *
- * <p>Once the managers have the definitions, a primary's notes only repeat two kinds. Snapshots and backups find the
- * libraries there. An older version finds the default user, so that it does not let everybody in. Not thread-safe.
+ * <p>Once the managers have the definitions, a primary's notes only repeat some. Snapshots and backups find the
+ * libraries and the shield's stored rules there. An older version finds the default user, so that it does not let
+ * everybody in. Not thread-safe.
  */
 final class DefinitionNotes {
     private static final Subject DEFAULT_USER = new Subject(Kind.USER, User.DEFAULT);
@@ -28,8 +30,8 @@ final class DefinitionNotes {
     private final Keyspace keyspace;
     private final Logger log;
 
-    /** The texts that the notes shall have. */
-    private final Map<Subject, String> wanted = new LinkedHashMap<>();
+    /** The notes that the shard shall have. */
+    private final Map<Subject, Notes.Note> wanted = new LinkedHashMap<>();
 
     /** The notes when they last agreed with {@link #wanted}. */
     private List<Notes.Note> agreed = List.of();
@@ -49,6 +51,8 @@ final class DefinitionNotes {
             if (text.startsWith(Notes.FUNCTION)) {
                 String source = text.substring(Notes.FUNCTION.length());
                 found.put(new Subject(Kind.LIBRARY, Libraries.nameIn(source)), source);
+            } else if (text.startsWith(Notes.SHIELD)) {
+                found.put(new Subject(Kind.RULE, text.substring(Notes.SHIELD.length())), Long.toString(note.number()));
             } else if (text.startsWith(Notes.USER)) {
                 String[] parts = text.split(" ", 3);
                 found.put(
@@ -62,17 +66,19 @@ final class DefinitionNotes {
     /** Takes over the definitions that have changed. */
     void take(Map<Subject, String> changes) {
         changes.forEach((key, text) -> {
-            if (key.kind() == Kind.LIBRARY || key.equals(DEFAULT_USER)) {
+            if (key.kind() == Kind.LIBRARY || key.kind() == Kind.RULE || key.equals(DEFAULT_USER)) {
                 isWantedNew = true;
                 wanted.compute(key, (_, _) -> text.equals(Definitions.NONE) ? null : note(key, text));
             }
         });
     }
 
-    private static String note(Subject key, String text) {
-        return key.kind() == Kind.LIBRARY
-                ? Notes.FUNCTION + text
-                : Notes.USER + key.name() + " " + ClusterUsers.rulesIn(text);
+    private static Notes.Note note(Subject key, String text) {
+        return switch (key.kind()) {
+            case LIBRARY -> new Notes.Note(0, Notes.FUNCTION + text, 1);
+            case RULE -> new Notes.Note(0, Notes.SHIELD + key.name(), StoredRules.optionsIn(text));
+            default -> new Notes.Note(0, Notes.USER + key.name() + " " + ClusterUsers.rulesIn(text), 1);
+        };
     }
 
     /** Brings a primary's notes up to date, unless it may not write just now. */
@@ -94,21 +100,21 @@ final class DefinitionNotes {
     }
 
     private void replace(Edition edition) {
-        Set<String> missing = new LinkedHashSet<>(wanted.values());
+        Set<Notes.Note> missing = new LinkedHashSet<>(wanted.values());
         for (Notes.Note note : keyspace.notes().all()) {
             boolean isUser = note.text().startsWith(Notes.USER);
-            if ((isUser || note.text().startsWith(Notes.FUNCTION)) && !missing.remove(note.text())) {
+            if (Notes.isShared(note.text()) && !missing.remove(note)) {
                 if (isUser) {
                     tellIfDropped(note, edition);
                 }
                 keyspace.note(note.db(), note.text(), 0);
             }
         }
-        missing.removeIf(text -> keyspace.note(0, text, 1));
+        missing.removeIf(note -> keyspace.note(0, note.text(), note.number()));
         if (!missing.isEmpty() && isWantedNew) {
             log.error(
-                    "Snapshots and backups of this shard lack {} of functions (expected: at most 1,000 and 4 MB)",
-                    Plural.of(missing.size(), "library", "libraries"));
+                    "Snapshots and backups of this shard lack {} (expected: at most 1,000 libraries of functions, of 4 MB)",
+                    Plural.of(missing.size(), "library or rule", "libraries or rules"));
         }
     }
 

@@ -36,6 +36,7 @@ final class Following {
     private final DefinitionTree tree;
     private final AppliedVersions appliedVersions;
     private final Takeover takeover;
+    private final SettingRules settingRules;
 
     /** The users of this node's files that the cluster has been told of. */
     private Set<String> announced = Set.of();
@@ -49,6 +50,7 @@ final class Following {
         this.tree = new DefinitionTree(waiting, server.random());
         this.appliedVersions = new AppliedVersions(waiting, node);
         this.takeover = new Takeover(tree, appliedVersions, server.log());
+        this.settingRules = new SettingRules(server, node);
     }
 
     AppliedVersions appliedVersions() {
@@ -97,9 +99,11 @@ final class Following {
         if (!tree.known().head().isComplete()) {
             gather();
         }
+        settingRules.warnOfOlderNodes();
         Edition edition = tree.known();
         if (edition.head().isComplete()) {
             announceOwnUsers();
+            announceOwnRules();
             if (membership.leads()) {
                 local.repeatInNotes();
             }
@@ -155,6 +159,13 @@ final class Following {
                 announced = own;
                 adopt();
             }
+        }
+    }
+
+    private void announceOwnRules() throws IOException {
+        Map<Subject, String> changes = settingRules.changes(membership.topology());
+        if (!changes.isEmpty() && tree.change(changes, false, new Deadline(COMMIT_MS))) {
+            adopt();
         }
     }
 

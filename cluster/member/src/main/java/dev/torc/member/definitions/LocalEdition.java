@@ -3,6 +3,7 @@ package dev.torc.member.definitions;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.store.notes.Notes;
@@ -78,6 +79,7 @@ final class LocalEdition {
         if (edition.head().isComplete()) {
             Map<Subject, String> news = shown.head().isComplete() ? changes : edition.all();
             Libraries.of(server).take(news);
+            Shield.of(server).store().take(news);
             notes.take(news);
         }
         shown = edition;

@@ -8,6 +8,7 @@ import dev.torc.topology.Shard;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.slf4j.Logger;
 
@@ -54,7 +55,7 @@ final class Takeover {
             if (!first.equals(Definitions.NONE) && !first.equals(text)) {
                 log.warn(
                         "The shards differ about {} '{}'. {}",
-                        key.kind() == Kind.USER ? "user" : "library",
+                        key.kind().name().toLowerCase(Locale.ROOT),
                         key.name(),
                         deletes ? "It is deleted" : "Another shard's counts");
             }

@@ -1,5 +1,5 @@
 /**
- * A cluster's users and functions, which the managers keep under one version.
+ * A cluster's users, functions and rules of the shield, which the managers keep under one version.
  *
  * <p>One value of the coordination tree, the {@code Head}, decides what they are. Any node changes it by
  * compare-and-set ({@code DefinitionTree}), so a change does not depend on any primary, and no failover takes it back.

@@ -462,4 +462,67 @@ class ClusterDefinitionsTest {
         assertThat(start("b").ask("ACL SETUSER cid")).isEqualTo("OK");
         assertThat(start("spare").ask("ACL USERS")).isEqualTo("bob cid default");
     }
+
+    @Test
+    void aStoredRuleHoldsEverywhereWithItsReplyAndAtANodeThatStartsWithoutTheManagers() throws IOException {
+        FollowingNode a = start("a");
+        FollowingNode b = start("b");
+        assertThat(a.ask("SHIELD ADD p:* WITHIN 500 STRICT q:*")).isEqualTo("OK");
+        assertThat(b.ask("SHIELD LIST")).contains("pattern p:* source stored within 500 strict 1", "pattern q:*");
+        assertThat(b.ask("SHIELD REMOVE q:*")).isEqualTo("1");
+        assertThat(a.ask("SHIELD LIST")).doesNotContain("q:*");
+        assertThat(start("spare").ask("SHIELD LIST")).contains("pattern p:*");
+        await(() -> a.notes().equals(List.of("shield p:*")));
+
+        stop(b, "b");
+        FollowingNode restarted = start("b", with -> {
+            with.isCut = true;
+            with.patience = SHORT;
+        });
+        await(() -> restarted.ask("PING").equals("PONG"));
+        assertThat(restarted.ask("SHIELD LIST")).contains("pattern p:* source stored within 500");
+    }
+
+    @Test
+    void aRuleOfOneNodesSettingHoldsEverywhereWhileAnyNodeHasIt() throws IOException {
+        FollowingNode a = start("a", with -> with.settings = "shield p:* q:*");
+        FollowingNode b = start("b");
+        await(() -> b.ask("SHIELD LIST").contains("pattern p:* source other-node within 2000 strict 0"));
+        assertThat(b.ask("SHIELD REMOVE p:*")).contains("comes from the setting shield of another node");
+
+        assertThat(b.ask("CONFIG", "SET", "shield", "p:* strict")).isEqualTo("OK");
+        await(() -> a.ask("SHIELD LIST").contains("pattern p:* source other-node within 2000 strict 1"));
+
+        stop(a, "a");
+        FollowingNode restarted = start("a");
+        await(() -> !b.ask("SHIELD LIST").contains("q:*"));
+        assertThat(restarted.ask("SHIELD LIST")).contains("p:*");
+        b.ask("CONFIG", "SET", "shield", "");
+        await(() ->
+                restarted.ask("SHIELD LIST").isEmpty() && b.ask("SHIELD LIST").isEmpty());
+    }
+
+    @Test
+    void theRulesOfANodeThatHasLeftEnd() throws IOException {
+        FollowingNode a = startAlone();
+        FollowingNode spare = start("spare", with -> with.settings = "shield p:*");
+        await(() -> a.ask("SHIELD LIST").contains("p:*"));
+        stop(spare, "spare");
+        stop(a, "a");
+
+        Topology smaller = topology()
+                .withNodes(topology().nodes().stream()
+                        .filter(node -> !node.id().equals("spare"))
+                        .toList());
+        nodes.add(new FollowingNode("a", smaller, failed, tree, home.resolve("a"), new FollowingNode.Start()));
+        await(() -> nodes.getLast().ask("SHIELD LIST").isEmpty());
+    }
+
+    @Test
+    void aServerThatJoinsANewClusterBringsItsStoredRules() throws IOException {
+        start("a", with -> with.rules = List.of("p:*"));
+        FollowingNode b = start("b");
+        assertThat(b.ask("SHIELD ADD q:*")).isEqualTo("OK");
+        assertThat(b.ask("SHIELD LIST")).contains("pattern p:* source stored within 500 strict 1");
+    }
 }

@@ -59,4 +59,21 @@ class DefinitionFormatsTest {
         assertThat(AppliedVersions.Progress.decode(new Versioned(text, 0))).contains(progress);
         assertThat(progress.encode()).isEqualTo(text);
     }
+
+    /** Format level 3 knows the kinds user, library and configured, and refuses a head with any other. */
+    @Test
+    void rulesOfTheShieldHaveAKindThatOlderNodesPassOver() {
+        String text = """
+                torc-definitions 1 a1 57 complete b2 3 c3,d4
+                configured 10 4
+                rule a b:*1001
+                configured 16 4
+                node_rule n1 p:*4000
+                """;
+        Head head = Head.decode(bytes(text));
+        assertThat(head.changes())
+                .isEqualTo(
+                        Map.of(new Subject(Kind.RULE, "a b:*"), "1001", new Subject(Kind.NODE_RULE, "n1 p:*"), "4000"));
+        assertThat(head.encode()).isEqualTo(bytes(text));
+    }
 }

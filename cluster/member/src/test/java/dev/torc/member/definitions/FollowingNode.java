@@ -50,7 +50,11 @@ final class FollowingNode implements Membership, ServerCluster {
         ClusterDefinitions.Patience patience = PATIENCE;
         String settings = "";
         List<String> notes = List.of();
-        int lowestLevel = FormatLevel.ANNOUNCED;
+
+        /** The patterns of stored rules, which are strict and have 500 ms. */
+        List<String> rules = List.of();
+
+        int lowestLevel = FormatLevel.CURRENT;
         boolean isCut;
         boolean hasFeed;
     }
@@ -86,6 +90,7 @@ final class FollowingNode implements Membership, ServerCluster {
         Keyspace keyspace = server.state().keyspace();
         keyspace.lockAll();
         start.notes.forEach(text -> keyspace.note(0, text, 1));
+        start.rules.forEach(pattern -> keyspace.note(0, Notes.SHIELD + pattern, 1_001));
         keyspace.unlockAll();
         lowestLevel(start.lowestLevel);
         Objects.requireNonNull(definitions).start(folder);

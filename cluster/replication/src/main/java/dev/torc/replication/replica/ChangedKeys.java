@@ -1,5 +1,6 @@
 package dev.torc.replication.replica;
 
+import dev.torc.settings.ShieldRule;
 import dev.torc.store.Change;
 import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Keyspace;
@@ -57,7 +58,7 @@ final class ChangedKeys {
                 names.remove(change.db());
             }
             case SWAP -> swap(change.db(), change.offset());
-            case NOTE -> note(new String(change.valueToArray(), StandardCharsets.ISO_8859_1), change.number() != 0);
+            case NOTE -> note(new String(change.valueToArray(), StandardCharsets.ISO_8859_1), change.number());
             case INVALIDATE -> invalidate(change);
             case SET, SET_RANGE, DELETE, EXPIRE_AT, EDIT, EXTEND -> {
                 if (namesOf(change.db()).add(new String(change.keyToArray(), StandardCharsets.ISO_8859_1))) {
@@ -76,17 +77,31 @@ final class ChangedKeys {
         }
     }
 
-    /** Adds a library that was loaded or deleted. Other notes are no client's data. */
-    private void note(String text, boolean isThere) {
+    /** Adds a library or a rule of the shield that was added or removed. Other notes are no client's data. */
+    private void note(String text, long number) {
+        if (text.startsWith(Notes.SHIELD)) {
+            add(0, shieldCommand(text, number));
+            return;
+        }
         Matcher name = LIBRARY.matcher(text);
         if (text.startsWith(Notes.FUNCTION) && name.find()) {
             String source = text.substring(Notes.FUNCTION.length());
             add(
                     0,
-                    isThere
+                    number != 0
                             ? List.of("FUNCTION", "LOAD", "REPLACE", source)
                             : List.of("FUNCTION", "DELETE", name.group(1)));
         }
+    }
+
+    /** Returns the command that makes or removes the note of a rule. */
+    static List<String> shieldCommand(String text, long number) {
+        String pattern = text.substring(Notes.SHIELD.length());
+        ShieldRule rule = ShieldRule.of(pattern, number);
+        return rule == null
+                ? List.of("SHIELD", "REMOVE", pattern)
+                : Stream.concat(Stream.of("SHIELD", "ADD"), rule.words().stream())
+                        .toList();
     }
 
     /** The journal has only the hashes of tags, and only REGION takes these. A family needs its whole hash. */

@@ -117,11 +117,14 @@ final class DivergedWrites {
         }
     }
 
-    /** Writes all functions and keys, and returns the number of keys. */
+    /** Writes all functions, rules and keys, and returns the number of keys. */
     private static long writeAll(Keyspace keyspace, EntryCommands to) throws IOException {
         record Name(int db, String text) {}
         for (Notes.Note note : keyspace.notes().of(Notes.FUNCTION)) {
             to.command(0, "FUNCTION", "LOAD", "REPLACE", note.text().substring(Notes.FUNCTION.length()));
+        }
+        for (Notes.Note note : keyspace.notes().of(Notes.SHIELD)) {
+            to.command(0, ChangedKeys.shieldCommand(note.text(), note.number()).toArray(String[]::new));
         }
         writePatterns(keyspace, to);
         RangeWalk walk = new RangeWalk(keyspace);

@@ -3,6 +3,7 @@ package dev.torc.store.notes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,9 @@ public final class Notes {
      * rules follow.
      */
     public static final String USER = "user ";
+
+    /** First word of texts that are the shield's stored rules. The pattern follows, and the number has the options. */
+    public static final String SHIELD = "shield ";
 
     /** First word of texts that are patterns whose keys INVALIDATE MATCH has yet to delete. */
     public static final String MATCH = "match ";
@@ -68,6 +72,7 @@ public final class Notes {
 
     private final SparedNotes spared = new SparedNotes();
 
+    private Consumer<List<Note>> shield = _ -> {};
     private int characters;
     private int definitions;
     private int definitionCharacters;
@@ -123,6 +128,15 @@ public final class Notes {
                 : now.stream().filter(note -> note.text.startsWith(word)).toList();
     }
 
+    /**
+     * Tells a listener the notes that begin with {@link #SHIELD}: at once, and after each change of them. So a rule
+     * holds from its place in the journal on, also at a replica and in a restart.
+     */
+    public synchronized void tellShield(Consumer<List<Note>> listener) {
+        shield = listener;
+        listener.accept(of(SHIELD));
+    }
+
     /** See {@link NotesEditor#put}. */
     synchronized boolean put(int db, String text, long number) {
         if (text.startsWith(SPARED)) {
@@ -144,6 +158,8 @@ public final class Notes {
         all = null;
         if (text.startsWith(MATCH)) {
             patterns = of(MATCH).size();
+        } else if (text.startsWith(SHIELD)) {
+            shield.accept(of(SHIELD));
         }
         return true;
     }
@@ -154,6 +170,11 @@ public final class Notes {
             definitions += more;
             definitionCharacters += more * text.length();
         }
+    }
+
+    /** Returns whether a text is about something that all shards of a cluster share: a library, a user or a rule. */
+    public static boolean isShared(String text) {
+        return isDefinition(text) || text.startsWith(SHIELD);
     }
 
     private static boolean isDefinition(String text) {

@@ -2,6 +2,7 @@ package dev.torc.server.admin;
 
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.feature.server.info.InfoText;
+import dev.torc.commands.feature.shield.ActiveRule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -177,11 +178,16 @@ final class InfoMetrics {
             counter("tag_voided_leases", "tag_voided_leases_total", "Leases void because tags were forgotten"),
             counter("tag_refused_values", "tag_refused_values_total", "Replicated values dropped for doubtful tags"),
             counter("tag_numbers_replaced", "tag_numbers_replaced_total", "Wrong numbers of invalidations replaced"),
+            gauge("shield_rules", "shield_rules", "Rules of the shield that are in force"),
             counter("evicted_scripts", "evicted_scripts_total", "Scripts forgotten to make room for others"),
             gauge("tag_memory", "tag_memory_bytes", "Bytes of the tables of tags"));
 
     private static final List<Field> SHORTAGES = Stream.of(Shortage.values())
             .map(shortage -> counter(shortage.field(), shortage.field() + "_total", shortage.description()))
+            .toList();
+
+    private static final List<Field> SHIELD = Stream.of(ActiveRule.Figure.values())
+            .map(figure -> counter(figure.field(), figure.field() + "_total", figure.description()))
             .toList();
 
     private InfoMetrics() {}
@@ -198,6 +204,7 @@ final class InfoMetrics {
         write("redis_", FIELDS, info, out);
         write("torc_", OWN_FIELDS, info, out);
         write("torc_", SHORTAGES, info, out);
+        write("torc_", SHIELD, info, out);
     }
 
     private static void write(String prefix, List<Field> fields, InfoText info, Exposition out) {

@@ -81,7 +81,14 @@ class MonitoringFilesTest {
         Map<String, Set<String>> metrics = new HashMap<>();
         metrics.put("up", Set.of());
         String[] settings = {
-            "--objectives", "availability 99.9 hit-ratio 90 p99 2000", "--regions", "eu=1 us=2", "--region", "eu"
+            "--objectives",
+            "availability 99.9 hit-ratio 90 p99 2000",
+            "--regions",
+            "eu=1 us=2",
+            "--region",
+            "eu",
+            "--shield",
+            "p:*"
         };
         FollowStatus follower = new FollowStatus("shop");
         follower.backlog(1, 2);

@@ -47,6 +47,7 @@ final class Attribute {
     private static final String MATCH = "INVALIDATE MATCH *[{}]%}*";
     private static final String STALE_WITH_CAS = "MEMCACHED $ 'md $ I E4711'";
     private static final String CALL = "FCALL_RO f% 0; FUNCTION LIST LIBRARYNAME % WITHCODE";
+    private static final String RULES = "SHIELD LIST";
     private static final String USER = "ACL SETUSER % on >secret '~a:*' &news +@read -keys '(+set ~b:*)'";
 
     /** What {@code torc follow} leaves in a shard. The time lies in 2023, so the figure is fresh within 31 years. */
@@ -114,6 +115,13 @@ final class Attribute {
             ofServers("function", CALL).then(library(1)),
             ofServers("function replaced meanwhile", CALL).then(library(1)).meanwhile(library(2)),
             ofServers("function deleted meanwhile", CALL).then(library(1)).meanwhile("FUNCTION DELETE %"),
+            ofServers("shield's rule", RULES).then("SHIELD ADD %:* WITHIN 500 STRICT"),
+            ofServers("shield's rule changed meanwhile", RULES)
+                    .then("SHIELD ADD %:*")
+                    .meanwhile("SHIELD ADD %:* WITHIN 70"),
+            ofServers("shield's rule removed meanwhile", RULES)
+                    .then("SHIELD ADD %:*")
+                    .meanwhile("SHIELD REMOVE %:*"),
             ofServers("user", "ACL GETUSER %").then(USER),
             ofServers("user changed meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL SETUSER % off +del"),
             ofServers("user deleted meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL DELUSER %"),

@@ -37,15 +37,19 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
 
     static final List<Exemption> ALL = List.of(
             new Exemption(
-                    "(function|user).*|marks", "COPY|RENAME", STAYS, "they belong to the server, and have no key"),
-            new Exemption("(function|user).*|marks", "DUMP|ENTRY", LEFT_BEHIND, "the commands carry one key"),
+                    "(function|user|shield).*|marks",
+                    "COPY|RENAME",
+                    STAYS,
+                    "they belong to the server, and have no key"),
+            new Exemption("(function|user|shield).*|marks", "DUMP|ENTRY", LEFT_BEHIND, "the commands carry one key"),
             new Exemption("user.*", "reload", STAYS, "a single server's users are settings, and no data"),
             new Exemption(
                     "user.*",
                     "save|journal|rewrite|replica|promotion|diverged writes",
                     LEFT_BEHIND,
                     "a single server's users are settings, which only ACL SAVE and CONFIG REWRITE keep"),
-            new Exemption("(function|user).*|marks", "regions", LEFT_BEHIND, "each region's cluster has its own"),
+            new Exemption(
+                    "(function|user|shield).*|marks", "regions", LEFT_BEHIND, "each region's cluster has its own"),
             new Exemption(
                     "marks",
                     "sync|warm|.*backup|diverged writes",

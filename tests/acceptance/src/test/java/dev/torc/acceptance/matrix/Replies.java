@@ -41,6 +41,7 @@ record Replies(List<String> lines) {
         }
         return switch (command) {
             case "REGION" -> reply.isAggregate() ? reply.items().getLast().text() : reply.text(); // no token, no slots
+            case "SHIELD" -> reply.isAggregate() ? ruleOf(key, reply) : reply.text();
             case "SMEMBERS" ->
                 reply.items().stream()
                         .map(item -> text(item, key))
@@ -67,6 +68,14 @@ record Replies(List<String> lines) {
                         .toString();
             default -> text(reply, key);
         };
+    }
+
+    /** Returns the rule of one row in a reply to SHIELD LIST, or nothing. */
+    private static String ruleOf(String key, RespReply list) {
+        return list.items().stream()
+                .filter(rule -> key.contains("{" + rule.items().get(1).text().replace(":*", "}")))
+                .map(rule -> text(rule, key))
+                .collect(Collectors.joining());
     }
 
     private static String text(List<RespReply> items, String key) {

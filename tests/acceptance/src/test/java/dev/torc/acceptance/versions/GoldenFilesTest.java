@@ -70,6 +70,16 @@ class GoldenFilesTest {
             assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
             verifyShared(server);
         }
+        verifyRules(server, build);
+    }
+
+    private static void verifyRules(LocalServer server, Build build) {
+        if (build.level >= FormatLevel.SHIELD) {
+            assertThat(server.ask("SHIELD LIST"))
+                    .contains(
+                            "product:* source stored within 2000 strict 0",
+                            "report:* source stored within 500 strict 1");
+        }
     }
 
     private static void verifyShared(LocalServer server) {
@@ -93,6 +103,7 @@ class GoldenFilesTest {
                     .isEqualTo("0");
             if (build.level >= FormatLevel.ANNOUNCED) {
                 assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
+                verifyRules(server, build);
                 assertThat(server.ask("AUTH shop secret")).isEqualTo("OK");
             }
         }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,8 +71,10 @@ class GoldenFilesWriter {
                     client.expect("SET", "shared:text", "v");
                     client.expect("FUNCTION", "LOAD", LIBRARY);
                 }
+                addRule(client, build, "product:*");
                 client.expect("BGREWRITEAOF");
                 await("the new base").until(() -> server.log().contains("Journal rewritten"));
+                addRule(client, build, "report:*", "WITHIN", "500", "STRICT");
                 if (hasRegions) {
                     client.expect("XREADGROUP", "GROUP", "group", "ann", "COUNT", "1", "STREAMS", "stream", ">");
                     writeRegionEvents(client, build);
@@ -87,6 +90,13 @@ class GoldenFilesWriter {
             Program.copy(server.folder.resolve("dump.rdb"), build.golden().resolve("dump.rdb"));
             Files.deleteIfExists(server.folder.resolve("appendonlydir/torc.lock"));
             Program.copy(server.folder.resolve("appendonlydir"), build.golden().resolve("appendonlydir"));
+        }
+    }
+
+    private static void addRule(RespConnection client, Build build, String... words) {
+        if (build.level >= FormatLevel.SHIELD) {
+            client.expect(
+                    Stream.concat(Stream.of("SHIELD", "ADD"), Stream.of(words)).toArray(String[]::new));
         }
     }
 
@@ -129,6 +139,7 @@ class GoldenFilesWriter {
                 try (RespConnection client = cluster.primary(0).connect()) {
                     client.expect("ACL", "SETUSER", "shop", "on", ">secret", "~shop:*", "+get");
                     client.expect("FUNCTION", "LOAD", LIBRARY);
+                    addRule(client, build, "product:*", "report:*", "WITHIN", "500", "STRICT");
                 }
             }
             String managers = cluster.manager.address();

@@ -64,7 +64,17 @@ class RollingUpgradeTest {
                     assertThat(cluster.primary(1).call("AUTH", "ann", "secret").text())
                             .isEqualTo("OK");
                 }
+                await("rules of the shield are allowed")
+                        .until(() -> !cluster.primary(0)
+                                .call("SHIELD", "ADD", "product:*")
+                                .isError());
                 goBack(cluster, release);
+                if (hasUsers) {
+                    await("the older nodes change users, although the managers have a rule")
+                            .until(() -> !cluster.primary(0)
+                                    .call("ACL", "SETUSER", "bob")
+                                    .isError());
+                }
                 if (hasUsers) {
                     assertThat(cluster.primary(1).call("FCALL", "answer", "0").text())
                             .isEqualTo("42");
@@ -131,6 +141,7 @@ class RollingUpgradeTest {
             }
             assertThat(proxy.call("INVALIDATE", "TAG", "unused").text()).isEqualTo("OK");
         }
+        assertThat(cluster.primary(0).call("SHIELD", "ADD", "product:*").text()).startsWith("OLDNODE ");
         cluster.awaitEqualSizes();
 
         cluster.move(MOVED, 1);

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The users and the libraries of functions of a cluster. The managers keep them under one version, and each node
- * follows it. Any thread.
+ * The users, the libraries of functions and the shield's rules of a cluster. The managers keep them under one version,
+ * and each node follows it. Any thread.
  */
 public interface Definitions {
     /** The text of a definition that does not exist. */
@@ -16,7 +16,11 @@ public interface Definitions {
         USER,
         LIBRARY,
         /** A user that some node has in its own files. The cluster remembers the deletion of such users only. */
-        CONFIGURED
+        CONFIGURED,
+        /** A stored rule of the shield. The name is its pattern, and the text its options as a number. */
+        RULE,
+        /** A rule in a node's setting {@code shield}. The name is the node's id, a space and the pattern. */
+        NODE_RULE
     }
 
     /** @param name in Latin-1, like the definition's text */

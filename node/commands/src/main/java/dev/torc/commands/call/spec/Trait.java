@@ -39,6 +39,8 @@ public enum Trait {
     MAKES_LIBRARY,
     /** The command invalidates families of tags, which servers below format level 3 cannot repeat. */
     ENDS_TAG_FAMILIES,
+    /** The command adds a rule of the shield, which servers below format level 4 do not obey. */
+    MAKES_SHIELD_RULE,
     /** The command changes users. Nodes of format level 1 cannot hold a cluster's users. */
     CHANGES_USERS,
     /** The command's third argument is a payload of DUMP, which may be of any type. */

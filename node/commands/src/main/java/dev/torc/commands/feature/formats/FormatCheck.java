@@ -55,6 +55,9 @@ public final class FormatCheck implements AdmissionCheck {
         if (limit.level() < FormatLevel.TAG_FAMILIES && spec.has(Trait.ENDS_TAG_FAMILIES)) {
             return limit.refusal(Downgrade.TAG_FAMILY, FormatLevel.TAG_FAMILIES);
         }
+        if (limit.level() < FormatLevel.SHIELD && spec.has(Trait.MAKES_SHIELD_RULE)) {
+            return limit.refusal("a rule of the shield", FormatLevel.SHIELD);
+        }
         if (limit.level() >= LEVEL_OF_ALL_TYPES) {
             return null;
         }

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.shield;
 import dev.torc.protocol.text.Glob;
 import dev.torc.settings.ShieldRule;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -10,18 +11,47 @@ import java.util.stream.Stream;
 public final class ActiveRule {
     /** What is counted for a rule. */
     public enum Figure {
-        /** Readers that were told to load, by a real miss or an early one. */
-        LOADS,
-        /** SETs that were not kept, because their value may be older than a delete. */
-        DROPPED_SETS,
-        /** Readers that got a miss before the key expired. */
-        EARLY_REFRESHES,
-        /** Readers that waited, and got the value of another client's load. */
-        SAVED_LOADS,
-        /** Readers that waited, and had to load all the same. */
-        VAIN_WAITS,
-        /** Keys whose loads were forgotten for lack of room. A delete keeps such a key out for the rule's time. */
-        FORGOTTEN_KEYS
+        LOADS("Readers that were told to load, by a real miss or an early one"),
+        DROPPED_SETS("SETs that were not kept, because their value may be older than a delete"),
+        EARLY_REFRESHES("Readers that got a miss before the key expired"),
+        SAVED_LOADS("Readers that waited, and got the value of another client's load"),
+        VAIN_WAITS("Readers that waited, and had to load all the same"),
+        /** A delete keeps such a key out for the rule's time. */
+        FORGOTTEN_KEYS("Keys whose loads were forgotten for lack of room");
+
+        private final String description;
+
+        Figure(String description) {
+            this.description = description;
+        }
+
+        public String description() {
+            return description;
+        }
+
+        /** Returns the name of the field in INFO. */
+        public String field() {
+            return "shield_" + name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Returns the name in the reply of SHIELD LIST. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Where a rule comes from. */
+    enum Source {
+        /** SHIELD ADD has stored it. */
+        STORED,
+        /** This server's setting {@code shield} has it. */
+        SETTING,
+        /** The setting of another node of the cluster has it. */
+        OTHER_NODE;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     final LoadHistory history = new LoadHistory();
@@ -33,6 +63,7 @@ public final class ActiveRule {
     private final LongAdder[] figures =
             Stream.generate(LongAdder::new).limit(Figure.values().length).toArray(LongAdder[]::new);
     private volatile ShieldRule rule;
+    private volatile Source source = Source.SETTING;
 
     ActiveRule(ShieldRule rule) {
         this.rule = rule;
@@ -44,9 +75,14 @@ public final class ActiveRule {
         return rule;
     }
 
+    Source source() {
+        return source;
+    }
+
     /** Takes other options for the same pattern. */
-    void rule(ShieldRule to) {
+    void rule(ShieldRule to, Source from) {
         rule = to;
+        source = from;
     }
 
     boolean matches(long key, int length) {

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.shield;
 
 import dev.torc.memory.Memory;
+import dev.torc.settings.ShieldRule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds the rule of a key. It never changes; other rules make another set. */
 final class RuleSet {
     /** Of several rules for one key the strictest counts, and then the one with the longest time. */
-    private static final Comparator<ActiveRule> SAFEST_FIRST = Comparator.<ActiveRule, Boolean>comparing(
-                    active -> active.rule().isStrict())
-            .thenComparingInt(active -> active.rule().withinMs())
+    static final Comparator<ShieldRule> SAFEST_FIRST = Comparator.comparing(ShieldRule::isStrict)
+            .thenComparingInt(ShieldRule::withinMs)
             .reversed();
 
     static final RuleSet EMPTY = new RuleSet(List.of());
@@ -25,7 +25,9 @@ final class RuleSet {
 
     RuleSet(List<ActiveRule> rules) {
         this.all = List.copyOf(rules);
-        List<ActiveRule> sorted = all.stream().sorted(SAFEST_FIRST).toList();
+        List<ActiveRule> sorted = all.stream()
+                .sorted(Comparator.comparing(ActiveRule::rule, SAFEST_FIRST))
+                .toList();
         for (int i = 0; i < byFirstByte.length; i++) {
             List<ActiveRule> possible = new ArrayList<>();
             for (ActiveRule rule : sorted) {

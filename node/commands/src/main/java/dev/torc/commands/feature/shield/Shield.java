@@ -2,26 +2,43 @@ package dev.torc.commands.feature.shield;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Source;
 import dev.torc.settings.ShieldRule;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of a server: those of its setting {@code shield}, and the stored ones that all nodes share. Any thread. */
+/**
+ * The rules in force on a server: the {@link StoredRules}, those of its setting {@code shield}, and those of the other
+ * nodes' settings. For one pattern the stored rule counts, or else the safest. So all nodes come to the same rules. Any
+ * thread.
+ */
 public final class Shield {
     private static final StateKey<ServerState, Shield> KEY = new StateKey<>(Shield::new);
 
     private final ServerState server;
     private final long startMs;
+    private final StoredRules store;
     private volatile RuleSet rules = RuleSet.EMPTY;
 
     /** Guarded by this object's monitor. */
     private List<ShieldRule> stored = List.of();
+
+    /** The rules in the settings of the cluster's nodes. Guarded by this object's monitor. */
+    private List<ShieldRule> ofNodes = List.of();
+
+    /** What removed rules have counted, so that no total ever falls. Guarded by this object's monitor. */
+    private final long[] ofRemoved = new long[Figure.values().length];
 
     private Shield(ServerState server) {
         this.server = server;
@@ -30,10 +47,11 @@ public final class Shield {
             update();
             return null;
         });
-        update();
+        this.store = new StoredRules(server.keyspace(), this);
+        server.keyspace().notes().tellShield(store::noted);
     }
 
-    /** Returns the server's shield. The first call puts the setting's rules in force. */
+    /** Returns the server's shield. The first call puts the rules in force. */
     public static Shield of(ServerState server) {
         return server.states().get(KEY);
     }
@@ -48,23 +66,45 @@ public final class Shield {
         return rules.of(key, length);
     }
 
-    /** Replaces the stored rules. One of them wins over the setting's rule with the same pattern. Takes no lock. */
-    public synchronized void stored(List<ShieldRule> to) {
-        stored = List.copyOf(to);
+    public StoredRules store() {
+        return store;
+    }
+
+    /** Returns what all rules have counted since the server's start. */
+    public synchronized long total(Figure figure) {
+        return ofRemoved[figure.ordinal()]
+                + rules.all().stream().mapToLong(rule -> rule.figure(figure)).sum();
+    }
+
+    /** Replaces the stored rules, and those of the nodes' settings. Takes no partition's lock. */
+    synchronized void take(Collection<ShieldRule> storedNow, Collection<ShieldRule> ofNodesNow) {
+        stored = List.copyOf(storedNow);
+        ofNodes = List.copyOf(ofNodesNow);
         update();
     }
 
     private synchronized void update() {
-        Map<String, ActiveRule> known = new HashMap<>();
-        rules.all().forEach(active -> known.put(active.rule().pattern(), active));
-        Map<String, ActiveRule> next = new LinkedHashMap<>();
-        Stream.concat(server.settings().memory.shield.value().stream(), stored.stream())
-                .forEach(rule -> {
-                    ActiveRule active = known.computeIfAbsent(rule.pattern(), _ -> new ActiveRule(rule));
-                    active.rule(rule);
-                    next.put(rule.pattern(), active);
-                });
-        rules = new RuleSet(List.copyOf(next.values()));
+        List<ShieldRule> own = server.settings().memory.shield.value();
+        Map<String, ShieldRule> wanted = new TreeMap<>();
+        Stream.concat(own.stream(), ofNodes.stream())
+                .forEach(rule -> wanted.merge(rule.pattern(), rule, BinaryOperator.minBy(RuleSet.SAFEST_FIRST)));
+        stored.forEach(rule -> wanted.put(rule.pattern(), rule));
+
+        Map<String, ActiveRule> unwanted = new HashMap<>();
+        rules.all().forEach(active -> unwanted.put(active.rule().pattern(), active));
+        List<ActiveRule> next = new ArrayList<>();
+        for (ShieldRule rule : wanted.values()) {
+            ActiveRule active =
+                    Objects.requireNonNullElseGet(unwanted.remove(rule.pattern()), () -> new ActiveRule(rule));
+            active.rule(
+                    rule,
+                    stored.contains(rule) ? Source.STORED : own.contains(rule) ? Source.SETTING : Source.OTHER_NODE);
+            next.add(active);
+        }
+        rules = new RuleSet(next);
+        for (Figure figure : Figure.values()) {
+            unwanted.values().forEach(removed -> ofRemoved[figure.ordinal()] += removed.figure(figure));
+        }
 
         Keyspace keyspace = server.keyspace();
         keyspace.invalidations().rememberFor(rules.longestMs());

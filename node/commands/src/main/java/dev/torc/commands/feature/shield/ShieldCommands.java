@@ -1,12 +1,93 @@
 package dev.torc.commands.feature.shield;
 
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
+import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Source;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.settings.InvalidValueException;
+import dev.torc.settings.ShieldRule;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** SHIELD: the rules, and where more would help. */
 public final class ShieldCommands {
+    /** The fields of a rule in SHIELD LIST, beside its figures. */
+    private static final int FIELDS = 5;
+
     private ShieldCommands() {}
 
     public static void register(CommandRegistry.Builder commands) {
+        commands.on("shield|add", Locking.ALL, ClusterChange.around(ShieldCommands::add))
+                .on("shield|remove", Locking.ALL, ClusterChange.around(ShieldCommands::remove))
+                .waitOnlyIf(call -> ClusterChange.isNeeded(call.server()), "shield|add", "shield|remove")
+                .on("shield|list", Locking.NONE, ShieldCommands::list);
         SuggestCommand.register(commands);
+    }
+
+    private static void add(Call call) {
+        List<ShieldRule> added;
+        try {
+            added = ShieldRule.parse(words(call));
+        } catch (InvalidValueException e) {
+            throw new CommandException("ERR " + e.getMessage());
+        }
+        change(call, rules -> {
+            added.forEach(rule -> rules.put(rule.pattern(), rule));
+            return "+OK";
+        });
+    }
+
+    private static void remove(Call call) {
+        List<String> patterns = words(call);
+        Shield shield = Shield.of(call.server());
+        change(call, rules -> {
+            for (ActiveRule active : shield.rules()) {
+                if (active.source() != Source.STORED
+                        && patterns.contains(active.rule().pattern())) {
+                    return "-ERR the rule '" + active.rule().pattern() + "' comes from the setting shield of "
+                            + (active.source() == Source.SETTING ? "this server" : "another node")
+                            + " (expected: a stored rule; take this one out of the setting)";
+                }
+            }
+            int before = rules.size();
+            patterns.forEach(rules::remove);
+            return ":" + (before - rules.size());
+        });
+    }
+
+    private static List<String> words(Call call) {
+        return IntStream.range(2, call.count()).mapToObj(call::text).toList();
+    }
+
+    /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
+    private static void change(Call call, StoredRules.Edit edit) {
+        StoredRules store = Shield.of(call.server()).store();
+        if (ClusterChange.isNeeded(call.server())) {
+            ClusterChange.begin(call, changes -> store.changeInCluster(edit, changes));
+        } else {
+            ClusterChange.write(store.changeHere(edit), call.reply());
+        }
+    }
+
+    private static void list(Call call) {
+        List<ActiveRule> rules = Shield.of(call.server()).rules();
+        Reply reply = call.reply();
+        reply.array(rules.size());
+        for (ActiveRule active : rules) {
+            ShieldRule rule = active.rule();
+            reply.map(FIELDS + Figure.values().length);
+            reply.field("pattern", rule.pattern());
+            reply.field("source", active.source().word());
+            reply.field("within", rule.withinMs());
+            reply.field("strict", rule.isStrict() ? 1 : 0);
+            for (Figure figure : Figure.values()) {
+                reply.field(figure.word(), active.figure(figure));
+            }
+            reply.field("usual-load-ms", active.usualLoadMs());
+        }
     }
 }

@@ -35,13 +35,23 @@ public final class InfoCommand {
             new Section("regions", true, RegionsSection::regions),
             new Section("ssd", true, SsdSection::ssd),
             new Section("tags", true, TagsSection::tags),
+            new Section("shield", true, ShieldSection::shield),
             new Section("curve", false, CurveSection::curve),
             new Section("keyspace", true, KeyspaceSection::keyspace),
             new Section("objectives", true, Objectives::section));
 
     /** Sections that a proxy leaves out. An empty one would say that its nodes have no keys, or have had no errors. */
     private static final Set<String> OF_KEYS = Set.of(
-            "commandstats", "errorstats", "latencystats", "regions", "ssd", "tags", "curve", "keyspace", "objectives");
+            "commandstats",
+            "errorstats",
+            "latencystats",
+            "regions",
+            "ssd",
+            "tags",
+            "shield",
+            "curve",
+            "keyspace",
+            "objectives");
 
     private static final Section SERVER_OF_PROXY = new Section("server", true, (now, out) -> {
         ProcessSections.server(now, out);

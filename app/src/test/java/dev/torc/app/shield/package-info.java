@@ -1,0 +1,4 @@
+@NullMarked
+package dev.torc.app.shield;
+
+import org.jspecify.annotations.NullMarked;
