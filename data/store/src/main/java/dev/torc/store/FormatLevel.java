@@ -31,6 +31,9 @@ public final class FormatLevel {
     /** The level from which a server obeys the shield's rules. Older ones keep stored rules, and pass over them. */
     public static final int SHIELD = BOUNDED_READS;
 
+    /** The level from which scripts and functions have Valkey's library {@code server}. */
+    public static final int SERVER_LIBRARY = BOUNDED_READS;
+
     /** The level of this version. */
     public static final int CURRENT = BOUNDED_READS;
 
