@@ -43,7 +43,7 @@ public final class MemorySettings extends SettingGroup {
     public final ShieldSetting shield = add(new ShieldSetting(own(
             "shield",
             "Patterns of keys whose plain GET and SET are shielded from stampedes and late values, each perhaps with"
-                    + " WITHIN ms and STRICT: product:* page:* within 5000")));
+                    + " WITHIN ms and STRICT: product:* page:* within 5000. In a cluster they hold on all nodes")));
 
     public final BooleanSetting hitCurve = flag(
             own("hit-curve", "Sample keys to estimate the hit ratio with less or more memory; INFO curve shows it"),

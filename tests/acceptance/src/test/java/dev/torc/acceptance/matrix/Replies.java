@@ -73,7 +73,7 @@ record Replies(List<String> lines) {
     /** Returns the rule of one row in a reply to SHIELD LIST, or nothing. */
     private static String ruleOf(String key, RespReply list) {
         return list.items().stream()
-                .filter(rule -> key.contains("{" + rule.items().get(1).text().replace(":*", "}")))
+                .filter(rule -> key.contains(rule.items().get(1).text().replace(":*", "}")))
                 .map(rule -> text(rule, key))
                 .collect(Collectors.joining());
     }
