@@ -69,7 +69,7 @@ final class ShieldedServers implements AutoCloseable {
 
     private static IOException explained(RefusedException refusal) {
         return ListedRule.lacksShield(refusal)
-                ? new IOException(refusal.getMessage().strip() + " (expected: Torc 1.0 or later)", refusal)
+                ? new IOException(Problem.of(refusal).strip() + " (expected: Torc 1.0 or later)", refusal)
                 : refusal;
     }
 
