@@ -113,7 +113,7 @@ final class DefinitionNotes {
         missing.removeIf(note -> keyspace.note(0, note.text(), note.number()));
         if (!missing.isEmpty() && isWantedNew) {
             log.error(
-                    "Snapshots and backups of this shard lack {} (expected: at most 1,000 libraries of functions, of 4 MB)",
+                    "Snapshots and backups of this shard lack {} (expected: at most 1,000 libraries, of 4 MB)",
                     Plural.of(missing.size(), "library or rule", "libraries or rules"));
         }
     }

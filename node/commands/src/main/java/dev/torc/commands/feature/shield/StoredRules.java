@@ -98,7 +98,7 @@ public final class StoredRules {
             ShieldRule old = before.get(pattern);
             note(pattern, old == null ? 0 : old.options());
         }
-        return "-ERR no room for these rules among the metadata records (expected: fewer functions or waiting patterns)";
+        return "-ERR no room for these rules among the metadata records (expected: fewer functions)";
     }
 
     private boolean note(String pattern, long options) {
