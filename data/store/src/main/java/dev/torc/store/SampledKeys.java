@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
 import dev.torc.store.curve.CurveSampler;
+import dev.torc.store.curve.DeleteObserver;
 import dev.torc.store.curve.MissCause;
 import dev.torc.store.hashing.Key;
 
@@ -75,6 +76,9 @@ final class SampledKeys {
 
     /** Reports that a key is removed; {@code record} may be 0 if the cause alone tells why. */
     void removed(int db, long hash, long record, Cause cause) {
+        if (cause == Cause.COMMAND || cause == Cause.REGION) {
+            tellDeleted(db, hash);
+        }
         if (sampler.samples(hash)) {
             sampler.removed(db, hash, missCause(record, cause));
         }
@@ -93,8 +97,15 @@ final class SampledKeys {
 
     /** Reports that a command deletes a missing key. */
     void outdated(int db, long hash) {
+        tellDeleted(db, hash);
         if (sampler.samples(hash)) {
             sampler.outdated(db, hash);
+        }
+    }
+
+    private void tellDeleted(int db, long hash) {
+        if (sampler.deleteObserver() instanceof DeleteObserver observer) {
+            observer.deleted(db, hash);
         }
     }
 

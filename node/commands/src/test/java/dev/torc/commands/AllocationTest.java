@@ -31,6 +31,7 @@ class AllocationTest {
                 "getset k v",
                 "getex k ex 100",
                 "getdel missing",
+                "get p:17 | get p:17 | set p:17 v nx | del p:17 | set p:17 v | del p:17",
                 "set k 0123456789 | getdel k",
                 "incr n",
                 "decr n",

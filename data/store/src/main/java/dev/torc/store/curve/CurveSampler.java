@@ -66,6 +66,7 @@ public final class CurveSampler {
     private final SampleRate rate = new SampleRate();
     private final ReadCounts counts = new ReadCounts();
     private volatile long mask = -1;
+    private volatile @Nullable DeleteObserver deleteObserver;
     private boolean isOn;
     private ModelSettings settings = new ModelSettings(EvictionPolicy.ALLKEYS_TINYLFU, 5, 10, 1);
 
@@ -87,6 +88,15 @@ public final class CurveSampler {
         this.pages = pages;
         this.nowMs = nowMs;
         this.tickMs = nowMs;
+    }
+
+    /** Returns who else studies misses, by a sample of its own; null for nobody. Needs no lock. */
+    public @Nullable DeleteObserver deleteObserver() {
+        return deleteObserver;
+    }
+
+    public void deleteObserver(@Nullable DeleteObserver to) {
+        deleteObserver = to;
     }
 
     /** Returns whether a key is in the sample. The methods for single keys are called only for those. */

@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.types.ValueType;
@@ -16,7 +17,7 @@ public final class KeyCommands {
     public static void register(CommandRegistry.Builder commands) {
         commands.on("del", KeyCommands::delete)
                 .on("unlink", KeyCommands::delete)
-                .on("exists", call -> countFound(call, Access.INSPECT))
+                .on("exists", KeyCommands::exists)
                 .on("touch", KeyCommands::touch)
                 .on("type", KeyCommands::type)
                 .on("expire", call -> Expiry.expire(call, true, true))
@@ -56,12 +57,14 @@ public final class KeyCommands {
         call.reply().integer(deleted);
     }
 
-    private static void countFound(Call call, Access access) {
+    private static void exists(Call call) {
         Key key = call.key();
         long found = 0;
         for (int i = 1; i < call.count(); i++) {
-            if (call.findKey(call.key(i, key), access) != 0) {
+            if (call.findKey(call.key(i, key), Access.INSPECT) != 0) {
                 found++;
+            } else {
+                LoadSurvey.askedInVain(call, key);
             }
         }
         call.reply().integer(found);

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.memcached;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
+import dev.torc.commands.feature.survey.EditSampler;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.Verb;
 import dev.torc.protocol.text.Numbers;
@@ -126,6 +127,7 @@ final class TextRequests {
      */
     static long add(Exchange x, long value, long by, boolean up) {
         x.count(up ? Counter.INCR_HITS : Counter.DECR_HITS);
+        EditSampler.of(x.call()).edited(x.key());
         long sum = up ? value + by : Long.compareUnsigned(value, by) < 0 ? 0 : value - by;
         long digits = x.call().scratch();
         int length = putDigits(x, sum);

@@ -7,6 +7,7 @@ import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.CommandTimings;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.commands.feature.stats.LoopTraffic;
+import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.store.Keyspace;
 import dev.torc.store.PartitionStats;
@@ -152,6 +153,7 @@ public final class Totals {
             }
         }
         keyspace.curve().resetCounts();
+        LoadSurvey.restart(server);
         server.clients().resetCounters();
         Users.of(server).log().resetCounts();
         Activity.of(server).reset();

@@ -1,0 +1,62 @@
+package dev.torc.protocol.kinds;
+
+import dev.torc.protocol.reply.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/**
+ * A rule that would help.
+ *
+ * @param keys its pattern, with the figures of all kinds that it covers
+ */
+public record Suggestion(KeyKind keys, boolean isStrict) {
+    /** The time of a rule that names none. */
+    public static final int USUAL_WITHIN_MS = 2_000;
+
+    /** Returns twice the longest load, in whole seconds, unless the usual time is longer. */
+    public long withinMs() {
+        return Math.max(USUAL_WITHIN_MS, Math.ceilDiv(2 * keys.count(Sign.LONGEST_LOAD_MS), 1_000) * 1_000);
+    }
+
+    /**
+     * Returns the line that adds the rule in a POSIX shell.
+     *
+     * @param server the address for {@code --server}; empty for none
+     */
+    public String command(String server) {
+        String options = (server.isEmpty() ? "" : " --server " + word(server))
+                + (withinMs() == USUAL_WITHIN_MS ? "" : " --within " + withinMs() / 1_000 + "s")
+                + (isStrict ? " --strict" : "");
+        return "torc shield " + word(unmistakable(keys.pattern())) + options;
+    }
+
+    /** Escapes the first character of a pattern that would be read as an option, a file of options or a subcommand. */
+    private static String unmistakable(String pattern) {
+        return pattern.matches("[-@].*|(?i:list|remove|suggest|help|within|strict)") ? "\\" + pattern : pattern;
+    }
+
+    private static String word(String text) {
+        return text.matches("[A-Za-z0-9:/.,_-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    /** Writes an element of the reply to SHIELD SUGGEST. */
+    public void write(Reply reply) {
+        reply.map(8);
+        reply.bulk("pattern");
+        reply.bulk(keys.pattern().getBytes(StandardCharsets.UTF_8));
+        reply.field("within", withinMs());
+        reply.field("strict", isStrict ? 1 : 0);
+        for (Sign sign : new Sign[] {Sign.LOADS, Sign.DUPLICATE_LOADS, Sign.LATE_SETS, Sign.LONGEST_LOAD_MS}) {
+            reply.field(sign.field(), keys.count(sign));
+        }
+        reply.field("estimated", keys.count(Sign.SAMPLED) > 0 ? 1 : 0);
+    }
+
+    Map<String, Object> toJson(String server) {
+        Map<String, Object> data = Advice.toJson(keys);
+        data.put("withinMs", withinMs());
+        data.put("strict", isStrict);
+        data.put("command", command(server));
+        return data;
+    }
+}
