@@ -21,6 +21,7 @@ import dev.torc.console.live.LiveApi;
 import dev.torc.console.live.MemoryApi;
 import dev.torc.console.live.Watcher;
 import dev.torc.console.shell.ShellApi;
+import dev.torc.console.shield.ShieldApi;
 import dev.torc.console.sql.SqlApi;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.Logins;
@@ -104,6 +105,9 @@ public final class Console implements HttpHandler, AutoCloseable {
                         Route.get("cluster", live::cluster, Right.WATCH),
                         Route.get("history", live::history, Right.WATCH),
                         Route.get("memory", new MemoryApi(watcher)::serve, Right.WATCH),
+                        Route.get("shield", ShieldApi::list, Right.SHIELD),
+                        Route.of("POST", "shield", CHANGES, Gate.SMALL_BODY, ShieldApi::add),
+                        Route.of("DELETE", "shield", CHANGES, 0, ShieldApi::remove),
                         Route.get("activity", live::activity, Right.INSPECT),
                         Route.of("POST", "actions", CHANGES, Gate.SMALL_BODY, actions::serve, Right.OPERATE),
                         Route.get("keys", KeysApi::get),
@@ -216,6 +220,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         }
         if (key != null && key.length == 0) {
             data.put("sql", user.commands().findsNodesAlone());
+            data.put("shield", user.may(Right.SHIELD));
         }
         data.put("environment", options.environment);
         data.put(

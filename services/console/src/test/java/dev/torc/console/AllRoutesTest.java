@@ -28,6 +28,7 @@ class AllRoutesTest {
             "PUT /v1/keys", "{\"value\": \"changed\"}",
             "POST /v1/invalidate", "{\"tags\": [\"t\"]}",
             "POST /v1/command", "{\"command\": [\"GETDEL\", \"k\"]}",
+            "POST /v1/shield", "{\"pattern\": \"k*\"}",
             "POST /v1/sql", "{}");
 
     private Path directory;

@@ -6,7 +6,6 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.keys.ValueWriter.Options;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
-import dev.torc.protocol.client.RespValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -72,8 +71,10 @@ public final class KeysApi {
             exchange.reply(200, new ValueReader(commands, key, exchange.text("from"), count).read());
             return;
         }
-        RespValue value = commands.forBytes().run(key, "GET", key);
-        byte[] bytes = value.bytes();
+        byte[] bytes = commands.forBytes().look(key, -1).bytes();
+        if (bytes != null && bytes.length == 0) { // only GET tells an empty string from a missing one
+            bytes = commands.forBytes().run(key, "GET", key).bytes();
+        }
         if (bytes == null) {
             throw new Problem(Problem.NOT_FOUND, "there is no such key");
         }

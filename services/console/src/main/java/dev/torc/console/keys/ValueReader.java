@@ -90,8 +90,7 @@ final class ValueReader {
 
     private void string() throws IOException {
         long length = length("STRLEN");
-        RespValue value =
-                length > TEXT_MAX ? commands.run(key, "GETRANGE", key, 0, TEXT_MAX - 1) : commands.run(key, "GET", key);
+        RespValue value = commands.look(key, length > TEXT_MAX ? TEXT_MAX - 1 : -1);
         data.put("value", Bytes.toJson(value));
         if (length > TEXT_MAX) {
             data.put("cut", true);

@@ -5,6 +5,7 @@ import static dev.torc.nodes.NodeClient.words;
 import dev.torc.console.http.Allowance;
 import dev.torc.console.http.Problem;
 import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
@@ -98,6 +99,17 @@ public final class Commands {
      */
     public RespValue run(byte[] key, Object... words) throws IOException {
         return checked(together(key, List.<byte[][]>of(words(words))).getFirst());
+    }
+
+    /**
+     * Returns a string up to an index, or all of it for -1. A missing key is empty. GETRANGE only looks: the shield
+     * would take a GET for a reader's, and might answer it with an early miss. NO-TOUCH needs a right that readers
+     * lack.
+     */
+    public RespValue look(byte[] key, int last) throws IOException {
+        RespValue part = together(key, List.<byte[][]>of(words("GETRANGE", key, 0, last)))
+                .getFirst();
+        return last < 0 && part.isError() && part.text().startsWith("NOPERM") ? run(key, "GET", key) : checked(part);
     }
 
     /** Runs commands on keys of one slot, and returns their replies, which may be errors. */
@@ -208,14 +220,19 @@ public final class Commands {
                 .getFirst();
     }
 
+    /** Lends a connection to a node, for a dialogue that leaves it as it was. */
+    public <T> T with(Node node, ClusterClient.Dialogue<T> dialogue) throws IOException {
+        return on(node, true, dialogue);
+    }
+
     /** @param isKept whether the connection is as it was afterwards, so that it can be used again */
-    private List<RespValue> on(Node node, boolean isKept, Step<NodeClient> step) throws IOException {
+    private <T> T on(Node node, boolean isKept, ClusterClient.Dialogue<T> dialogue) throws IOException {
         allowance.take(Connections.BUFFER_BYTES);
         NodeClient client = null;
         try {
             client = connections.take(access(), node);
             client.countRepliesIn(bytes -> allowance.take(weight * bytes));
-            List<RespValue> replies = step.run(client);
+            T replies = dialogue.run(client);
             if (isKept) {
                 client.countRepliesIn(ReplyMemory.UNCOUNTED);
                 connections.giveBack(access(), node, client);

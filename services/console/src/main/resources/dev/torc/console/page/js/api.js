@@ -48,7 +48,7 @@ export async function command(...words) {
   return (await post('v1/command', {command: words})).reply;
 }
 
-function encoded(key) {
+export function encoded(key) {
   return typeof key === 'string'
       ? encodeURIComponent(key)
       : Array.from(atob(key.base64), c => `%${c.charCodeAt(0).toString(16).padStart(2, '0')}`).join('');

@@ -6,6 +6,7 @@ import {overview} from './overview.js';
 import {keys} from './keys.js';
 import {memory} from './memory.js';
 import {activity} from './activity.js';
+import {shield} from './shield.js';
 import {shell} from './shell.js';
 import {sql} from './sql.js';
 
@@ -18,6 +19,7 @@ const PAGES = [
   {path: 'overview', name: 'Overview', open: overview, needs: 'watch'},
   {path: 'keys', name: 'Keys', open: keys},
   {path: 'memory', name: 'Memory', open: memory, needs: 'watch'},
+  {path: 'shield', name: 'Shield', open: shield, needs: 'shield'},
   {path: 'activity', name: 'Activity', open: activity, needs: 'inspect'},
   {path: 'shell', name: 'Command line', open: shell},
   {path: 'sql', name: 'SQL', open: sql, needs: ['sql', 'SCAN']},

@@ -1,0 +1,117 @@
+// Where the shield would help, and what its rules have saved.
+
+import {encoded, get, post, remove, repeat} from './api.js';
+import {attempt, confirm, duration, h, number, percent, plural, redraw, show, text, toast} from './dom.js';
+
+const USUAL_WITHIN_MS = 2000;
+
+const LOADS = ['Loads', 'SETs that followed a miss'];
+const TWICE = ['Loaded twice', 'Loads that ended when another client had stored the key already'];
+const LATE = ['SET after a delete', 'Loads that ended after a delete, and so may have stored an old value'];
+
+/** A table. A column is a name, or for numbers a name and what it means. */
+function table(columns, rows) {
+  const kind = i => Array.isArray(columns[i]) ? 'number' : undefined;
+  return h('div', {class: 'scroll'}, h('table', {class: 'list'},
+      h('thead', {}, h('tr', {}, columns.map((column, i) =>
+        h('th', {class: kind(i), title: kind(i) && column[1]}, [column].flat()[0])))),
+      h('tbody', {}, rows.map(row => h('tr', {}, row.map((content, i) => h('td', {class: kind(i)}, content)))))));
+}
+
+function card(title, button, ...content) {
+  return h('section', {class: 'card wide', 'aria-label': title}, h('header', {}, h('h2', {}, title), button), content);
+}
+
+function code(value) {
+  return h('code', {title: text(value)}, text(value));
+}
+
+function figures(kind) {
+  const waste = count => count === 0 ? '0' : [kind.estimated && '≥ ', number(count),
+    !kind.estimated && h('span', {class: 'muted'}, ` (${percent(count / kind.loads)})`)];
+  return [code(kind.pattern), [kind.estimated && '≈ ', number(kind.loads)], waste(kind.duplicateLoads), waste(kind.lateSets)];
+}
+
+export function shield(page) {
+  let mayChange;
+  const problems = h('div', {class: 'news'});
+  const cards = h('div', {class: 'grid'});
+  show(page, problems, cards);
+
+  function suggestions(data) {
+    const none = data.loads === 0
+        ? 'No SET has followed a miss yet, apart from shielded keys. Run your application, and look again.'
+        : `Nothing to suggest after ${plural(data.loads, 'load')} of keys without a rule.`;
+    return card('Where a rule would help', undefined, data.suggestions.length === 0 ? h('p', {class: 'muted'}, none) : [
+      table(['Keys', LOADS, TWICE, LATE, 'Command', ''], data.suggestions.map(one => [
+        ...figures(one), code(one.command),
+        h('button', {class: mayChange ? 'main small' : 'plain small', 'aria-label': `Shield ${one.pattern}`,
+          onclick: () => mayChange ? add(one) : confirm('Run this', h('pre', {}, one.command))},
+        mayChange ? 'Shield …' : 'Show …')])),
+      h('p', {class: 'muted'}, 'Shield only what your application can load again.')]);
+  }
+
+  function rules(data) {
+    return card('Rules', mayChange && h('button', {class: 'plain small', onclick: () => add({})}, 'New rule …'),
+        data.rules.length === 0 ? h('p', {class: 'muted'}, 'No key is shielded.') : table([
+          'Keys', 'Loads end within', ['Loads', 'Readers that got a miss'],
+          ['Saved loads', 'Readers that waited, and got the value of another client\'s load'],
+          ['Early refreshes', 'Readers that loaded a key before it expired, while all others got the value'],
+          ['Dropped SETs', 'Values that were not kept, because they may be older than a delete'],
+          ['Vain waits', 'Readers that waited, and had to load all the same'], '',
+        ], data.rules.map(rule => [
+          code(rule.pattern), [duration(rule.withinMs / 1000), rule.strict && ', strict'],
+          ...[rule.loads, rule.savedLoads, rule.earlyRefreshes, rule.droppedSets, rule.vainWaits].map(number),
+          rule.source === 'setting' ? h('span', {class: 'muted'}, 'from the settings')
+              : mayChange && h('button', {class: 'drop', title: 'Remove', 'aria-label': `Remove ${text(rule.pattern)}`,
+                onclick: () => drop(rule)}, '×')])));
+  }
+
+  function leftOut(data) {
+    return data.leftOut.length > 0 && card('Not suggested', undefined,
+        table(['Keys', LOADS, TWICE, LATE, 'Why'], data.leftOut.map(one =>
+          [...figures(one), h('div', {class: 'reason'}, one.reason)])));
+  }
+
+  async function add({pattern = '', withinMs = USUAL_WITHIN_MS, strict = false, command}) {
+    const keys = h('input', {name: 'pattern', value: pattern, required: true, placeholder: 'product:*', spellcheck: 'false'});
+    const within = h('input', {name: 'within', type: 'number', value: withinMs, required: true, min: 10, max: 600000});
+    const isStrict = h('input', {name: 'strict', type: 'checkbox', checked: strict});
+    const form = h('div', {class: 'rule'},
+        h('label', {}, 'Keys', keys),
+        h('label', {}, 'Longest time from a miss to its SET, in milliseconds', within),
+        h('label', {class: 'check'}, isStrict, 'Strict: after each delete, keep no SET for that time'),
+        h('p', {class: 'muted'}, 'A reader of these keys may get an early miss or wait, and a late SET is dropped. '
+            + 'So the pattern must cover no session, lock or counter.'),
+        command && h('pre', {}, command));
+    if (await confirm('Shield these keys?', form, 'Shield') && await attempt(() =>
+      post('v1/shield', {pattern: keys.value, withinMs: within.valueAsNumber, strict: isStrict.checked}))) {
+      toast(`${keys.value} is shielded`);
+      await load();
+    }
+  }
+
+  async function drop(rule) {
+    const name = text(rule.pattern);
+    if (await confirm('Remove this rule?', h('p', {}, `The keys ${name} then behave as in Redis.`), 'Remove', true)
+        && await attempt(() => remove(`v1/shield/${encoded(rule.pattern)}`))) {
+      toast(`The rule ${name} is removed`);
+      await load();
+    }
+  }
+
+  async function load() {
+    let data;
+    try {
+      data = await get(mayChange === undefined ? 'v1/shield?rights' : 'v1/shield');
+    } catch (error) {
+      show(problems, h('div', {class: 'notice bad'}, error.message));
+      return;
+    }
+    mayChange ??= data.mayChange;
+    show(problems, data.problems.map(problem => h('div', {class: 'notice warm'}, problem)));
+    redraw(cards, suggestions(data), rules(data), leftOut(data));
+  }
+
+  return repeat(load, 5);
+}
