@@ -1,14 +1,125 @@
 package dev.torc.app.shield;
 
+import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.ServerOptions;
+import dev.torc.protocol.kinds.Advice;
+import dev.torc.protocol.kinds.KeyKind;
+import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.Suggestion;
+import dev.torc.terminal.Json;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.terminal.TextTable;
+import dev.torc.terminal.VisibleText;
+import dev.torc.text.Plural;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code torc shield suggest}: says for which keys a rule would help. */
-@Command(name = "suggest", description = "Say for which keys a rule would help.")
+@Command(
+        name = "suggest",
+        description = "Say for which keys a rule would help.",
+        footer = {
+            "",
+            "  loads                 SETs that followed a miss",
+            "  loaded twice          loads that ended when another client had stored the key already",
+            "  SET after a delete    loads that ended after a delete, and so may have stored an old value",
+            "Each primary counts from its start, or from CONFIG RESETSTAT. Keys that look like sessions, locks, queues",
+            "or counters are never suggested."
+        })
 final class SuggestCommand extends TerminalCommand {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** Kinds that are listed with the reason why they are left out. */
+    private static final int LEFT_OUT_MAX = 10;
+
+    @Mixin
+    private ServerOptions server = ServerOptions.server().withDatabase();
+
+    @Option(names = "--json", description = "for programs")
+    private boolean json;
+
     @Override
-    protected int work() {
+    protected int work() throws IOException {
+        Cluster cluster = server.cluster();
+        List<SummedRule> rules;
+        try (ShieldedServers servers = new ShieldedServers(cluster)) {
+            rules = servers.list(warning -> terminal.fail("warning: " + warning));
+        }
+        Advice advice = Advice.of(kinds(cluster));
+        String address = server.isGiven() ? cluster.toString() : "";
+        if (json) {
+            Map<String, Object> data = advice.toJson(address);
+            data.put("rules", rules.stream().map(SummedRule::json).toList());
+            terminal.println(Json.indented(data));
+            return ExitCode.OK;
+        }
+        lines(advice, address).forEach(line -> terminal.println(VisibleText.of(line)));
+        if (!rules.isEmpty()) {
+            terminal.println("\nShielded already:\n" + SummedRule.table(rules));
+        }
         return ExitCode.OK;
+    }
+
+    /** Asks all primaries. None may be left out, since it might have the sessions that a pattern covers. */
+    private static List<KeyKind> kinds(Cluster cluster) throws IOException {
+        try (ClusterClient client = new ClusterClient(cluster, PATIENCE)) {
+            return client.atAll(primary -> KeyKind.allOf(primary.ask("SHIELD", "SUGGEST", "KINDS"))).stream()
+                    .flatMap(List::stream)
+                    .toList();
+        }
+    }
+
+    private static List<String> lines(Advice advice, String address) {
+        List<String> lines = new ArrayList<>();
+        if (!advice.suggestions().isEmpty()) {
+            lines.addAll(table(advice.suggestions()));
+            lines.addAll(List.of("", "If your application can load these keys again, run:"));
+            advice.suggestions().forEach(one -> lines.add("  " + one.command(address)));
+        } else if (advice.loads() == 0) {
+            lines.add("No SET has followed a miss yet, apart from shielded keys. Run your application, and ask again.");
+        } else {
+            lines.add("Nothing to suggest after " + Plural.of(advice.loads(), "load") + " of keys without a rule.");
+        }
+        if (!advice.leftOut().isEmpty()) {
+            TextTable reasons = TextTable.ofWords();
+            advice.leftOut().stream()
+                    .limit(LEFT_OUT_MAX)
+                    .forEach(one -> reasons.row("  " + one.keys().pattern(), one.reason()));
+            lines.addAll(List.of("", "Not suggested:"));
+            lines.addAll(reasons.lines());
+            if (advice.leftOut().size() > LEFT_OUT_MAX) {
+                lines.add("  and " + (advice.leftOut().size() - LEFT_OUT_MAX) + " more, see --json");
+            }
+        }
+        return lines;
+    }
+
+    private static List<String> table(List<Suggestion> suggestions) {
+        TextTable table = TextTable.ofNumbers("keys", "loads", "loaded twice", "SET after a delete", "longest load");
+        for (Suggestion one : suggestions) {
+            KeyKind keys = one.keys();
+            table.row(
+                    keys.pattern(),
+                    figure(keys, Sign.LOADS, "about "),
+                    figure(keys, Sign.DUPLICATE_LOADS, "at least "),
+                    figure(keys, Sign.LATE_SETS, "at least "),
+                    figure(keys, Sign.LONGEST_LOAD_MS, "") + " ms");
+        }
+        return table.lines();
+    }
+
+    /** @param ifSampled stands before a figure of a busy server */
+    private static String figure(KeyKind keys, Sign sign, String ifSampled) {
+        boolean isSampled = keys.count(Sign.SAMPLED) > 0 && keys.count(sign) > 0;
+        return String.format(Locale.ROOT, "%s%,d", isSampled ? ifSampled : "", keys.count(sign));
     }
 }

@@ -213,6 +213,7 @@ class SuggestTest {
     }
 
     @Test
+    @Large
     void hotKeysStandOutOfAFloodOfMisses() {
         int next = 0;
         for (int hot = 0; hot < 4; hot++) {
