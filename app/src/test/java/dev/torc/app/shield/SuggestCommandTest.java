@@ -48,7 +48,9 @@ class SuggestCommandTest {
             assertThat(run(server, "suggest", "--json")).contains("\"pattern\": \"title:*\"", "\"lateSets\": 1");
 
             run(server, "größe:*", "title:*");
-            assertThat(run(server, "suggest")).startsWith("Nothing to suggest after 3 loads").contains("Shielded already:", "\ntitle:* 2000 ms 0");
+            assertThat(run(server, "suggest"))
+                    .startsWith("Nothing to suggest after 3 loads")
+                    .contains("Shielded already:", "\ntitle:* 2000 ms 0");
 
             ask(server, "CONFIG", "SET", "hit-curve", "no");
             assertThat(run(server, "suggest")).contains("hit-curve no (expected: yes)");

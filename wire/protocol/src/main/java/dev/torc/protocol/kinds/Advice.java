@@ -91,7 +91,8 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
             return List.of(pattern.substring(0, pattern.length() - KeyKind.NUMBER.length()) + "*", pattern);
         }
         String stem = pattern.substring(0, lastPart(pattern));
-        List<String> below = kinds.stream().filter(other -> other.startsWith(stem)).toList();
+        List<String> below =
+                kinds.stream().filter(other -> other.startsWith(stem)).toList();
         // A stem with deeper names is an application's prefix, below which anything may come.
         boolean endsInIdentifier =
                 below.size() >= SIBLINGS_MIN && below.stream().allMatch(other -> lastPart(other) == stem.length());
