@@ -46,6 +46,8 @@ updater:
 # One address for clients that know no Redis Cluster. 0: none; clients then use the service of the nodes.
 proxy:
   count: 2
+  # Splits MULTI on keys of several hash slots instead of refusing it: see "Frameworks" in docs/proxy.md.
+  splitMulti: false
   # Takes type, labels and annotations. So does console.service.
   service: {}
   resources:

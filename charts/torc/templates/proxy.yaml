@@ -38,6 +38,9 @@ spec:
             - proxy
             - --bind
             - '*'
+            {{- if .Values.proxy.splitMulti }}
+            - --split-multi
+            {{- end }}
             {{- if (.Values.tls).enabled }}
             - --port
             - "0"

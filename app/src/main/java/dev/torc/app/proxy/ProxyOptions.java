@@ -219,6 +219,12 @@ final class ProxyOptions {
     private int hotKeys;
 
     @Option(
+            names = "--split-multi",
+            description = "splits MULTI ... EXEC on keys of several hash slots as MSET is split, instead of refusing "
+                    + "it: atomic only within a slot")
+    private boolean splitsMulti;
+
+    @Option(
             names = "--redis-version",
             paramLabel = "VERSION",
             description = "version of Redis that INFO and HELLO tell (default: " + RedisVersion.TEXT + ")")
@@ -360,6 +366,7 @@ final class ProxyOptions {
                 patienceMs,
                 slowMs,
                 hotKeys,
+                splitsMulti,
                 itemMax(),
                 redisVersion,
                 links);

@@ -35,6 +35,12 @@ class ProxyFileTest {
     }
 
     @Test
+    void transactionsAreSplitOnlyByTheirOption() throws IOException {
+        assertThat(read("port 7000\n").settings().clients().splitsMulti()).isFalse();
+        assertThat(read("split-multi\n").settings().clients().splitsMulti()).isTrue();
+    }
+
+    @Test
     void theCommandLineWinsOverTheFile() throws IOException {
         ProxySettings settings = read(
                         "# a comment\n\nport 7000\nthreads 3\n  maxclients   50\ntls-auth-clients\n", "--port=7001")

@@ -57,12 +57,12 @@ class OldValuesTest {
 
     /** A cursor holds only at the node that gave it, and other reads may change their node at any time. */
     @ParameterizedTest
-    @ValueSource(strings = {"SCAN 0", "HSCAN k 0", "SSCAN k 0", "ZSCAN k 0"})
+    @ValueSource(strings = {"SCAN 0", "SCAN 4096", "HSCAN k 0", "SSCAN k 0", "ZSCAN k 0"})
     void scansStayAtThePrimary(String command) {
         placeReaderAtReplica();
         client.say(command);
 
-        assertThat(cluster.asked(command).port()).isEqualTo(PRIMARY);
+        assertThat(cluster.asked("[A-Z]*SCAN .*").port()).isEqualTo(PRIMARY);
     }
 
     private void placeReaderAtReplica() {

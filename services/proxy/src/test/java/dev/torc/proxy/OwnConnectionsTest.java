@@ -178,13 +178,14 @@ class OwnConnectionsTest {
     /** This node refuses CLIENT CAPA, as an earlier release does. */
     @Test
     void theWishForConfirmedDeletesIsPassedOnAndMayBeRefused() {
-        server.command("CONFIG", "RESETSTAT");
         other.say("SET a 1");
+        server.command("CONFIG", "RESETSTAT");
         assertThat(client.say("CLIENT CAPA confirmed-deletes")).isEqualTo("+OK ");
 
         assertThat(client.say("DEL a")).isEqualTo(":1 ");
 
-        assertThat(server.text("INFO", "everything")).contains("errorstat_ERR:count=1");
+        // The new connection has also told of its reads.
+        assertThat(server.text("INFO", "everything")).contains("errorstat_ERR:count=2");
     }
 
     @Test

@@ -57,6 +57,7 @@ final class ScriptedCluster {
         private final int port;
         private final List<String> unanswered = new ArrayList<>();
         private String input = "";
+        private String capability = "";
 
         /** Answers to PING that wait for the test's answers to the commands before them. */
         private String owed = "";
@@ -68,6 +69,11 @@ final class ScriptedCluster {
 
         int port() {
             return port;
+        }
+
+        /** Returns what the greeting has told a node by CLIENT CAPA. */
+        String capability() {
+            return capability;
         }
 
         void disconnect() {
@@ -96,6 +102,16 @@ final class ScriptedCluster {
             return new String(socket.take(), ISO_8859_1).replace("\r\n", " ");
         }
 
+        /** Returns the first bytes that a client gets, as {@link #replies} does, and lets no more time pass. */
+        String nextReplies() {
+            byte[] got = {};
+            for (int i = 0; i < STEPS && got.length == 0; i++) {
+                step();
+                got = socket.take();
+            }
+            return new String(got, ISO_8859_1).replace("\r\n", " ");
+        }
+
         /** Reads a node's commands, and answers greetings and PING. */
         private void read() {
             input += new String(socket.take(), ISO_8859_1);
@@ -104,7 +120,10 @@ final class ScriptedCluster {
                 input = input.substring(end);
                 switch (words.getFirst()) {
                     case "PING" -> owed += words.size() == 1 ? "+PONG\r\n" : "$13\r\n" + words.get(1) + "\r\n";
-                    case "CLIENT" -> owed += ":1\r\n";
+                    case "CLIENT" -> {
+                        owed += ":1\r\n";
+                        capability = words.get(1).equals("CAPA") ? words.get(2) : capability;
+                    }
                     case "READONLY", "HELLO" -> owed += "+OK\r\n";
                     default -> unanswered.add(String.join(" ", words));
                 }

@@ -144,6 +144,9 @@ final class SimulatedNode {
         if (command.equals("PING")) {
             return "+PONG\r\n";
         }
+        if (command.equals("CLIENT")) {
+            return "+OK\r\n";
+        }
         if (command.equals("READONLY")) {
             readOnly.add(socket);
             return "+OK\r\n";

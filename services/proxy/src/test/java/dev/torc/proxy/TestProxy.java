@@ -44,8 +44,8 @@ final class TestProxy {
     /** Starts a proxy that also keeps the values of hot keys. */
     static ProxyServer withHotKeys(int hotKeys, Placement placement) {
 
-        ClientSettings clients =
-                new ClientSettings(Tenants.open(), 1_000, 0, PATIENCE_MS, 0, hotKeys, 0, RedisVersion.TEXT, LINKS);
+        ClientSettings clients = new ClientSettings(
+                Tenants.open(), 1_000, 0, PATIENCE_MS, 0, hotKeys, false, 0, RedisVersion.TEXT, LINKS);
         return start(
                 new ProxySettings("127.0.0.1", -1, 0, -1, -1, 2, MEMORY, null, null, clients),
                 listener -> new RoutedSource(List.of(placement), List.of(), List.of(), null, listener));

@@ -25,7 +25,7 @@ class ToldVersionTest {
         String lines = "bind 127.0.0.1\nevent-loops 1\nsave \"\"\nadmin-port 0\nredis-version 7.2.4\nport ";
         settings.load(lines + FreePort.find() + "\n", _ -> "", _ -> true);
         LinkSettings links = new LinkSettings(null, null, false, 10_000, 30_000);
-        ClientSettings clients = new ClientSettings(Tenants.open(), 10, 0, 30_000, 0, 0, 0, "6.2.14", links);
+        ClientSettings clients = new ClientSettings(Tenants.open(), 10, 0, 30_000, 0, 0, false, 0, "6.2.14", links);
         ProxySettings ofProxy = new ProxySettings("127.0.0.1", -1, 0, -1, -1, 1, 64 << 20, null, null, clients);
         try (TorcServer server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none())) {
             server.start();

@@ -1,6 +1,7 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.share.FairShare;
+import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.commands.feature.users.User;
 import dev.torc.nodes.RateLimit;
 import dev.torc.protocol.reply.ErrorReply;
@@ -67,6 +68,9 @@ class Client implements ConnectionHandler {
 
     /** Number of commands run in this turn. */
     int ran;
+
+    /** How many commands the client had sent when it last sent something while all of them were answered. */
+    private long commandsWhenIdle;
 
     /** Whether the next command must wait until all earlier ones are answered. */
     private boolean waitsForAll;
@@ -175,6 +179,9 @@ class Client implements ConnectionHandler {
         if (state.confirmsDeletes && !fromReplica) {
             kind = LinkKind.confirmingDeletes(kind);
         }
+        if (queue.readsExactly()) {
+            kind = LinkKind.reading(kind, ProxyReads.EXACT);
+        }
         return queue.fetchesLarge() ? LinkKind.bulk(kind) : kind;
     }
 
@@ -206,6 +213,11 @@ class Client implements ConnectionHandler {
             return;
         }
         activity.received(bytes, loop.nowNs());
+        if (queue.isEmpty() && !moreToRun) {
+            commandsWhenIdle = activity.commands;
+        } else {
+            queue.loadWait().interrupt();
+        }
         if (input.isEmpty()) {
             long from = loop.memory().readAddress();
             int done = execute(from, bytes);
@@ -219,6 +231,11 @@ class Client implements ConnectionHandler {
             }
         }
         claimUnfinished();
+    }
+
+    /** Whether the latest command has come when all earlier ones were answered, and nothing has come behind it. */
+    boolean hasOneCommand() {
+        return activity.commands - commandsWhenIdle == 1 && input.isEmpty();
     }
 
     /** Counts the memory of requests that are incomplete or queued by MULTI. */
@@ -340,7 +357,11 @@ class Client implements ConnectionHandler {
 
     @Override
     public boolean wantsRead() {
-        return !broken && !closing && !moreToRun && !isHeldUp();
+        // A read that waits for a load must notice the next request, even if that cannot run yet.
+        return !broken
+                && !closing
+                && !moreToRun
+                && (!isHeldUp() || queue.loadWait().isOn());
     }
 
     private boolean dispatch(int command, long input) {

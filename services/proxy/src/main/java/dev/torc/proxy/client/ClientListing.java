@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.connection.ListedClient;
+import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.proxy.client.Subscription.Kind;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.transport.Connection;
@@ -156,6 +157,11 @@ record ClientListing(Client client) implements ListedClient {
     @Override
     public void confirmDeletes() {
         client.state().confirmsDeletes = true;
+    }
+
+    @Override
+    public void readsForProxy(ProxyReads reads) {
+        client.queue().loadWait().neverWait();
     }
 
     @Override

@@ -43,6 +43,7 @@ public final class ClientLoop {
     private final RequestParser parser = new RequestParser(requests);
     private final Dispatcher dispatcher;
     private final WarmUp warmUp;
+    private final NodesPolicy nodesPolicy;
     private final ReplicaReads replicaReads = new ReplicaReads();
     private final @Nullable HotKeys hotKeys;
     private final MemcachedDispatcher memcached;
@@ -62,6 +63,7 @@ public final class ClientLoop {
         this.dispatcher = new Dispatcher(this);
         this.memcached = new MemcachedDispatcher(this);
         this.warmUp = new WarmUp(this);
+        this.nodesPolicy = new NodesPolicy(this);
         int hot = proxy.settings().hotKeys();
         this.hotKeys = hot == 0 ? null : new HotKeys(links.own(), placement, proxy.written(), hot);
         this.nextTrackingCheckNs = loop.turnStartNs();
@@ -216,6 +218,10 @@ public final class ClientLoop {
 
     ReplicaReads replicaReads() {
         return replicaReads;
+    }
+
+    NodesPolicy nodesPolicy() {
+        return nodesPolicy;
     }
 
     WarmUp warmUp() {

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.proxy.hotkeys.Freshness;
@@ -38,6 +39,12 @@ final class ClientRequest extends Request {
 
     /** Whether no replica may answer, although the request changes nothing. */
     boolean needsPrimary;
+
+    /** Whether the client had no unanswered request when this one came. */
+    boolean isFirst;
+
+    /** Which step of a {@link LoadWait} the request is at; null if a node has not told it to ask again. */
+    @Nullable ProxyReads reads;
 
     /** The replica to which the latest attempt went; null if it went to a primary. */
     @Nullable NodeAddress replica;

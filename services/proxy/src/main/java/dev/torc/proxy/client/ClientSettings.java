@@ -12,6 +12,7 @@ import dev.torc.proxy.tenant.Tenants;
  * @param patienceMs how long a request may wait for a node to come back
  * @param slowMs time from which a request is kept for SLOWLOG; negative for never
  * @param hotKeys most hot keys whose values an event loop keeps; 0 for none
+ * @param splitsMulti whether a transaction on keys of several groups is split
  * @param itemMax largest entry of memcached's clients in bytes; 0 for the default
  * @param redisVersion the version that INFO and HELLO tell
  * @param nodes settings of the connections to nodes
@@ -23,13 +24,14 @@ public record ClientSettings(
         long patienceMs,
         long slowMs,
         int hotKeys,
+        boolean splitsMulti,
         long itemMax,
         String redisVersion,
         LinkSettings nodes) {
-    /** Creates settings for a proxy that keeps no values of hot keys. */
+    /** Creates settings for a proxy that keeps no values of hot keys, and splits no transaction. */
     public ClientSettings(
             Tenants tenants, int clientsMax, int requestsMax, long patienceMs, long slowMs, LinkSettings nodes) {
-        this(tenants, clientsMax, requestsMax, patienceMs, slowMs, 0, 0, RedisVersion.TEXT, nodes);
+        this(tenants, clientsMax, requestsMax, patienceMs, slowMs, 0, false, 0, RedisVersion.TEXT, nodes);
     }
 
     /** Returns these settings with the clients of the former ones. */
@@ -41,6 +43,7 @@ public record ClientSettings(
                 patienceMs,
                 slowMs,
                 hotKeys,
+                splitsMulti,
                 itemMax,
                 redisVersion,
                 nodes);

@@ -8,6 +8,7 @@ import dev.torc.commands.feature.users.UserCheck;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.HotKeys;
 import dev.torc.proxy.hotkeys.WrittenKeys;
+import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
@@ -38,7 +39,9 @@ final class Dispatcher {
             "maxmemory-policy",
             "notify-keyspace-events",
             "proto-max-bulk-len",
+            "replica-read-only",
             "save",
+            "slave-read-only",
             "timeout");
 
     /** Most unread replies in bytes with which a client still gets the values of {@link HotKeys}. */
@@ -53,6 +56,7 @@ final class Dispatcher {
     private final Encoder encoder;
     private final LocalCommands local;
     private final Splitter splitter;
+    private final KeyScans scans;
 
     Dispatcher(ClientLoop loop) {
         this.loop = loop;
@@ -62,6 +66,7 @@ final class Dispatcher {
         this.local = new LocalCommands(loop);
         this.routes = Route.of(commands, LocalCommands.NAMES);
         this.splitter = new Splitter(loop, this);
+        this.scans = new KeyScans(loop);
     }
 
     /**
@@ -172,7 +177,7 @@ final class Dispatcher {
             }
             case ALL -> splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
-            case SCAN -> splitter.scan(client, spec, words);
+            case SCAN -> scans.send(client, words);
             case SUBSCRIBE, USERS, REFUSED ->
                 client.refuse("ERR '" + spec.fullName().replace('|', ' ')
                         + "' is not served by the proxy (expected: sent to a node itself)");
@@ -181,12 +186,12 @@ final class Dispatcher {
 
     /**
      * Whether a command must go to each server, because each counts only its own subscribers. The nodes of a cluster
-     * pass INVALIDATE on; the servers of a pool do not.
+     * pass INVALIDATE and the shield's rules on; the servers of a pool do not.
      */
     private boolean isForEachServer(CommandSpec spec) {
         Placement placement = loop.placement();
         return Merges.isPubSub(spec)
-                || Merges.isInvalidation(spec)
+                || Merges.isPassedOn(spec)
                         && placement.connected().size() < placement.shards().size();
     }
 
@@ -376,7 +381,8 @@ final class Dispatcher {
         return loop.placement().standIn(request.group, address + (key >>> 32), (int) key);
     }
 
-    private @Nullable String trySend(Client client, ClientRequest request, long address, int length) {
+    /** Returns null, or the reason why the request cannot be sent now. */
+    @Nullable String trySend(Client client, ClientRequest request, long address, int length) {
         NodeAddress node = request.redirect;
         boolean fromReplica = false;
         if (node == null) {
@@ -394,6 +400,9 @@ final class Dispatcher {
         }
         request.replica = fromReplica ? node : null;
         int kind = client.linkKind(fromReplica);
+        if (request.reads != null) {
+            kind = LinkKind.reading(kind, request.reads);
+        }
         NodeLink link = request.own;
         if (link == null) {
             link = request.alone ? client.links().take(node, kind) : link(client, node, kind);

@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.feature.server.info.InfoCommand;
+import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.topology.Shard;
 import java.util.Collection;
@@ -9,20 +10,34 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * Writes the reply to INFO, which describes the proxy, not its nodes. It has a server's fields, and one more section.
  *
- * <p>The fields are those of an empty server, so the reply needs no node. The section {@code keyspace} is left out,
- * because tools would take an empty one for an empty cluster.
+ * <p>The fields are those of an empty server, but for the {@link NodesPolicy}. The section {@code keyspace} is left
+ * out, because tools would take an empty one for an empty cluster.
  */
 record InfoText(ClientLoop loop) {
 
-    String text(CommandWords words) {
+    private static final Set<String> WITH_POLICY = Set.of("memory", "default", "all", "everything");
+
+    /** Answers INFO. Returns true, since the command need not be repeated. */
+    boolean answer(Client client, CommandWords words) {
         Set<String> wanted = InfoCommand.wanted(
                 IntStream.range(1, words.count()).mapToObj(words::text).toList());
+        Answer answer = new Answer(client.state().resp3);
+        if (Collections.disjoint(wanted, WITH_POLICY) || !loop.nodesPolicy().isOld()) {
+            return client.answer(answer.verbatim(text(wanted)).bytes());
+        }
+        Consumer<byte[]> later = client.queue().answerLater();
+        loop.nodesPolicy().ask(() -> later.accept(answer.verbatim(text(wanted)).bytes()));
+        return true;
+    }
+
+    private String text(Set<String> wanted) {
         String text = loop.proxy().info(wanted, ownFields());
         if (Collections.disjoint(wanted, Set.of("proxy", "default", "all", "everything"))) {
             return text;
@@ -58,7 +73,7 @@ record InfoText(ClientLoop loop) {
                 proxy.budgets().rejectedSubscribers.sum());
         fields.put("maxmemory", 0);
         fields.put("maxmemory_human", "0B");
-        fields.put("maxmemory_policy", "unknown"); // job queues warn unless the policy is noeviction
+        fields.put("maxmemory_policy", loop.nodesPolicy().policy());
         return fields;
     }
 

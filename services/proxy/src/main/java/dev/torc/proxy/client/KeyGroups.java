@@ -16,8 +16,8 @@ final class KeyGroups {
     /** Result for a command whose keys belong to several groups. */
     static final int SEVERAL = -2;
 
-    private static final String REMEDY =
-            " (expected: one hash tag, or database 16 with the line" + " 'cluster-whole-databases 1' on Torc's nodes)";
+    private static final String PINNED = "database 16 with the line 'cluster-whole-databases 1' on Torc's nodes";
+    private static final String SPLIT = "the proxy's option split-multi if the commands need not be atomic";
 
     private final KeyPositions keys = new KeyPositions();
 
@@ -64,7 +64,13 @@ final class KeyGroups {
 
     /** Returns the error for a command whose keys are of several groups. */
     static String crossSlot(Placement placement) {
-        return placement.isCluster() ? Errors.CROSS_SLOT.text() + REMEDY : Errors.CROSS_SLOT.text();
+        return Errors.CROSS_SLOT.text() + (placement.isCluster() ? " (expected: one hash tag, or " + PINNED + ")" : "");
+    }
+
+    /** Returns the error for a transaction that the proxy could split. */
+    static String crossSlotInMulti(Placement placement) {
+        return Errors.CROSS_SLOT.text() + " (expected: " + SPLIT
+                + (placement.isCluster() ? ", one hash tag, or " + PINNED : "") + ")";
     }
 
     /**

@@ -48,10 +48,7 @@ final class LocalCommands {
             case "reset" -> maySwitch(client) && client.answer(reset(client));
             case "client" -> ClientCommand.run(client, words);
             case "slowlog", "commandlog" -> client.answer(ProxyCall.run(client, words, ProxySlowLog::run));
-            case "info" ->
-                client.answer(new Answer(client.state().resp3)
-                        .verbatim(new InfoText(loop).text(words))
-                        .bytes());
+            case "info" -> new InfoText(loop).answer(client, words);
             case "role" ->
                 client.answer(new Answer(false)
                         .array(3)

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.memory.Memory;
 import dev.torc.proxy.client.ClientRequest.State;
 import dev.torc.proxy.hotkeys.Freshness;
@@ -44,6 +45,7 @@ final class RequestQueue {
     private final Client client;
     private final Bytes output;
     private final Freshness freshness = new Freshness();
+    private final LoadWait loadWait;
 
     private @Nullable ClientRequest head;
     private @Nullable ClientRequest tail;
@@ -68,6 +70,7 @@ final class RequestQueue {
     private int usualReply;
 
     private boolean fetchesLarge;
+    private boolean readsExactly;
 
     /** Whether the client is counted among those that wait on a node. */
     private boolean blocked;
@@ -96,6 +99,7 @@ final class RequestQueue {
         this.loop = loop;
         this.client = client;
         this.output = output;
+        this.loadWait = new LoadWait(loop, client);
         this.placement = loop.placement();
     }
 
@@ -116,6 +120,15 @@ final class RequestQueue {
         return freshness;
     }
 
+    LoadWait loadWait() {
+        return loadWait;
+    }
+
+    /** Whether a request is a whole command, and all that the client has sent since its last reply. */
+    boolean hasComeAlone(ClientRequest request) {
+        return request.isFirst && size == 1 && client.hasOneCommand();
+    }
+
     int expectedReply() {
         return expectedReply;
     }
@@ -127,12 +140,14 @@ final class RequestQueue {
     @SuppressWarnings("ReferenceEquality") // compares identity: each change makes a new placement
     boolean isOrderAtRisk() {
         boolean large = usualReply > (fetchesLarge ? SMALL_BYTES : LARGE_BYTES);
+        boolean exactly = client.transaction().isWatching() || client.state().noTouch;
         if (head == null) {
             placement = loop.placement();
+            readsExactly = exactly;
             fetchesLarge = large;
             return false;
         }
-        return toRepeat > 0 || placement != loop.placement() || large != fetchesLarge;
+        return toRepeat > 0 || placement != loop.placement() || large != fetchesLarge || exactly != readsExactly;
     }
 
     /** Whether a command of the client waits on a node for a key or for replicas. */
@@ -148,18 +163,27 @@ final class RequestQueue {
         return fetchesLarge;
     }
 
+    /** Whether the shield must show the client what is there. Changes only while no request is unanswered. */
+    boolean readsExactly() {
+        return readsExactly;
+    }
+
     /** Appends a request that is about to be sent. */
     void add(ClientRequest request) {
         ClientRequest before = tail;
         tail = request;
         if (before == null) {
             head = request;
+            request.isFirst = true;
         } else {
             before.following = request;
         }
         size++;
         underWay++;
         writes += mayWrite(request) ? 1 : 0;
+        if (!request.readOnly && request.group != ClientRequest.ANY_GROUP) {
+            loadWait.writes();
+        }
         if (request.demandsFreshness) {
             freshness.asked();
         }
@@ -259,6 +283,9 @@ final class RequestQueue {
             return;
         }
         boolean isError = Memory.getByte(address) == '-';
+        if (isError && loadWait.takes(request, address, length)) {
+            return;
+        }
         PassingError error = isError ? PassingError.of(address, length, placement.isCluster()) : null;
         NodeLink own = request.own;
         if (own != null && !request.keepsOwn) {
@@ -309,6 +336,22 @@ final class RequestQueue {
         }
         finish(request, address, length);
         goOn();
+    }
+
+    /** Sends a read again for the next step of a {@link LoadWait}. */
+    void askAgain(ClientRequest request, ProxyReads step) {
+        if (gone) {
+            drop(request);
+            return;
+        }
+        request.reads = step;
+        request.attemptNs = loop.nowNs();
+        String problem = groupsHold()
+                ? loop.dispatcher().trySend(client, request, request.address(), request.length())
+                : "the proxy has changed to other pools or routes";
+        if (problem != null) {
+            failed(request, Fate.NOT_EXECUTED, problem);
+        }
     }
 
     private void refusedForNow(ClientRequest request, PassingError error) {
@@ -428,6 +471,7 @@ final class RequestQueue {
             underWay--;
         }
         request.state = State.DONE;
+        loadWait.answered(request, address, length);
         request.release();
         if (request.written != null && mayWrite(request)) {
             writes--;

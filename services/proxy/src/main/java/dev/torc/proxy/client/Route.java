@@ -55,9 +55,12 @@ enum Route {
         };
     }
 
-    /** Whether such commands are answered by the proxy, or could be refused by one node and run by another. */
+    /**
+     * Whether such commands are answered or translated by the proxy, or could be refused by one node and run by
+     * another.
+     */
     boolean needsCheck() {
-        return this == LOCAL || this == SPLIT || this == SUBSCRIBE;
+        return this == LOCAL || this == SPLIT || this == SCAN || this == SUBSCRIBE;
     }
 
     /** Returns the routes of all commands, by {@link CommandSpec#index}. */
@@ -86,6 +89,9 @@ enum Route {
         }
         if (spec.has(Trait.CHANGES_USERS) || ABOUT_USERS.contains(name)) {
             return USERS;
+        }
+        if (container != null && container.name().equals("shield")) {
+            return spec.tips().contains(ALL_NODES) ? ALL : ANY;
         }
         boolean lacksMerge = spec.tips().contains("response_policy:special") && !MERGED_HERE.contains(name);
         boolean admin = spec.has(CommandFlag.ADMIN) || lacksMerge;

@@ -7,7 +7,6 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.merge.Merges;
-import dev.torc.proxy.merge.ScanPage;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.Shard;
@@ -141,25 +140,6 @@ final class Splitter {
             encoder.command(count).words(words, 0, count);
             send(client, spec, words, shard.group(), merge, null);
         }
-        return true;
-    }
-
-    /** Sends a SCAN to the shard that its cursor names. */
-    boolean scan(Client client, CommandSpec spec, CommandWords words) {
-        List<Shard> shards = loop.placement().shards();
-        if (shards.isEmpty() || shards.size() > ScanPage.SHARDS_MAX) {
-            return client.refuse(Errors.CLUSTER_DOWN);
-        }
-        long cursor;
-        try {
-            cursor = Long.parseUnsignedLong(words.text(1));
-        } catch (NumberFormatException e) {
-            return client.refuse("ERR invalid cursor");
-        }
-        ScanPage page = new ScanPage(cursor, shards.size());
-        encoder.command(words.count()).word("SCAN").word(Long.toUnsignedString(page.nodeCursor()));
-        encoder.words(words, 2, words.count());
-        send(client, spec, words, shards.get(page.shard()).group(), page, null);
         return true;
     }
 }

@@ -1,7 +1,9 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
@@ -209,7 +211,7 @@ final class Tracking {
         if (known != null && known.isUsable()) {
             return known;
         }
-        NodeLink link = client.links().open(node, client.linkKind());
+        NodeLink link = client.links().open(node, LinkKind.reading(client.linkKind(), ProxyReads.EXACT));
         if (link == null) {
             return null;
         }

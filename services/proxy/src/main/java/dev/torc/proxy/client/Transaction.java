@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transaction of one client, from MULTI to EXEC. The proxy queues the commands and sends them to their node in one
- * piece. So no other client's command comes between them, and no connection is tied up. All keys must be of one group.
+ * piece. So no other client's command comes between them, and no connection is tied up. All keys must be of one group,
+ * unless the option split-multi allows a {@link SplitTransaction}.
  *
  * <p>WATCH needs a connection of its own until EXEC, DISCARD or UNWATCH, because a node keeps the watched keys for each
  * connection.
@@ -43,7 +44,14 @@ final class Transaction {
     private final Client client;
     private final Encoder commands;
     private final KeyPositions positions = new KeyPositions();
+    private final SplitTransaction parts = new SplitTransaction();
     private boolean open;
+
+    /** Whether the option split-multi was on at MULTI. */
+    private boolean maySplit;
+
+    private boolean hasSeveralGroups;
+    private boolean hasCommandWithoutKeys;
     private boolean refused;
     private boolean readOnly;
     private boolean demandsFreshness;
@@ -105,7 +113,7 @@ final class Transaction {
 
     /** Returns the memory that the queued commands take. */
     int queuedCapacity() {
-        return commands.capacity();
+        return commands.capacity() + parts.capacity();
     }
 
     /** Remembers that a command was refused instead of queued. EXEC will then fail. */
@@ -118,6 +126,7 @@ final class Transaction {
             return client.refuse(Errors.NESTED_MULTI);
         }
         open = true;
+        maySplit = loop.settings().splitsMulti();
         readOnly = true;
         demandsFreshness = false;
         commands.command(1).word("MULTI");
@@ -132,6 +141,9 @@ final class Transaction {
 
     void add(CommandSpec spec, Route route, CommandWords words, int keys) {
         notePlacement();
+        boolean isKeyless = keys == ClientRequest.ANY_GROUP;
+        boolean spans =
+                hasSeveralGroups || !isKeyless && group != ClientRequest.ANY_GROUP && keys != group && !regrouped;
         String error = null;
         if (route == Route.REFUSED || route == Route.SUBSCRIBE || spec.has(CommandFlag.NO_MULTI)) {
             error = Errors.NOT_INSIDE_MULTI.text();
@@ -143,9 +155,11 @@ final class Transaction {
         } else if (isForOtherServers(spec)) {
             error = "ERR '" + spec.fullName().replace('|', ' ')
                     + "' inside MULTI (expected: outside of it, as the servers know nothing of each other)";
-        } else if (keys != ClientRequest.ANY_GROUP && group != ClientRequest.ANY_GROUP && keys != group && !regrouped
-                || keys == KeyGroups.SEVERAL) {
+        } else if (keys == KeyGroups.SEVERAL || spans && (watch != null || isKeyless || hasCommandWithoutKeys)) {
+            // A command without keys belongs to no part, and may count on all before it.
             error = KeyGroups.crossSlot(loop.placement());
+        } else if (spans && !maySplit) {
+            error = KeyGroups.crossSlotInMulti(loop.placement());
         } else if (commands.length() + words.encodedLength() > BYTES_MAX) {
             error = Errors.TRANSACTION_TOO_LARGE.text();
         }
@@ -154,7 +168,12 @@ final class Transaction {
             client.refuse(error);
             return;
         }
-        group = keys == ClientRequest.ANY_GROUP ? group : keys;
+        group = isKeyless ? group : keys;
+        hasSeveralGroups = spans;
+        hasCommandWithoutKeys |= isKeyless;
+        if (maySplit) {
+            parts.add(keys);
+        }
         readOnly &= spec.isReadonly();
         demandsFreshness |= route == Route.READERS;
         if (loop.hotKeys() != null) {
@@ -168,7 +187,7 @@ final class Transaction {
 
     /** Whether a command in the transaction concerns all servers, but would reach only the one that has the keys. */
     private boolean isForOtherServers(CommandSpec spec) {
-        return (spec.name().equals("publish") || Merges.isInvalidation(spec))
+        return (spec.name().equals("publish") || Merges.isPassedOn(spec))
                 && placement.connected().size() < placement.shards().size();
     }
 
@@ -204,11 +223,14 @@ final class Transaction {
                     ? client.refuse(KeyGroups.crossSlot(loop.placement()))
                     : client.answer(new Answer(client.state().resp3).nullArray().bytes());
         }
-        ClientRequest request = new ClientRequest(client.queue());
+        if (hasSeveralGroups && commands.isComplete()) {
+            parts.send(client, commands, readOnly, this::newRequest);
+            clear();
+            return true;
+        }
+        ClientRequest request = newRequest();
         request.group = own == null ? group : watchedGroup;
-        request.readOnly = readOnly;
         request.repliesBefore = count + 1;
-        request.written = loop.hotKeys() == null ? null : written;
         request.own = own;
         request.watched = own != null;
         watch = null;
@@ -219,6 +241,13 @@ final class Transaction {
         }
         clear();
         return true;
+    }
+
+    private ClientRequest newRequest() {
+        ClientRequest request = new ClientRequest(client.queue());
+        request.readOnly = readOnly;
+        request.written = loop.hotKeys() == null ? null : written;
+        return request;
     }
 
     private boolean reachesWatchedKeys(NodeLink link) {
@@ -280,6 +309,9 @@ final class Transaction {
         open = false;
         refused = false;
         count = 0;
+        hasSeveralGroups = false;
+        hasCommandWithoutKeys = false;
+        parts.clear();
         written = WrittenKeys.NONE;
         group = ClientRequest.ANY_GROUP;
         commands.clear();

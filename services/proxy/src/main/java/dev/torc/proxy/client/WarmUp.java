@@ -3,8 +3,10 @@ package dev.torc.proxy.client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.MemcachedRequest;
+import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
 import dev.torc.proxy.resp.CommandWords;
@@ -38,7 +40,7 @@ final class WarmUp {
         long found = Resp.findWord(address, request.keyWord);
         long key = address + (found >>> 32);
         NodeAddress former = loop.placement().former(request.group, key, (int) found);
-        NodeLink link = former == null ? null : loop.links().shared(former, client.linkKind());
+        NodeLink link = former == null ? null : loop.links().shared(former, kindOfFormer(client));
         if (link == null || link.isFull()) {
             return false;
         }
@@ -66,7 +68,7 @@ final class WarmUp {
         }
         Shard shard = loop.placement().shard(request.group);
         if (shard != null) {
-            sendAside(client, shard.primary());
+            sendAside(shard.primary(), client.linkKind());
         }
         encoder.clear();
     }
@@ -94,7 +96,7 @@ final class WarmUp {
         NodeAddress former = placement.former(placement.group(key, length), key, length);
         if (former != null) {
             encoder.command(2).word("UNLINK").word(key, length);
-            sendAside(client, former);
+            sendAside(former, kindOfFormer(client));
         }
     }
 
@@ -106,8 +108,13 @@ final class WarmUp {
         };
     }
 
+    /** No load ends at a former server, so its shield must neither hide a value nor let a reader wait. */
+    private static int kindOfFormer(Client client) {
+        return LinkKind.reading(client.linkKind(), ProxyReads.EXACT);
+    }
+
     /** Sends the encoder's content, and ignores the reply. */
-    private void sendAside(Client client, NodeAddress to) {
-        encoder.sendTo(loop.links().shared(to, client.linkKind()), new Request(), 0);
+    private void sendAside(NodeAddress to, int kind) {
+        encoder.sendTo(loop.links().shared(to, kind), new Request(), 0);
     }
 }

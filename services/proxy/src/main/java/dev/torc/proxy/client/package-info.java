@@ -16,7 +16,7 @@
  *
  * <pre>
  * loop: what the clients of one event loop share, and those of all loops
- *   shared  ClientLoop ProxyState ClientSettings Budgets Pause
+ *   shared  ClientLoop ProxyState ClientSettings Budgets Pause NodesPolicy
  *   own     UserLinks
  *   uses    connection routing pubsub tracking memcached statistics
  *
@@ -26,15 +26,16 @@
  *
  * routing: chooses the nodes for a command, splits it if need be, and sends it
  *   shared  Dispatcher Route KeyGroups ReplicaReads WarmUp
- *   own     Splitter MultiFetch
+ *   own     Splitter MultiFetch KeyScans
  *   uses    loop connection requests transactions pubsub tracking local
  *
  * requests: keeps a client's replies in order, and sends a request again where that is safe
- *   shared  RequestQueue ClientRequest BlockingCommand PassingError AcknowledgedWrites
- *   uses    loop connection routing statistics
+ *   shared  RequestQueue ClientRequest BlockingCommand PassingError AcknowledgedWrites LoadWait
+ *   uses    loop connection routing transactions statistics
  *
  * transactions: MULTI, EXEC and WATCH
  *   shared  Transaction
+ *   own     SplitTransaction
  *   uses    loop connection routing requests
  *
  * pubsub: subscriptions and MONITOR, on connections of the client's own

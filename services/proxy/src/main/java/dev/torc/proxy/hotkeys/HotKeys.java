@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Own writes.</b> A value is not used if it was requested before any client of this proxy got the reply to a
  * write of its key. REGION WAIT counts as a write of all keys. After REGION FRESH, its client gets only values that
  * were requested later.
+ *
+ * <p><b>The shield.</b> A node refreshes a shielded key early by giving one GET a miss. So some GETs of a value that
+ * will soon expire go to the node. Values are read by GETRANGE, which never gets such a miss and opens no load.
  */
 public final class HotKeys {
     /** Longest value that is kept, in bytes. */
@@ -31,6 +34,11 @@ public final class HotKeys {
 
     /** Age from which a value is requested again, if it is still in demand. */
     private static final long REFRESH_NS = AGE_MAX_NS / 2;
+
+    /** Time before a value's expiry from which its node gets some GETs, and the pause between two of them. */
+    private static final long EXPIRING_MS = 10_000;
+
+    private static final long PASSED_PAUSE_NS = 10_000_000;
 
     private static final int KEY_MAX = 1024;
 
@@ -78,6 +86,11 @@ public final class HotKeys {
 
         int uses;
 
+        /** Whether the value will soon expire, and the time at which a GET of it last went to the node for that. */
+        boolean isExpiring;
+
+        long passedNs = System.nanoTime();
+
         Value(int hash, NodeLink from) {
             this.hash = hash;
             this.from = from;
@@ -118,6 +131,10 @@ public final class HotKeys {
         if (!freshness.allows(value.readNs)) {
             return null;
         }
+        if (value.isExpiring && now - value.passedNs >= PASSED_PAUSE_NS) {
+            value.passedNs = now;
+            return null;
+        }
         return value.reply;
     }
 
@@ -140,10 +157,16 @@ public final class HotKeys {
         value.uses = 0;
         value.askedNs = now;
         int writes = written.count(value.hash);
+        value.from.ask(List.of("PTTL", name), reply -> value.isExpiring = isExpiring(reply), _ -> {});
         List<String> words = List.of("GETRANGE", name, "0", Integer.toString(VALUE_MAX));
         if (!value.from.ask(words, reply -> store(value, reply, now, writes), _ -> values.remove(name, value))) {
             values.remove(name);
         }
+    }
+
+    private static boolean isExpiring(String timeToLive) {
+        long ms = timeToLive.startsWith(":") ? Long.parseLong(timeToLive, 1, timeToLive.indexOf('\r'), 10) : -1;
+        return ms >= 0 && ms <= EXPIRING_MS;
     }
 
     /** Stores a reply. If the key was forgotten meanwhile, nobody reads the stored object. */

@@ -1,9 +1,11 @@
 package dev.torc.proxy.link;
 
+import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.protocol.client.RespClient;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The properties that all clients of a shared connection must have in common, since a node keeps them for the whole
  * connection. A kind is a small number: the lowest bit is the protocol, the next whether replicas are read, the next
  * whether the clients fetch large values, the next whether the node speaks memcached's protocol, the next whether
- * deletes wait for replicas. The database is above.
+ * deletes wait for replicas. Three bits for the {@link ProxyReads} follow. The database is above.
  */
 public final class LinkKind {
     /** Most databases that clients can use, however many the nodes have. */
@@ -22,15 +24,22 @@ public final class LinkKind {
 
     private static final int BULK = 4;
     private static final int CONFIRMED_DELETES = 16;
-    private static final int DATABASE_SHIFT = 5;
+    private static final int READS_SHIFT = 5;
+    private static final int READS = 7 << READS_SHIFT;
+    private static final int DATABASE_SHIFT = 8;
 
     private static final int RESP3 = 1;
     private static final int REPLICA = 2;
 
     static final byte[] CLIENT_ID = command("CLIENT", "ID");
 
-    /** The command of a greeting that earlier releases refuse. */
+    /** A command of a greeting that earlier releases refuse. */
     static final byte[] CLIENT_CAPA = command("CLIENT", "CAPA", "confirmed-deletes");
+
+    /** The commands that tell a node of a connection's reads, by their ordinal. Nodes without a shield may refuse. */
+    private static final List<byte[]> READS_CAPAS = Arrays.stream(ProxyReads.values())
+            .map(reads -> command("CLIENT", "CAPA", reads.capability()))
+            .toList();
 
     private LinkKind() {}
 
@@ -49,6 +58,17 @@ public final class LinkKind {
     /** Returns the kind for clients whose deletes wait for replicas. */
     public static int confirmingDeletes(int kind) {
         return kind | CONFIRMED_DELETES;
+    }
+
+    /** Returns the kind for other reads than {@link ProxyReads#FIRST}. */
+    @SuppressWarnings("EnumOrdinal") // a kind never leaves the process
+    public static int reading(int kind, ProxyReads reads) {
+        return kind & ~READS | reads.ordinal() << READS_SHIFT;
+    }
+
+    /** Whether a command of the greeting tells a node of the connection's reads. */
+    static boolean tellsReads(byte[] command) {
+        return READS_CAPAS.stream().anyMatch(capa -> Arrays.equals(capa, command));
     }
 
     static boolean isMemcached(int kind) {
@@ -91,9 +111,7 @@ public final class LinkKind {
         if ((kind & CONFIRMED_DELETES) != 0) {
             greeting.add(CLIENT_CAPA);
         }
-        if (mayBlock) {
-            greeting.add(CLIENT_ID);
-        }
+        greeting.add(mayBlock ? CLIENT_ID : READS_CAPAS.get((kind & READS) >> READS_SHIFT));
         if (as != null) {
             greeting.add(encode(List.of("TORC", "AS", as), StandardCharsets.ISO_8859_1));
         }

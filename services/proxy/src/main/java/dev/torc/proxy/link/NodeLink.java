@@ -137,7 +137,7 @@ public final class NodeLink implements ConnectionHandler {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
             }
-            String refusal = LinkKind.refusal(kind, reply);
+            String refusal = LinkKind.tellsReads(command) ? null : LinkKind.refusal(kind, reply);
             if (refusal != null && !Arrays.equals(command, LinkKind.CLIENT_CAPA)) {
                 close("it refuses the proxy: " + refusal);
             } else if (refusal != null) {

@@ -21,10 +21,14 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class Merges {
     private Merges() {}
 
-    /** Whether a command is one of INVALIDATE that deletes keys. */
-    public static boolean isInvalidation(CommandSpec spec) {
+    /**
+     * Whether a cluster's node passes a command on: INVALIDATE that deletes keys, or a change of the shield's rules.
+     */
+    public static boolean isPassedOn(CommandSpec spec) {
         String name = spec.fullName();
-        return name.startsWith("invalidate|") && !name.endsWith("|status") && !name.endsWith("|help");
+        return name.equals("shield|add")
+                || name.equals("shield|remove")
+                || name.startsWith("invalidate|") && !name.endsWith("|status") && !name.endsWith("|help");
     }
 
     /** Whether a command is one of PUBSUB that lists or counts subscriptions. */
@@ -50,6 +54,15 @@ public final class Merges {
         };
     }
 
+    /**
+     * Returns the merge for the replies to EXEC of a transaction that is split by its keys.
+     *
+     * @param partOfCommand for each command the index of its part
+     */
+    public static Merge ofTransaction(BufferPool pool, int parts, int[] partOfCommand, boolean writes) {
+        return new PartReplies(pool, parts, orError(writes, (replies, to) -> inOrder(replies, partOfCommand, 1, to)));
+    }
+
     /** Returns the merge that makes the reply to INFO NODES from each primary's INFO. */
     public static Merge ofNodesInfo(BufferPool pool, int parts, boolean resp3) {
         return new PartReplies(pool, parts, orError(false, (replies, to) -> NodesInfo.merge(replies, resp3, to)));
@@ -59,7 +72,7 @@ public final class Merges {
         if (spec.name().equals("randomkey")) {
             return Merges::oneOf;
         }
-        if (isInvalidation(spec)) {
+        if (isPassedOn(spec)) {
             return orError(true, Merges::first);
         }
         if (isPubSub(spec)) {
@@ -155,7 +168,7 @@ public final class Merges {
     }
 
     /**
-     * Returns the elements of MGET or MFETCH in the order of its keys.
+     * Returns the elements of MGET or MFETCH in the order of its keys, or those of EXEC in that of its commands.
      *
      * @param partOfKey for each key the index of its part; a part has its keys in their original order
      * @param width number of elements for each key

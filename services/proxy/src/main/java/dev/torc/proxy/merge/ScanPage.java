@@ -1,57 +1,82 @@
 package dev.torc.proxy.merge;
 
+import dev.torc.commands.feature.cluster.ClusterCursor;
 import dev.torc.memory.Memory;
 import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.Resp;
+import dev.torc.store.KeyspaceWalks;
+import java.util.Objects;
 
 /**
- * One call of SCAN over several shards, which are scanned one after the other. A client's cursor holds the node's own
- * cursor and, below it, the shard's number. So any proxy can continue a scan. Cursors of Torc's and Redis's nodes have
- * fewer than 52 bits.
+ * Turns a node's page of keys into the reply to one call of SCAN.
+ *
+ * <p>A Torc cluster is scanned from slot to slot, by CLUSTERSCAN. That finds all keys while slots move and primaries
+ * change. Other servers are scanned from shard to shard. So is a cluster with a node that refuses the cursor of
+ * CLUSTERSCAN: the scan begins again then.
  */
 public final class ScanPage implements Merge {
-    private static final int SHARD_BITS = 12;
-
-    public static final int SHARDS_MAX = 1 << SHARD_BITS;
-
-    private final long cursor;
+    private final boolean bySlots;
+    private final boolean isPinned;
+    private final int shard;
     private final int shards;
 
-    /** @param cursor the cursor that the client has sent */
-    public ScanPage(long cursor, int shards) {
-        this.cursor = cursor;
+    private ScanPage(boolean bySlots, boolean isPinned, int shard, int shards) {
+        this.bySlots = bySlots;
+        this.isPinned = isPinned;
+        this.shard = shard;
         this.shards = shards;
     }
 
-    /** Returns the index of the shard to ask. */
-    public int shard() {
-        return Math.min((int) (cursor & SHARDS_MAX - 1), shards - 1);
+    /** Returns the merge for a reply to SCAN. */
+    public static ScanPage ofShard(int shard, int shards) {
+        return new ScanPage(false, false, shard, shards);
     }
 
-    /** Returns the cursor to send to that shard. */
-    public long nodeCursor() {
-        return cursor >>> SHARD_BITS;
+    /**
+     * Returns the merge for a reply to CLUSTERSCAN.
+     *
+     * @param isPinned whether the database is pinned to one shard
+     * @param ofCluster how many of the shards are the cluster's. The servers of pools follow them
+     */
+    public static ScanPage ofSlots(boolean isPinned, int ofCluster, int shards) {
+        return new ScanPage(true, isPinned, ofCluster - 1, shards);
     }
 
     @Override
     public boolean add(long address, int length, Bytes output) {
-        if (Memory.getByte(address) != '*') {
-            return output.append(address, length);
+        if (Memory.getByte(address) == '*') {
+            long cursorAt = Resp.firstElement(address);
+            long keys = Resp.next(cursorAt);
+            return output.append(page(next(Resp.text(cursorAt))).bytes())
+                    && output.append(keys, (int) (address + length - keys));
         }
-        long cursorAt = Resp.firstElement(address);
-        String next = Long.toUnsignedString(clientCursor(Long.parseUnsignedLong(Resp.text(cursorAt))));
-        long rest = Resp.next(cursorAt);
-        return output.append(new Answer(false).array(2).bulk(next).bytes())
-                && output.append(rest, (int) (address + length - rest));
+        if (bySlots && isRefusal(Memory.toLatin1(address, length))) {
+            return output.append(page(ScanCursor.number(false, 0, 0)).array(0).bytes());
+        }
+        return output.append(address, length);
     }
 
-    /** Returns the client's cursor for a node's cursor. It is 0 only after the last shard. */
-    private long clientCursor(long ofNode) {
-        int shard = shard();
-        if (ofNode != 0) {
-            return ofNode << SHARD_BITS | shard;
+    /** Whether an error is a node's answer to CLUSTERSCAN, which SCAN may not get. */
+    private static boolean isRefusal(String error) {
+        return error.startsWith("-NOPERM") || error.startsWith("-ERR") && !error.startsWith("-ERR not executed");
+    }
+
+    private static Answer page(long cursor) {
+        return new Answer(false).array(2).bulk(Long.toString(cursor));
+    }
+
+    /** Returns the client's cursor for a node's. It is 0 only after the last shard. */
+    private long next(String ofNode) {
+        if (ofNode.equals("0")) {
+            return shard + 1 < shards ? shard + 1 : 0;
         }
-        return shard + 1 < shards ? shard + 1 : 0;
+        if (!bySlots) {
+            return ScanCursor.number(false, shard, Long.parseUnsignedLong(ofNode));
+        }
+        ClusterCursor next = Objects.requireNonNull(ClusterCursor.parse(ofNode));
+        boolean beginsSlot = next.position() == 0 && !isPinned;
+        return ScanCursor.number(
+                true, next.shortProcess(), beginsSlot ? KeyspaceWalks.cursorOfSlot(next.slot()) : next.position());
     }
 }

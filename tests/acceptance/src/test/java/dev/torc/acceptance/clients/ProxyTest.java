@@ -50,6 +50,7 @@ class ProxyTest {
                 60_000,
                 -1,
                 0,
+                false,
                 1_900_000,
                 RedisVersion.TEXT,
                 new LinkSettings(null, null, false, 30_000, 60_000));

@@ -13,6 +13,7 @@ import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.server.info.InfoCommand;
+import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.links.SocketConnector;
@@ -108,7 +109,7 @@ final class ThreeNodes implements AutoCloseable {
         }
     }
 
-    /** Changes users or functions on all servers, in place of the managers. */
+    /** Changes users, functions or the shield's rules on all servers, in place of the managers. */
     private void change(Definitions.Edit edit, Consumer<String> answer) {
         Thread.ofVirtual().start(() -> {
             synchronized (servers) {
@@ -117,6 +118,7 @@ final class ThreeNodes implements AutoCloseable {
                 for (TorcServer server : reply.startsWith("-") ? List.<TorcServer>of() : servers) {
                     ClusterUsers.of(server.state()).take(changes);
                     Libraries.of(server.state()).take(changes);
+                    Shield.of(server.state()).store().take(changes);
                 }
                 answer.accept(reply);
             }

@@ -15,10 +15,12 @@ final class SeveralKeys {
 
     /** Runs MGET. Replies null for missing keys and for values that are no strings. */
     static void mGet(Call call) {
-        call.reply().array(call.count() - 1);
         for (int i = 1; i < call.count(); i++) {
             Key key = call.key(i);
             long record = ShieldedReads.filter(call, key, call.find(key), call.count() == 2);
+            if (i == 1) {
+                call.reply().array(call.count() - 1); // only now, since the shield may end the command with an error
+            }
             if (record != 0 && Record.type(record) == Record.STRING) {
                 StringCommands.replyValue(call, record);
             } else {

@@ -3,6 +3,7 @@ package dev.torc.commands.feature.cluster;
 import dev.torc.store.hashing.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,11 +13,15 @@ import org.jspecify.annotations.Nullable;
  * The cursor of CLUSTERSCAN, written <code>process-{tag}-position</code>. The tag hashes to the slot, so clients send
  * the cursor to the slot's node like a key.
  *
+ * <p>A proxy keeps the cursor in a number, which has room for three digits of the process. It writes a tilde before the
+ * position. Servers that would not know themselves by these digits refuse such a cursor.
+ *
  * @param process names the process in whose order of keys the position counts; {@code 0} at the start of a slot
  * @param position a cursor of SCAN within the slot
  */
-record ClusterCursor(String process, int slot, long position) {
-    private static final Pattern FORM = Pattern.compile("([^{}]*)-\\{[^}]*}-(\\d{1,18})");
+public record ClusterCursor(String process, int slot, long position) {
+    private static final Pattern FORM = Pattern.compile("([^{}]*)-\\{[^}]*}-~?(\\d{1,18})");
+    private static final int SHORT_DIGITS = 3;
 
     /** For each slot the first of the shortest texts of letters and digits that hash to it. Made at its first use. */
     private static final class Tags {
@@ -49,13 +54,28 @@ record ClusterCursor(String process, int slot, long position) {
     }
 
     /** Returns null if the text is no cursor. */
-    static @Nullable ClusterCursor parse(String text) {
+    public static @Nullable ClusterCursor parse(String text) {
         Matcher parts = FORM.matcher(text);
         return parts.matches() ? new ClusterCursor(parts.group(1), slotOf(text), Long.parseLong(parts.group(2))) : null;
     }
 
     static int slotOf(String key) {
         return Slots.of(key.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Returns whether the position counts in the order of a process. */
+    boolean isOf(String otherProcess) {
+        return process.length() >= SHORT_DIGITS && otherProcess.startsWith(process);
+    }
+
+    /** Returns the first digits of the process as a number below 4,096. */
+    public int shortProcess() {
+        return HexFormat.fromHexDigits(process, 0, Math.min(process.length(), SHORT_DIGITS));
+    }
+
+    /** Returns a proxy's cursor. */
+    public static String shortText(int shortProcess, int slot, long position) {
+        return HexFormat.of().toHexDigits(shortProcess, SHORT_DIGITS) + "-{" + Tags.BY_SLOT[slot] + "}-~" + position;
     }
 
     String text() {

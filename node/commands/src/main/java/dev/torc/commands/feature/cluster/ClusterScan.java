@@ -147,7 +147,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
     /** Walks on from a cursor. Returns the next one, or null at the end of slot {@link #last}. */
     private @Nullable ClusterCursor walk(ClusterCursor from) {
         String process = call.server().process().runId().substring(0, PROCESS_DIGITS);
-        boolean isOwn = from.process().equals(process) && slotAt(from.position()) == first;
+        boolean isOwn = from.isOf(process) && slotAt(from.position()) == first;
         long position = isOwn ? from.position() : KeyspaceWalks.cursorOfSlot(whole.has(call.db()) ? 0 : first);
         for (long left = count; left > 0 && bytes < COLLECTED_BYTES_MAX; left -= WALKED_AT_ONCE) {
             position = call.keyspace()

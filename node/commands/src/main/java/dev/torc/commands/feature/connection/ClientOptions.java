@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.connection;
 
+import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.protocol.reply.Errors;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -74,6 +75,11 @@ public final class ClientOptions {
                 call.client().followsRedirects(true);
             } else if (call.is(i, "confirmed-deletes")) {
                 call.client().confirmDeletes();
+            }
+            for (ProxyReads reads : ProxyReads.values()) {
+                if (call.is(i, reads.capability())) {
+                    call.client().readsForProxy(reads);
+                }
             }
         }
         call.reply().ok();

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.connection;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.shield.ProxyReads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,9 @@ public interface ListedClient {
 
     /** Lets the replies to its deletes wait for replicas. */
     void confirmDeletes();
+
+    /** Notes that it is a proxy's connection, which many clients share. */
+    void readsForProxy(ProxyReads reads);
 
     void noEvict(boolean to);
 

@@ -5,6 +5,8 @@ import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.pubsub.Subscriptions;
+import dev.torc.commands.feature.shield.ProxyReads;
+import dev.torc.commands.feature.shield.Reader;
 import dev.torc.commands.feature.tracking.ClientTracking;
 import org.jspecify.annotations.Nullable;
 
@@ -164,6 +166,11 @@ record ServerClient(Client client) implements ListedClient {
     @Override
     public void confirmDeletes() {
         client.confirmDeletes();
+    }
+
+    @Override
+    public void readsForProxy(ProxyReads reads) {
+        Reader.ofProxy(client, reads);
     }
 
     @Override

@@ -8,14 +8,18 @@ import org.jspecify.annotations.Nullable;
  * A client that has waited for another client's load. Its request is postponed, and runs again from the start when the
  * load has ended, the time is over, or another request has come behind it. Only for the client's loop, but
  * {@link #wake}.
+ *
+ * <p>A proxy's connection is a reader too, which never waits: see {@link ProxyReads}.
  */
-final class Reader {
+public final class Reader {
     private static final StateKey<Client, Reader> KEY = new StateKey<>(Reader::new);
 
     private final Client client;
 
     /** Whether several callers use the connection at once. One of them may be the loader, so none of them waits. */
     private boolean isShared;
+
+    private @Nullable ProxyReads proxyReads;
 
     /** The hash of the key that the running request has waited for. */
     private long hash;
@@ -34,7 +38,20 @@ final class Reader {
         return client.states().get(KEY);
     }
 
-    /** Returns null for a client that has never waited. */
+    /** Notes that a client is a proxy's connection. */
+    public static void ofProxy(Client client, ProxyReads reads) {
+        Reader reader = of(client);
+        reader.isShared = true;
+        reader.proxyReads = reads;
+    }
+
+    /** Returns null unless the client is a proxy's connection. */
+    static @Nullable ProxyReads proxyReads(Client client) {
+        Reader reader = find(client);
+        return reader == null ? null : reader.proxyReads;
+    }
+
+    /** Returns null for a client that has never waited, and is no proxy's connection. */
     static @Nullable Reader find(Client client) {
         return client.states().find(KEY);
     }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.shield;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.shield.ActiveRule.Figure;
@@ -20,11 +21,16 @@ public final class ShieldedReads {
     /** A refresh takes at most this share of a value's life, so that it costs less than half as many loads again. */
     private static final double EARLY_SHARE_MAX = 0.3;
 
+    /** How often a proxy asks again during the time within which nearly all loads end. */
+    private static final int ATTEMPTS_PER_LOAD = 16;
+
+    private static final long PAUSE_MS_MIN = 2;
+
     private ShieldedReads() {}
 
     /**
      * Returns the record that a reader is to see, or 0 for a miss. It may postpone the client, whose reply is then
-     * dropped.
+     * dropped. A proxy gets an error instead, so the command must not have replied yet if it may wait.
      *
      * @param record what the reader has found; the look-up has counted
      * @param mayWait false if the command reads several keys. Two such commands could wait for each other's loads
@@ -34,10 +40,16 @@ public final class ShieldedReads {
         if (shield == null) {
             return record;
         }
-        if (record != 0) {
-            return hit(call, shield, key, record);
+        ProxyReads ofProxy = Reader.proxyReads(call.client());
+        if (record != 0 && ofProxy != ProxyReads.MISSED) {
+            return hit(call, shield, key, record, ofProxy == ProxyReads.AGAIN || ofProxy == ProxyReads.LAST);
         }
-        miss(call, shield, key, mayWait);
+        ActiveRule rule = shield.ruleOf(key);
+        if (rule != null && ofProxy != null) {
+            missOfProxy(call, shield, key, rule, ofProxy, mayWait);
+        } else if (rule != null) {
+            miss(call, shield, key, rule, mayWait);
+        }
         return 0;
     }
 
@@ -48,13 +60,13 @@ public final class ShieldedReads {
 
     // ---- hits
 
-    private static long hit(Call call, PartitionShield shield, Key key, long record) {
+    private static long hit(Call call, PartitionShield shield, Key key, long record, boolean hasWaitedAtProxy) {
         long expireAtMs = Record.expireAtMs(record, Record.layout(record));
         boolean isAgeing = expireAtMs != Record.NEVER
                 && (expireAtMs - call.nowMs()) * EARLY_SHARE_MAX
                         <= shield.shield.ruleSet().longestMs();
         Reader reader = Reader.find(call.client());
-        boolean hasWaited = reader != null && reader.takeGiveUpMs(key.hash()) != 0;
+        boolean hasWaited = hasWaitedAtProxy || reader != null && reader.takeGiveUpMs(key.hash()) != 0;
         ActiveRule rule = isAgeing || hasWaited ? shield.ruleOf(key) : null;
         if (rule == null || Record.type(record) != Record.STRING) {
             return record;
@@ -97,11 +109,7 @@ public final class ShieldedReads {
 
     // ---- misses
 
-    private static void miss(Call call, PartitionShield shield, Key key, boolean mayWait) {
-        ActiveRule rule = shield.ruleOf(key);
-        if (rule == null) {
-            return;
-        }
+    private static void miss(Call call, PartitionShield shield, Key key, ActiveRule rule, boolean mayWait) {
         long nowMs = shield.shield.nowMs();
         ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
         Client client = call.client();
@@ -128,10 +136,39 @@ public final class ShieldedReads {
         open(call, known, nowMs);
     }
 
+    private static void missOfProxy(
+            Call call, PartitionShield shield, Key key, ActiveRule rule, ProxyReads reads, boolean mayWait) {
+        boolean mayAskAgain = mayWait && call.mayWait() && (reads == ProxyReads.FIRST || reads == ProxyReads.AGAIN);
+        if (mayAskAgain && call.client().readOnly()) {
+            throw askAgain(call, key, AskAgain.AT_PRIMARY); // only a primary sees loads end
+        }
+        long nowMs = shield.shield.nowMs();
+        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        if (mayAskAgain && known.isWorthWaiting(nowMs) && !shield.isHeldOff(key.hash(), nowMs) && mayBeMisled(call)) {
+            long atMostMs = longestWaitMs(rule);
+            throw askAgain(call, key, new AskAgain(Math.max(PAUSE_MS_MIN, atMostMs / 2 / ATTEMPTS_PER_LOAD), atMostMs));
+        }
+        if (reads == ProxyReads.AGAIN || reads == ProxyReads.LAST) {
+            rule.count(Figure.VAIN_WAITS);
+            if (reads == ProxyReads.LAST || known.isOverdue(nowMs)) {
+                known.waitedInVain();
+            }
+        }
+        open(call, known, nowMs);
+    }
+
+    private static CommandException askAgain(Call call, Key key, AskAgain advice) {
+        call.partition(key).stats().forgetMiss();
+        return new CommandException(advice.text());
+    }
+
     /** A reader may have to sit through an outdated load, and then through the next one. */
+    private static long longestWaitMs(ActiveRule rule) {
+        return Math.min(2 * rule.history.longestMs(), LoadHistory.WAIT_MS_MAX);
+    }
+
     private static void await(Call call, Partition partition, ShieldedKey known, long giveUpMs, long nowMs) {
-        long longestMs = Math.min(2 * known.rule.history.longestMs(), LoadHistory.WAIT_MS_MAX);
-        long atMostUntilMs = giveUpMs == 0 ? nowMs + longestMs : giveUpMs;
+        long atMostUntilMs = giveUpMs == 0 ? nowMs + longestWaitMs(known.rule) : giveUpMs;
         partition.stats().forgetMiss();
         Reader.of(call.client()).await(known, atMostUntilMs, nowMs);
     }
@@ -145,6 +182,7 @@ public final class ShieldedReads {
         Client client = call.client();
         return call.mayWait()
                 && !client.noTouch()
+                && Reader.proxyReads(client) != ProxyReads.EXACT
                 && WatchedKeys.count(client) == 0
                 && !call.keyspace().isHeld(Keyspace.Hold.REPLICA);
     }

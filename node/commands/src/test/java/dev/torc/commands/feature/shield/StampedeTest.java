@@ -84,6 +84,54 @@ class StampedeTest {
         assertThat(reader.send("mget p:1")).isEqualTo(WAITS);
     }
 
+    private Connection proxy(ProxyReads reads) {
+        Connection link = server.connect();
+        assertThat(link.send("client capa " + reads.capability())).isEqualTo("+OK");
+        return link;
+    }
+
+    @Test
+    void proxyIsToldToAskAgainAndOpensNoLoadByThat() {
+        Connection first = proxy(ProxyReads.FIRST);
+        Connection again = proxy(ProxyReads.AGAIN);
+        assertThat(first.send("get p:1")).isEqualTo(MISS);
+
+        assertThat(first.send("get p:1")).isEqualTo("-SHIELDWAIT 13 440");
+        assertThat(again.send("mget p:1")).isEqualTo("-SHIELDWAIT 13 440");
+        first.send("set p:1 v");
+
+        assertThat(again.send("get p:1")).isEqualTo("v");
+        assertThat(server.figure(Figure.LOADS)).isEqualTo(1);
+        assertThat(server.figure(Figure.SAVED_LOADS)).isEqualTo(1);
+        assertThat(server.commands.run("info", "stats")).contains("keyspace_misses:1\r");
+    }
+
+    @Test
+    void everyMissThatAProxyGetsOpensALoad() {
+        loader.send("get p:1");
+        Connection first = proxy(ProxyReads.FIRST);
+
+        assertThat(first.send("mget p:1 other")).isEqualTo("*2 nil nil");
+        assertThat(first.send("eval", "return redis.call('get', KEYS[1])", "1", "p:1"))
+                .isEqualTo(MISS);
+        assertThat(proxy(ProxyReads.EXACT).send("get p:1")).isEqualTo(MISS);
+        loader.send("set p:1 v");
+        assertThat(proxy(ProxyReads.MISSED).send("get p:1")).isEqualTo(MISS);
+
+        assertThat(server.figure(Figure.LOADS)).isEqualTo(5);
+    }
+
+    @Test
+    void waitInVainAtAProxyEndsTheWaitsForThatKey() {
+        Connection first = proxy(ProxyReads.FIRST);
+        first.send("get p:1");
+
+        assertThat(proxy(ProxyReads.LAST).send("get p:1")).isEqualTo(MISS);
+
+        assertThat(first.send("get p:1")).isEqualTo(MISS);
+        assertThat(server.figure(Figure.VAIN_WAITS)).isEqualTo(1);
+    }
+
     @Test
     void rowThatDoesNotExistIsWaitedForOnce() {
         loader.send("get p:1");
