@@ -9,7 +9,7 @@ import time
 from pathlib import Path
 
 from .resp import Connection, command
-from .server import CLOCK_TICKS, ROOT, _die_with_parent
+from .server import CLOCK_TICKS, ROOT, die_with_parent
 
 VALUE = "x" * 100
 KEYS = 100_000
@@ -27,7 +27,7 @@ class Program:
             stdout=self.log,
             stderr=subprocess.STDOUT,
             start_new_session=True,
-            preexec_fn=_die_with_parent,
+            preexec_fn=die_with_parent,
         )
 
     def cpu_s(self):

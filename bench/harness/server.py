@@ -94,7 +94,7 @@ def free_port():
         return probe.getsockname()[1]
 
 
-def _die_with_parent():
+def die_with_parent():
     """Runs in the child, before the server: even a killed script leaves no server behind."""
     ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGTERM)
 
@@ -135,7 +135,7 @@ class Server:
             stderr=subprocess.STDOUT,
             env=os.environ | {"TORC_REHEARSAL": "yes" if rehearses else "no"} | (environment or {}),
             start_new_session=True,  # Ctrl-C is for the script, which then stops its servers
-            preexec_fn=_die_with_parent,
+            preexec_fn=die_with_parent,
         )
         try:
             if on_start:

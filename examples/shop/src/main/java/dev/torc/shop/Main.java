@@ -6,14 +6,15 @@ import dev.torc.testing.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 
 /** {@code examples/shop/run [--seconds N] [--customers N]} */
 final class Main {
     /** How long products are cached. It is short, so that hot products expire often during the demonstration. */
     private static final Duration EXPIRY = Duration.ofSeconds(4);
 
-    private static final String ROW = "| %-52s | %18s | %18s |%n";
-    private static final String RULE = "|" + "-".repeat(54) + ("|" + "-".repeat(19) + ":").repeat(2) + "|";
+    private static final String FIRST_CELL = "| %-52s |";
+    private static final String CELL = " %18s |";
 
     /** What database and customers noticed of one way to cache. */
     record Result(Load database, Experience customers) {}
@@ -41,17 +42,24 @@ final class Main {
         List<Result> loads = run(Duration.ofSeconds(seconds), customers);
         List<OldPrices.Result> prices = changePrices(EXPIRY, Duration.ofSeconds(seconds), customers);
         print(loads);
-        print(prices.get(0), prices.get(1));
+        printPrices(prices);
     }
 
-    /** Plain cache-aside first, then Torc's client, each with a cluster of its own. */
+    /** Plain cache-aside, the same behind the shield, and Torc's client. Each has a cluster of its own. */
     static List<Result> run(Duration time, int customers) throws Exception {
         System.err.println("Starting PostgreSQL");
         try (Database database = new Database()) {
             return List.of(
                     run("plain cache-aside", CacheAside::new, database, time, customers),
+                    run("the same behind the shield", Main::shielded, database, time, customers),
                     run("Torc's client", WithTorc::new, database, time, customers));
         }
+    }
+
+    /** The shop's code stays as it is. Only the cache gets a rule. */
+    private static Products shielded(Products database, Duration expireAfter, String... uris) {
+        ShieldRules.add(uris[0], "product:*");
+        return new CacheAside(database, expireAfter, uris);
     }
 
     private static Result run(String name, Cached cached, Database database, Duration time, int customers)
@@ -83,38 +91,45 @@ final class Main {
 
     private static void print(List<Result> results) {
         System.out.println();
-        System.out.printf(ROW, "", "plain cache-aside", "Torc's client");
-        System.out.println(RULE);
-        Load[] loads = results.stream().map(Result::database).toArray(Load[]::new);
-        Experience[] seen = results.stream().map(Result::customers).toArray(Experience[]::new);
-        row("pages seen", seen[0].pages(), seen[1].pages());
+        head("plain cache-aside", "the same, shielded", "Torc's client");
+        row("pages seen", results, it -> it.customers().pages());
         row(
                 "queries that the database got for 1,000 pages",
-                1000 * loads[0].queries() / seen[0].pages(),
-                1000 * loads[1].queries() / seen[1].pages());
-        row("most of them at the same time", loads[0].atOnce(), loads[1].atOnce());
-        row("most for the same product at the same time", loads[0].sameAtOnce(), loads[1].sameAtOnce());
-        row("99 % of pages within, ms", seen[0].p99(), seen[1].p99());
-        row("slowest page, ms", seen[0].slowest(), seen[1].slowest());
-        row("errors that customers saw", seen[0].failures(), seen[1].failures());
+                results,
+                it -> 1000 * it.database().queries() / it.customers().pages());
+        row("most of them at the same time", results, it -> it.database().atOnce());
+        row("most for the same product at the same time", results, it -> it.database().sameAtOnce());
+        row("99 % of pages within, ms", results, it -> it.customers().p99());
+        row("slowest page, ms", results, it -> it.customers().slowest());
+        row("errors that customers saw", results, it -> it.customers().failures());
     }
 
-    private static void print(OldPrices.Result ttl, OldPrices.Result follow) {
+    private static void printPrices(List<OldPrices.Result> results) {
         System.out.println();
         System.out.println("A job changed prices with plain SQL. A price is old if the commit that replaced it had");
         System.out.println("returned before the page was asked for. Both shops use Torc's client with its near cache.");
         System.out.println();
-        System.out.printf(ROW, "", "a TTL of " + EXPIRY.toSeconds() + " s alone", "with torc follow");
-        System.out.println(RULE);
-        row("prices changed", ttl.changes(), follow.changes());
-        row("pages seen", ttl.pages(), follow.pages());
-        row("pages with an old price", ttl.old(), follow.old());
-        row("of them more than " + OldPrices.LATE.toMillis() + " ms after the commit", ttl.late(), follow.late());
-        row("oldest price, ms after the commit", ttl.oldestMs(), follow.oldestMs());
-        row("old prices left in the cache after the job", ttl.left(), follow.left());
+        head("a TTL of " + EXPIRY.toSeconds() + " s alone", "with torc follow");
+        row("prices changed", results, OldPrices.Result::changes);
+        row("pages seen", results, OldPrices.Result::pages);
+        row("pages with an old price", results, OldPrices.Result::old);
+        row("of them more than " + OldPrices.LATE.toMillis() + " ms after the commit", results, OldPrices.Result::late);
+        row("oldest price, ms after the commit", results, OldPrices.Result::oldestMs);
+        row("old prices left in the cache after the job", results, OldPrices.Result::left);
     }
 
-    private static void row(String what, long left, long right) {
-        System.out.printf(ROW, what, String.format(Locale.ROOT, "%,d", left), String.format(Locale.ROOT, "%,d", right));
+    private static void head(String... columns) {
+        line("", List.of(columns));
+        System.out.println("|" + "-".repeat(54) + ("|" + "-".repeat(19) + ":").repeat(columns.length) + "|");
+    }
+
+    private static <T> void row(String what, List<T> results, ToLongFunction<T> figure) {
+        line(what, results.stream().map(it -> String.format(Locale.ROOT, "%,d", figure.applyAsLong(it))).toList());
+    }
+
+    private static void line(String first, List<String> cells) {
+        System.out.printf(FIRST_CELL, first);
+        cells.forEach(cell -> System.out.printf(CELL, cell));
+        System.out.println();
     }
 }

@@ -22,8 +22,11 @@ class ShopTest {
         List<Main.Result> results = Main.run(Duration.ofSeconds(8), 60);
 
         Main.Result plain = results.get(0);
-        Main.Result torc = results.get(1);
+        Main.Result shielded = results.get(1);
+        Main.Result torc = results.get(2);
         assertThat(plain.customers().pages()).isPositive();
+        assertThat(shielded.customers().pages()).isPositive();
+        assertThat(shielded.customers().failures()).isZero();
         assertThat(torc.customers().pages()).isPositive();
         assertThat(torc.customers().failures()).isZero();
         assertThat(torc.database().queries()).isPositive();

@@ -10,10 +10,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,10 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeTest {
     private static final String PROMPT = "> ";
     private static final Pattern SESSION = Pattern.compile("(?ms)^```\n(" + PROMPT + ".*?)^```");
-    private static final Pattern TOKEN = Pattern.compile("\\d{10,}");
 
-    /** For each token that the README prints, the one that this server gave. */
-    private final Map<String, String> tokens = new HashMap<>();
+    /** What the README says beside a reply. */
+    private static final Pattern REMARK = Pattern.compile(" {3,}.*");
 
     @Test
     void theServerRepliesAsTheReadmeShows(@TempDir Path folder) throws Exception {
@@ -37,7 +33,7 @@ class ReadmeTest {
                 .results()
                 .flatMap(block -> block.group(1).lines())
                 .toList();
-        assertThat(lines).anyMatch(line -> line.startsWith(PROMPT + "FETCH"));
+        assertThat(lines).anyMatch(line -> line.startsWith(PROMPT + "SHIELD"));
 
         try (LocalServer server = new LocalServer(folder)) {
             Process cli = new ProcessBuilder("redis-cli", "--no-raw", "-h", "127.0.0.1", "-p", "" + server.port())
@@ -51,16 +47,14 @@ class ReadmeTest {
         }
     }
 
-    private void play(List<String> lines, Writer keyboard, BufferedReader screen) throws IOException {
+    private static void play(List<String> lines, Writer keyboard, BufferedReader screen) throws IOException {
         for (String line : lines) {
             if (line.startsWith(PROMPT)) {
-                keyboard.append(withRealTokens(line.substring(PROMPT.length())))
+                keyboard.append(line.substring(PROMPT.length()))
                         .append('\n')
                         .flush();
             } else {
-                String reply = nextLine(screen);
-                learnToken(line, reply);
-                assertThat(reply).isEqualTo(withRealTokens(line));
+                assertThat(nextLine(screen)).isEqualTo(REMARK.matcher(line).replaceFirst(""));
             }
         }
         keyboard.close();
@@ -74,17 +68,5 @@ class ReadmeTest {
             return "";
         }
         return line.matches("\\([\\d.]+s\\)") ? nextLine(screen) : line;
-    }
-
-    private void learnToken(String shown, String reply) {
-        Matcher printed = TOKEN.matcher(shown);
-        Matcher given = TOKEN.matcher(reply);
-        if (printed.find() && given.find()) {
-            tokens.putIfAbsent(printed.group(), given.group());
-        }
-    }
-
-    private String withRealTokens(String line) {
-        return TOKEN.matcher(line).replaceAll(token -> tokens.getOrDefault(token.group(), token.group()));
     }
 }
