@@ -98,7 +98,10 @@ final class Main {
                 results,
                 it -> 1000 * it.database().queries() / it.customers().pages());
         row("most of them at the same time", results, it -> it.database().atOnce());
-        row("most for the same product at the same time", results, it -> it.database().sameAtOnce());
+        row(
+                "most for the same product at the same time",
+                results,
+                it -> it.database().sameAtOnce());
         row("99 % of pages within, ms", results, it -> it.customers().p99());
         row("slowest page, ms", results, it -> it.customers().slowest());
         row("errors that customers saw", results, it -> it.customers().failures());
@@ -124,7 +127,11 @@ final class Main {
     }
 
     private static <T> void row(String what, List<T> results, ToLongFunction<T> figure) {
-        line(what, results.stream().map(it -> String.format(Locale.ROOT, "%,d", figure.applyAsLong(it))).toList());
+        line(
+                what,
+                results.stream()
+                        .map(it -> String.format(Locale.ROOT, "%,d", figure.applyAsLong(it)))
+                        .toList());
     }
 
     private static void line(String first, List<String> cells) {

@@ -16,8 +16,13 @@ final class ShieldRules {
     /** Sends the rule to a primary. It then holds on all nodes of the cluster. */
     static void add(String uri, String pattern) {
         try (RedisClusterClient client = RedisClusterClient.create(uri)) {
-            CommandArgs<String, String> words = new CommandArgs<>(StringCodec.UTF8).add("ADD").add(pattern);
-            client.connect().sync().upstream().commands(0).dispatch(SHIELD, new StatusOutput<>(StringCodec.UTF8), words);
+            CommandArgs<String, String> words =
+                    new CommandArgs<>(StringCodec.UTF8).add("ADD").add(pattern);
+            client.connect()
+                    .sync()
+                    .upstream()
+                    .commands(0)
+                    .dispatch(SHIELD, new StatusOutput<>(StringCodec.UTF8), words);
         }
     }
 }

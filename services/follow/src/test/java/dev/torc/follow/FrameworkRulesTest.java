@@ -27,11 +27,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Plays the manual's rules with the real caches of Django, Rails and Laravel. Each script gets a port and a word. It
- * loads that word for each missing value of two users, and prints a line with each user's values.
+ * loads that word for each missing value of two users, and prints a line with each user's values. Its first load lasts
+ * until its input ends.
  */
 @Large
 class FrameworkRulesTest {
@@ -42,7 +44,7 @@ class FrameworkRulesTest {
     private Path folder;
 
     @Test
-    void django() throws Exception {
+    void django() throws Throwable {
         Programs.require(Path.of("/usr/lib/python3/dist-packages/django_redis"), "python3-django-redis");
         play("Django", "/usr/bin/python3", 3, """
                 import sys
@@ -55,14 +57,14 @@ class FrameworkRulesTest {
                 card = Engine(builtins=["django.templatetags.cache"]).from_string(
                     "{% cache 600 card id email %}{{ word }}{% endcache %}")
                 for id, email in (7, "Änn@X.org"), (8, "bo@x.org"):
-                    print(cache.get_or_set(f"user:{id}", word, 600),
+                    print(cache.get_or_set(f"user:{id}", lambda: sys.stdin.read() + word, 600),
                           cache.get_or_set(f"login:{email.lower()}", word, 600),
                           card.render(Context({"id": id, "email": email, "word": word})))
                 """);
     }
 
     @Test
-    void rails() throws Exception {
+    void rails() throws Throwable {
         Programs.require("ruby", "ruby-activesupport");
         Programs.require(hasGem("activesupport") && hasGem("redis"), "ruby-activesupport or ruby-redis is missing");
         play("Rails", "ruby", 2, """
@@ -74,7 +76,7 @@ class FrameworkRulesTest {
                   connect_timeout: 60, read_timeout: 60, write_timeout: 60)
                 {7 => "Änn@X.org", 8 => "bo@x.org"}.each do |id, email|
                   keys = [["users", id], ["avatar", Digest::MD5.hexdigest(email.downcase)]]
-                  puts keys.map { |key| cache.fetch(key) { ARGV[1] } }.join(" ")
+                  puts keys.map { |key| cache.fetch(key) { $stdin.read + ARGV[1] } }.join(" ")
                 end
                 """);
     }
@@ -84,7 +86,7 @@ class FrameworkRulesTest {
     }
 
     @Test
-    void laravel() throws Exception {
+    void laravel() throws Throwable {
         Programs.require("php", "php-cli");
         Programs.require(Path.of("/usr/share/php/Illuminate/Cache"), "php-illuminate-cache");
         Programs.require(Path.of("/usr/share/php/Illuminate/Redis"), "php-illuminate-redis");
@@ -98,19 +100,19 @@ class FrameworkRulesTest {
                     'cache' => ['host' => '127.0.0.1', 'port' => $argv[1], 'database' => 1]]);
                 $cache = new Illuminate\\Cache\\Repository(new Illuminate\\Cache\\RedisStore($redis, 'laravel_cache', 'cache'));
                 foreach ([7 => 'Änn@X.org', 8 => 'bo@x.org'] as $id => $email) {
-                    echo $cache->remember("user.$id", 600, fn () => $argv[2]), ' ',
+                    echo $cache->remember("user.$id", 600, fn () => fgets(STDIN).$argv[2]), ' ',
                         $cache->remember('login.'.sha1($id.'|'.mb_strtolower($email)), 600, fn () => $argv[2]), "\\n";
                 }
                 """);
     }
 
-    /** @param shield the line of settings that the manual shows beside the rules */
+    /** @param shield the line of settings that the manual shows beside the rules. Loads get more time here */
     private static RunningServer startServer(String shield) throws IOException {
-        return new RunningServer();
+        return new RunningServer(shield.replace("*", "* within 600000"));
     }
 
-    private void play(String framework, String program, int values, String script) throws Exception {
-        Matcher manual = Pattern.compile("(?s)### " + framework + "\n.*?```yaml\n# (shield \\S+)\n(.*?)```")
+    private void play(String framework, String program, int values, String script) throws Throwable {
+        Matcher manual = Pattern.compile("(?s)### " + framework + "\n.*?```yaml\n# (shield [^\n]+)\n(.*?)```")
                 .matcher(Files.readString(MANUAL));
         assertThat(manual.find()).isTrue();
         List<Rule> rules = RulesFile.parse(MANUAL.toString(), manual.group(2));
@@ -142,6 +144,15 @@ class FrameworkRulesTest {
             postgres.run("TRUNCATE users");
             catchUp(port, status);
             assertThat(load(program, port, "third")).isEqualTo(lines(values, "third", "third"));
+
+            postgres.run("INSERT INTO users VALUES (7, 'Änn@X.org', 'Ann')");
+            catchUp(port, status);
+            String late = load(program, port, "late", () -> {
+                postgres.run("UPDATE users SET name = 'Anne' WHERE id = 7");
+                catchUp(port, status);
+            });
+            assertThat(late).isEqualTo(lines(values, "late", "third"));
+            assertThat(load(program, port, "fresh")).isEqualTo(late.replaceFirst("late", "fresh"));
         }
     }
 
@@ -160,7 +171,19 @@ class FrameworkRulesTest {
                 + (ofBo + " ").repeat(values).strip() + "\n";
     }
 
-    private String load(String program, int port, String word) throws Exception {
+    private static String misses(int port) throws IOException {
+        try (RespConnection connection = new RespConnection("127.0.0.1", port, PATIENCE_MS)) {
+            return connection.expect("INFO", "stats").text().replaceFirst("(?s).*keyspace_misses:(\\d+).*", "$1");
+        }
+    }
+
+    private String load(String program, int port, String word) throws Throwable {
+        return load(program, port, word, () -> {});
+    }
+
+    /** @param meanwhile runs during the script's first load */
+    private String load(String program, int port, String word, Executable meanwhile) throws Throwable {
+        String missesBefore = misses(port);
         Path out = folder.resolve("out");
         Path err = folder.resolve("err");
         Process process = new ProcessBuilder(program, folder.resolve("script").toString(), "" + port, word)
@@ -168,6 +191,10 @@ class FrameworkRulesTest {
                 .redirectError(err.toFile())
                 .start();
         try {
+            await().atMost(TestCache.PATIENCE)
+                    .until(() -> !process.isAlive() || !misses(port).equals(missesBefore));
+            meanwhile.execute();
+            process.getOutputStream().close();
             assertThat(process.waitFor(PATIENCE_MS, TimeUnit.MILLISECONDS)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(err, UTF_8)).isZero();
             return Files.readString(out);

@@ -45,8 +45,11 @@ final class FrameworkApplication implements AutoCloseable {
             }
             case "Rails" -> {
                 Programs.require("ruby", "ruby-activesupport");
-                Process gems = new ProcessBuilder("ruby", "-e", "%w[activesupport redis connection_pool].each { gem _1 }").start();
-                Programs.require(gems.waitFor() == 0, "ruby-activesupport, ruby-redis or ruby-connection-pool is missing");
+                Process gems = new ProcessBuilder(
+                                "ruby", "-e", "%w[activesupport redis connection_pool].each { gem _1 }")
+                        .start();
+                Programs.require(
+                        gems.waitFor() == 0, "ruby-activesupport, ruby-redis or ruby-connection-pool is missing");
                 yield new ProcessBuilder("ruby", file("with_rails.rb"));
             }
             case "Laravel" -> {
@@ -57,11 +60,15 @@ final class FrameworkApplication implements AutoCloseable {
             }
             case "Node" -> {
                 ProcessBuilder node = new ProcessBuilder("node", file("with_ioredis.js"));
-                node.environment().put("NODE_PATH", NpmFolder.installed().resolve("node_modules").toString());
+                node.environment()
+                        .put(
+                                "NODE_PATH",
+                                NpmFolder.installed().resolve("node_modules").toString());
                 yield node;
             }
             case "Spring" -> {
-                String java = Path.of(System.getProperty("java.home"), "bin/java").toString();
+                String java =
+                        Path.of(System.getProperty("java.home"), "bin/java").toString();
                 String path = System.getProperty("java.class.path");
                 yield new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", path, file("WithSpring.java"));
             }

@@ -50,9 +50,7 @@ class ReadmeTest {
     private static void play(List<String> lines, Writer keyboard, BufferedReader screen) throws IOException {
         for (String line : lines) {
             if (line.startsWith(PROMPT)) {
-                keyboard.append(line.substring(PROMPT.length()))
-                        .append('\n')
-                        .flush();
+                keyboard.append(line.substring(PROMPT.length())).append('\n').flush();
             } else {
                 assertThat(nextLine(screen)).isEqualTo(REMARK.matcher(line).replaceFirst(""));
             }

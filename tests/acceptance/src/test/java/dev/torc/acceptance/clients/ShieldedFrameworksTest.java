@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Plays the manual's rules with unchanged frameworks. The test is their database, and it moves the server's clock. So no
- * load is too slow, and no wait ends by itself.
+ * Plays the manual's rules with unchanged frameworks. The test is their database, and it moves the server's clock. So
+ * no load is too slow, and no wait ends by itself.
  */
 @Large
 @Timeout(value = 400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -160,7 +160,11 @@ class ShieldedFrameworksTest {
     }
 
     private long waitingClients() {
-        return cache.expect("CLIENT", "LIST").text().lines().filter(line -> line.contains(" flags=b")).count();
+        return cache.expect("CLIENT", "LIST")
+                .text()
+                .lines()
+                .filter(line -> line.contains(" flags=b"))
+                .count();
     }
 
     private long figure(Figure figure) {
@@ -168,7 +172,10 @@ class ShieldedFrameworksTest {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().atMost(Duration.ofSeconds(50)).pollInterval(Duration.ofMillis(10)).pollInSameThread().until(condition);
+        await().atMost(Duration.ofSeconds(50))
+                .pollInterval(Duration.ofMillis(10))
+                .pollInSameThread()
+                .until(condition);
     }
 
     /** The time of expiries and of the shield moves only when the test moves it. */
