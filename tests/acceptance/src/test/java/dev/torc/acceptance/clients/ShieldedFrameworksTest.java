@@ -95,6 +95,10 @@ class ShieldedFrameworksTest {
 
     private void lateSetIsDropped(Worker slow, Worker other) throws IOException {
         assertThat(slow.ask("get 17 60")).isEqualTo("load");
+        store(slow, "first");
+        assertThat(other.ask("delete 17")).isEqualTo("deleted");
+
+        assertThat(slow.ask("get 17 60")).isEqualTo("load");
         assertThat(other.ask("delete 17")).isEqualTo("deleted");
         assertThat(slow.ask("old")).isEqualTo("value old");
         until(() -> figure(Figure.DROPPED_SETS) == 1);
@@ -107,7 +111,7 @@ class ShieldedFrameworksTest {
     }
 
     private void oneReaderRefreshesAHotKey(Worker loader, List<Worker> crowd) throws IOException {
-        ageTo(5_000);
+        ageTo(4_000);
         assertThat(loader.ask("get 17 60")).isEqualTo("value new");
         ageTo(1_000);
         assertThat(loader.ask("get 17 60")).isEqualTo("load");
