@@ -13,9 +13,6 @@ final class Main {
     /** How long products are cached. It is short, so that hot products expire often during the demonstration. */
     private static final Duration EXPIRY = Duration.ofSeconds(4);
 
-    private static final String FIRST_CELL = "| %-52s |";
-    private static final String CELL = " %18s |";
-
     /** What database and customers noticed of one way to cache. */
     record Result(Load database, Experience customers) {}
 
@@ -135,8 +132,8 @@ final class Main {
     }
 
     private static void line(String first, List<String> cells) {
-        System.out.printf(FIRST_CELL, first);
-        cells.forEach(cell -> System.out.printf(CELL, cell));
+        System.out.printf("| %-52s |", first);
+        cells.forEach(cell -> System.out.printf(" %18s |", cell));
         System.out.println();
     }
 }
