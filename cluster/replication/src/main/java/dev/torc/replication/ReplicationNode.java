@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
+import dev.torc.commands.call.environment.ReplicaMiss;
 import dev.torc.commands.call.environment.ReplyGate;
 import dev.torc.commands.call.environment.Successors;
 import dev.torc.commands.call.environment.WriteCopies;
@@ -21,6 +22,7 @@ import dev.torc.persistence.ReplicationJournal;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.replication.primary.ConnectedReplicas;
+import dev.torc.replication.replica.MissLink;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.Target;
 import dev.torc.server.ServerReplication;
@@ -30,6 +32,7 @@ import dev.torc.settings.ReplicaOfSetting;
 import dev.torc.settings.ReplicationSettings;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link Failover}: a planned change of primaries without a cluster
  *   <li>{@link RestartedPrimary}: fetches what a crash has lost from a replica
  *   <li>{@link NearCaches}: clients that cache keys hear what they have missed
+ *   <li>{@link MissLink}: the primary learns of a replica's misses of shielded keys
  *   <li>{@link ToolFeeds}: backups and sync read the data and its changes
  *   <li>{@link ShardCommands}: what concerns all shards of a cluster
  *   <li>{@link MessageLinks}: what is published elsewhere reaches this server's clients
@@ -81,6 +85,7 @@ public final class ReplicationNode implements ServerReplication {
     private final NearCaches nearCaches;
     private final ToolFeeds tools;
     private final ShardCommands shards;
+    private final MissLink misses;
 
     /** The role that a cluster sets, or null outside of a cluster. */
     private volatile @Nullable ClusterRole clusterRole;
@@ -109,6 +114,7 @@ public final class ReplicationNode implements ServerReplication {
         this.figures = new ReplicationFigures(server, log, role, connectedReplicas);
         this.messages = new MessageLinks(server, connector);
         this.shards = new ShardCommands(server, connector);
+        this.misses = new MissLink(server, connector, figures::primary);
         this.nearCaches = new NearCaches(server, log, thread, postponed, this::leads);
         this.tools = new ToolFeeds(server, log, this::leads);
     }
@@ -178,6 +184,7 @@ public final class ReplicationNode implements ServerReplication {
         role.stopLink();
         messages.close();
         shards.close();
+        misses.close();
         nearCaches.close();
         tools.close();
         connectedReplicas.close();
@@ -529,6 +536,11 @@ public final class ReplicationNode implements ServerReplication {
         PrimaryLink current = role.link();
         long here = journalEnd();
         return (current == null ? here : Math.min(current.applied(), here)) >= position.position();
+    }
+
+    @Override
+    public CompletableFuture<?> tellPrimary(List<ReplicaMiss> ofTurn) {
+        return misses.tell(ofTurn);
     }
 
     @Override

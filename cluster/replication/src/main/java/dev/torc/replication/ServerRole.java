@@ -3,6 +3,7 @@ package dev.torc.replication;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.shield.Shield;
 import dev.torc.journal.Epoch;
 import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;
@@ -215,6 +216,9 @@ final class ServerRole {
         preparation.run();
         replaceLink(null);
         gate.reset();
+        if (epoch.number() > 1) { // nobody has led before the first epoch
+            Shield.of(server).takeovers().add(SlotSet.ALL);
+        }
         server.keyspace().hold(Keyspace.Hold.REPLICA, false);
         server.settings().replication.replicaOf.now("", 0);
         Leases.of(server)

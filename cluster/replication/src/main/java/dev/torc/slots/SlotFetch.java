@@ -2,6 +2,7 @@ package dev.torc.slots;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.feed.RangeTarget;
 import dev.torc.journal.Journal;
@@ -25,6 +26,8 @@ import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.MarkNotes;
+import dev.torc.store.notes.Notes;
+import dev.torc.store.notes.PassingNotes;
 import dev.torc.text.Plural;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -294,13 +297,19 @@ final class SlotFetch implements Runnable {
     }
 
     private void note(Change change) {
-        if (!MarkNotes.isOne(change)) {
+        String text = MarkNotes.text(change);
+        if (text.startsWith(PassingNotes.WORD)) {
+            if (Shield.of(server).outdatedLoads().adopt(change.db(), text)) {
+                Notes.Note passing = new Notes.Note(change.db(), text, 0);
+                Objects.requireNonNull(writer).note(what.slots(), () -> keyspace.pass(passing));
+            }
+        } else if (!MarkNotes.isOne(change)) {
             patterns.follow(change);
             SharedNotes.take(server, change);
         } else if (change.number() == 0) {
-            marks.remove(MarkNotes.text(change));
+            marks.remove(text);
         } else {
-            marks.add(MarkNotes.text(change));
+            marks.add(text);
         }
     }
 
@@ -386,6 +395,7 @@ final class SlotFetch implements Runnable {
         }
         noteMarks();
         takeOverPatterns();
+        Shield.of(server).takeovers().add(what.slots());
         held = true;
         home.hold(this);
         torc.awaitLoops(); // then all commands that saw the slots unfrozen have ended

@@ -319,16 +319,24 @@ final class ChangeReporter {
         long layout = Record.layout(record);
         long key = Record.keyAddress(record, layout);
         int length = Record.keyLength(layout);
-        deleted(db, hash, key, length);
-        KeyListener to = listener;
-        if (to != null) {
-            to.outdated(db, hash, key, length);
-        }
+        endedByTag(db, hash, key, length);
         ChangeSink sink = keyspace.sink();
         if (sink != null && keyspace.reportsDeadKeys()) {
             sink.changed(describe(Effect.DELETE, Cause.EXPIRED, db, hash, key, length));
         }
         tell(db, hash, key, length, Cause.EXPIRED);
+    }
+
+    /** Reports that a key has an invalidated tag, so that the values which clients load for it are out of date. */
+    void endedByTag(int db, long hash, long key, int length) {
+        DeleteListener deletes = deleteListener;
+        if (deletes != null && db != keyspace.hidden()) {
+            deletes.endedByTag(db, hash, key, length);
+        }
+        KeyListener to = listener;
+        if (to != null) {
+            to.outdated(db, hash, key, length);
+        }
     }
 
     /** Reports that a key is about to be removed. */

@@ -5,8 +5,11 @@ package dev.torc.store;
  * Expiry and eviction declare nothing. It is called with the partition's lock held, and must not change the store.
  */
 public interface DeleteListener {
-    /** Called for a key that is deleted, or that has an invalidated tag. The address is valid only during the call. */
+    /** Called for a key that is deleted. The address is valid only during the call. */
     void deleted(int db, long hash, long key, int keyLength);
+
+    /** Called when a key is found to have a tag that was invalidated earlier. A read may find that. */
+    void endedByTag(int db, long hash, long key, int keyLength);
 
     /** Called for all keys that match a glob pattern. */
     void deletedMatching(int db, byte[] pattern);

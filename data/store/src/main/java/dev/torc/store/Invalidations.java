@@ -393,7 +393,8 @@ public final class Invalidations {
      * up to which number it does.
      */
     public List<Notes.Note> notesOfCopy() {
-        List<Notes.Note> all = keyspace.notes().all();
+        List<Notes.Note> all = Stream.concat(keyspace.notes().all().stream(), keyspace.passingNotes().stream())
+                .toList();
         long lacked = Math.max(invalidator.lastShared(), keyspace.notes().numberOf(0, Notes.PAST_TAGS));
         if (replicated == null || lacked == 0) {
             return all;

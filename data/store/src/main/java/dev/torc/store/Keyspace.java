@@ -13,8 +13,10 @@ import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.store.lock.LongWait;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.NotesEditor;
+import dev.torc.store.notes.PassingNotes;
 import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -52,6 +54,7 @@ public final class Keyspace {
     private final EncodingLimits encodingLimits = new EncodingLimits();
     private volatile @Nullable LargeValueListener largeValues;
     private volatile @Nullable ChangeSink sink;
+    private volatile @Nullable PassingNotes passingNotes;
     private @Nullable ChangeSink journal;
     private @Nullable ChangeSink follower;
     private volatile int holds;
@@ -398,6 +401,9 @@ public final class Keyspace {
 
     /** Like the other method of this name. Relays tell other regions only of the notes that a command has caused. */
     public boolean note(int db, String text, long told, Cause cause) {
+        if (told == 0 && text.startsWith(PassingNotes.WORD) && passingNotes instanceof PassingNotes passing) {
+            passing.repeat(db, text);
+        }
         long number = invalidations.checkedNote(text, told);
         boolean isNewPattern = text.startsWith(Notes.MATCH) && number != 0 && notes.numberOf(db, text) != number;
         boolean decides = !isHeld(Hold.REPLICA) && !isHeld(Hold.LOADING);
@@ -411,13 +417,31 @@ public final class Keyspace {
                 partition.reporter.matched(pattern);
             }
         }
+        report(new Notes.Note(db, text, number), cause);
+        return true;
+    }
+
+    private void report(Notes.Note note, Cause cause) {
         ChangeSink to = sink;
         if (to != null) {
-            try (NativeBuffer bytes = NativeBuffer.copyOf(text)) {
-                to.changed(new Change().ofNote(new Notes.Note(db, text, number), bytes, cause));
+            try (NativeBuffer bytes = NativeBuffer.copyOf(note.text())) {
+                to.changed(new Change().ofNote(note, bytes, cause));
             }
         }
-        return true;
+    }
+
+    /** Gives the sink one of the {@link PassingNotes}. It changes no data, so the lock of any partition will do. */
+    public void pass(Notes.Note note) {
+        report(note, Cause.COMMAND);
+    }
+
+    /** Sets who keeps the passing notes. Any thread may call this. */
+    public void passingNotes(PassingNotes to) {
+        passingNotes = to;
+    }
+
+    List<Notes.Note> passingNotes() {
+        return passingNotes instanceof PassingNotes passing ? passing.current() : List.of();
     }
 
     /**

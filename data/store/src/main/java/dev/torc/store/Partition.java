@@ -333,7 +333,8 @@ public final class Partition extends PartitionLock {
 
     private void expire(int db, Key key, long record, long slot) {
         if (tags.isDead(record)) {
-            outdate(db, key);
+            sampled.outdated(db, key.hash());
+            reporter.endedByTag(db, key.hash(), key.address(), key.length());
         }
         SsdTier tier = keyspace.ssd();
         if (tier != null && tier.isLost(record)) {

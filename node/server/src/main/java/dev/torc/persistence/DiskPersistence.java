@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Persistence;
+import dev.torc.commands.feature.shield.Shield;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalEnd;
 import dev.torc.settings.PersistenceSettings;
@@ -154,6 +155,7 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
     public void load() throws IOException {
         live.followFsync();
         data.requireNoFolderInPlaceOfSnapshot();
+        Shield shield = Shield.of(server); // it has to be there for the notes of recent deletes
         Recovery recovery = new Recovery(server.keyspace(), settings, loading, log);
         boolean hasJournal = settings.appendOnly.isOn();
         try (Storage snapshots = data.openSnapshots()) {
@@ -167,6 +169,9 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
         }
         data.removeUnfinished();
         maker.loaded();
+        if (loading.hasLoaded()) {
+            shield.takeovers().addRestart();
+        }
         loading.end();
         String refused = journalSwitch.follow(); // CONFIG SET may have come while data was loaded
         if (refused != null) {

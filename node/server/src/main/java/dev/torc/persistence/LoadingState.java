@@ -23,6 +23,7 @@ final class LoadingState {
     private final Logger log;
     private volatile @Nullable Loading now;
     private volatile boolean givenUp;
+    private volatile boolean hasLoaded;
     private volatile long loadedKeys;
     private volatile long loadedExpired;
     private String what = "";
@@ -98,8 +99,14 @@ final class LoadingState {
 
     /** Called when a snapshot or a base is loaded. */
     void loaded(long keys, long expired) {
+        hasLoaded = true;
         loadedKeys = keys;
         loadedExpired = expired;
+    }
+
+    /** Returns whether there was a snapshot or a base to load. */
+    boolean hasLoaded() {
+        return hasLoaded;
     }
 
     /** Returns how many keys were loaded. */

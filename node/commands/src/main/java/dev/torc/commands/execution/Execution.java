@@ -11,6 +11,7 @@ import dev.torc.commands.call.ValueOffloadedException;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.WriteKind;
 import dev.torc.commands.feature.caching.OutdatedKeys;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.interest.BlockedCommand;
@@ -22,6 +23,7 @@ import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.WriteStamps;
 import dev.torc.commands.feature.shield.DroppedKeys;
 import dev.torc.commands.feature.shield.Shield;
+import dev.torc.commands.feature.shield.ShieldedDeletes;
 import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.HotKeyTracking;
@@ -70,6 +72,7 @@ final class Execution {
     private final LocalRegion regions;
     private final DeclaredChanges declared;
     private final OutdatedKeys outdated;
+    private final Shield shield;
     private final DroppedKeys dropped;
     private final TurnWrites written;
     private final LockSet locks;
@@ -96,7 +99,7 @@ final class Execution {
         this.regions = LocalRegion.of(server);
         this.declared = new DeclaredChanges(call, stats::errorsSoFar);
         this.outdated = new OutdatedKeys(call);
-        Shield.of(server); // puts the rules of the settings in force
+        this.shield = Shield.of(server); // puts the rules of the settings in force
         this.dropped = DroppedKeys.of(call);
         this.written = TurnWrites.of(call);
         this.sampler = stats.keys();
@@ -187,6 +190,8 @@ final class Execution {
         long startNs = timed ? server.nanoTime() : 0;
         long errorsBefore = errors();
         long mark = reply.mark();
+        boolean mayDeleteShielded = !shield.rules().isEmpty() && registry.mayWrite(spec);
+        long shieldedBefore = mayDeleteShielded ? ShieldedDeletes.count() : 0;
         call.locked(locking != Locking.NONE);
         try {
             if (call.requestBytes() > Record.KEY_MAX && namesTooLongKey(spec)) {
@@ -225,7 +230,8 @@ final class Execution {
         }
         if (registry.mayWrite(spec)) {
             call.client().lastWrite(log.endPosition());
-            written.add(spec.writeKind());
+            boolean hasDeletedShielded = mayDeleteShielded && ShieldedDeletes.count() != shieldedBefore;
+            written.add(hasDeletedShielded ? WriteKind.INVALIDATION : spec.writeKind());
         }
         if (log.guardsReads()) {
             tellWhatWasSeen(spec);

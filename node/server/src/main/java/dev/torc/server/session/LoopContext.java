@@ -5,6 +5,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.execution.Dispatcher;
+import dev.torc.commands.feature.shield.ReplicaMisses;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.commands.feature.stats.LoopTraffic;
@@ -64,6 +65,7 @@ final class LoopContext {
     final LoopLog log;
     final HeldReplies held;
     final TurnWrites writes;
+    final ReplicaMisses misses;
     private RequestLimits limits = RequestLimits.DEFAULT;
     private @Nullable MemcachedRunner memcached;
     private @Nullable Fetcher fetcher;
@@ -94,6 +96,7 @@ final class LoopContext {
         this.log = persistence.newLoopLog();
         this.held = HeldReplies.create(server, loop, log);
         this.writes = TurnWrites.of(call);
+        this.misses = ReplicaMisses.of(call);
         persistence.onSynced(held::moved);
         this.dispatcher = new Dispatcher(server, call, stats, log);
         this.batch = new Batch(server, call, dispatcher, stats);

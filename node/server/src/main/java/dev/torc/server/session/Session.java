@@ -23,6 +23,7 @@ import dev.torc.store.SsdTier;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import java.security.cert.X509Certificate;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -96,6 +97,9 @@ class Session implements ConnectionHandler, ClientConnection {
     private long heldFrom;
 
     private boolean held;
+
+    /** How many turns' replies wait until this replica's primary has counted their misses. */
+    private int turnsForPrimary;
 
     /** Whether the last request that a read left over was longer than an ordinary read. */
     private boolean sendsLargeValues;
@@ -205,7 +209,12 @@ class Session implements ConnectionHandler, ClientConnection {
 
     /** Whether nothing of its client is under way, so that others may answer what comes. */
     boolean isIdle() {
-        return own == 0 && !moreToRun && !held && !broken && !client.isStopped() && output.pendingBytes() == 0;
+        return own == 0
+                && !moreToRun
+                && !holdsReplies()
+                && !broken
+                && !client.isStopped()
+                && output.pendingBytes() == 0;
     }
 
     @Override
@@ -226,7 +235,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public boolean wantsTurn() {
         boolean stopped = client.isStopped() && !client.isUnblocked();
-        return moreToRun && !held && !stopped && !broken && !client.closeAfterReply() && !mustReadFirst();
+        return moreToRun && !holdsReplies() && !stopped && !broken && !client.closeAfterReply() && !mustReadFirst();
     }
 
     @Override
@@ -290,7 +299,24 @@ class Session implements ConnectionHandler, ClientConnection {
             held = true;
             context.held.add(this, copied > Long.MIN_VALUE);
         }
+        if (context.misses.any()) {
+            awaitPrimary(context.misses.tellPrimary());
+        }
         return done;
+    }
+
+    private void awaitPrimary(CompletableFuture<?> told) {
+        turnsForPrimary++;
+        var _ = told.thenRun(() -> onLoop(() -> {
+            turnsForPrimary--;
+            if (!broken) {
+                connection.wake();
+            }
+        }));
+    }
+
+    private boolean holdsReplies() {
+        return held || turnsForPrimary > 0;
     }
 
     long heldUntil() {
@@ -405,7 +431,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public boolean wantsRead() {
         boolean isBusy = moreToRun && client.onNextRequest() == null;
-        return !broken && !held && !client.closeAfterReply() && !isBusy && !mustReadFirst();
+        return !broken && !holdsReplies() && !client.closeAfterReply() && !isBusy && !mustReadFirst();
     }
 
     /**
@@ -425,7 +451,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public int outputLength() {
-        return broken || held ? 0 : output.pieceLength();
+        return broken || holdsReplies() ? 0 : output.pieceLength();
     }
 
     @Override
@@ -522,7 +548,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public boolean wantsClose() {
-        return broken || client.closeAfterReply() && !held;
+        return broken || client.closeAfterReply() && !holdsReplies();
     }
 
     /**
@@ -531,7 +557,8 @@ class Session implements ConnectionHandler, ClientConnection {
      */
     @Override
     public boolean owesReply(boolean ended) {
-        return held || client.postponed() && !context.server.pause().keeps(client) && CommandWait.of(client) == null;
+        return holdsReplies()
+                || client.postponed() && !context.server.pause().keeps(client) && CommandWait.of(client) == null;
     }
 
     void closeIfIdle(long nowMs, long timeoutMs) {

@@ -3,6 +3,7 @@ package dev.torc.commands.call.environment;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -197,6 +198,11 @@ public interface Replication {
 
     /** Waits until this server has all changes up to a position. */
     Reached awaitPosition(Client client, String position, long timeoutMs);
+
+    /** Has the primary count this replica's misses. The result is complete when their replies may go. */
+    default CompletableFuture<?> tellPrimary(List<ReplicaMiss> misses) {
+        return CompletableFuture.completedFuture(false);
+    }
 
     AllShards allShards();
 

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.feature.shield.ReplicaMisses;
 
 public final class CachingCommands {
     private CachingCommands() {}
@@ -10,6 +11,7 @@ public final class CachingCommands {
         commands.on("tag", Tags::tag)
                 .on("torc|tags", Tags::count)
                 .on("torc|saw", Invalidate::saw)
+                .on("torc|missed", ReplicaMisses::missed)
                 .on("fetch", Fetch::fetch)
                 .on("mfetch", MultiFetch::run)
                 .on("release", Fetch::release)

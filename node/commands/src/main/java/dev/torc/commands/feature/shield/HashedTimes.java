@@ -19,6 +19,11 @@ final class HashedTimes {
         return nowMs <= latestMs && nowMs <= times[indexOf(hash)];
     }
 
+    /** Returns the latest time of all keys. */
+    long latestMs() {
+        return latestMs;
+    }
+
     void raise(long hash, long untilMs, long nowMs) {
         if (untilMs >= nowMs) {
             raiseAt(indexOf(hash), untilMs);

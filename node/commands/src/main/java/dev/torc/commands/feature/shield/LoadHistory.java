@@ -41,6 +41,18 @@ final class LoadHistory {
         addRefreshCredit(2);
     }
 
+    /** Returns what replicas learn, which see no SETs: how long loads take, or 0 if readers do not seem to load. */
+    long forReplicasMs() {
+        return hasSample && refreshCredit > 0 ? Math.max(1, usualMs()) : 0;
+    }
+
+    /** Takes the {@link #forReplicasMs} of this server's primary. */
+    void loadedAtPrimary(long ms) {
+        if (ms > 0) {
+            loaded(ms);
+        }
+    }
+
     /** Returns how long a load usually takes, or 0 if none has ended. */
     long usualMs() {
         return hasSample ? Math.round(meanMs) : 0;

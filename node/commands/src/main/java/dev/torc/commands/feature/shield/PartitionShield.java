@@ -1,9 +1,12 @@
 package dev.torc.commands.feature.shield;
 
+import dev.torc.commands.call.environment.Cluster;
 import dev.torc.store.DeleteListener;
+import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A key is known by its hash of 64 bits, and has one of {@value #WAYS} places. If all are in use, the key that was
  * asked for longest ago gives way. So a flood of misses takes nothing from hot keys. Of a key that has given way, only
  * a time stays. A delete before that time keeps the key out of the cache for its rule's time: a <em>hold-off</em>.
+ *
+ * <p>After {@link Takeovers} any key may have loads that are not counted. {@link OutdatedLoads} say which are held off.
  */
 final class PartitionShield implements DeleteListener {
     /** How many keys of a server are remembered. */
@@ -29,6 +34,9 @@ final class PartitionShield implements DeleteListener {
     /** Until when keys may have open loads that are not counted. */
     private final HashedTimes uncounted;
 
+    /** Until when a counted load may be open that the SET of an uncounted one has ended. */
+    private final HashedTimes miscounted;
+
     /** Until when no SET of a key is kept. */
     private final HashedTimes heldOff;
 
@@ -39,6 +47,7 @@ final class PartitionShield implements DeleteListener {
         this.keys = new ShieldedKey[size];
         this.hashes = new long[size];
         this.uncounted = new HashedTimes(size);
+        this.miscounted = new HashedTimes(size);
         this.heldOff = new HashedTimes(size);
     }
 
@@ -124,66 +133,169 @@ final class PartitionShield implements DeleteListener {
     }
 
     boolean hasUncountedLoads(long hash, long nowMs) {
-        return uncounted.holds(hash, nowMs);
+        return uncounted.holds(hash, nowMs) || miscounted.holds(hash, nowMs);
     }
 
-    /** Notes a SET of a known key. If it has ended an uncounted load, one of the counted ones takes that one's part. */
+    /**
+     * Notes a SET of a known key. If it has ended an uncounted load, one of the counted ones takes that one's part.
+     *
+     * <p>That load's own SET passes the part on no further, and counts like a writer's in {@link KeyLoads}. Otherwise a
+     * hot key that is deleted every second would be held off for good.
+     */
     void beforeEnd(ShieldedKey key, long nowMs) {
-        if (uncounted.holds(key.hash, nowMs) && key.loads.open(nowMs) > 0) {
-            uncounted.raise(key.hash, key.loads.lastUntilMs(), nowMs);
+        if (key.loads.open(nowMs) > 0
+                && (uncounted.holds(key.hash, nowMs) || mayHaveInheritedLoads(key.db, key.hash, key.rule, nowMs))) {
+            miscounted.raise(key.hash, key.loads.lastUntilMs(), nowMs);
             heldOff.raise(key.hash, key.loads.isOutdated(nowMs) ? key.loads.outdatedUntilMs(nowMs) : 0, nowMs);
+        }
+    }
+
+    /** Returns when this server took a key over from another process, or 0. */
+    long takenOverMs(int db, long hash) {
+        return shield.takeovers().timeMs(homeOf(db, hash));
+    }
+
+    private int homeOf(int db, long hash) {
+        return shield.server.keyspace().whole().home(db, Hasher.slot(hash));
+    }
+
+    /** Returns until when a load may be open that began before this server took its key over; 0 if that is past. */
+    private long inheritedUntilMs(int db, long hash, ActiveRule rule, long nowMs) {
+        int withinMs = rule.rule().withinMs();
+        long atMs = shield.takeovers().anySince(nowMs - withinMs) ? takenOverMs(db, hash) : 0;
+        return atMs != 0 && atMs + withinMs >= nowMs ? atMs + withinMs : 0;
+    }
+
+    /** Returns whether a load may be open that began before this server took its key over. */
+    boolean mayHaveInheritedLoads(int db, long hash, ActiveRule rule, long nowMs) {
+        return inheritedUntilMs(db, hash, rule, nowMs) != 0;
+    }
+
+    /** Holds a key off if a delete may have overtaken a load that began before this server took the key over. */
+    void holdOffIfInherited(int db, Key key, ActiveRule rule, long nowMs) {
+        long untilMs = inheritedUntilMs(db, key.hash(), rule, nowMs);
+        if (untilMs != 0) {
+            heldOff.raise(key.hash(), Math.min(untilMs, shield.outdatedLoads().untilMs(db, key)), nowMs);
+        }
+    }
+
+    /** Notes a load that is told too late. It may be outdated, and its SET may have ended another one. */
+    void lostTrack(int db, Key key, ActiveRule rule, long openUntilMs, long nowMs) {
+        int withinMs = rule.rule().withinMs();
+        uncounted.raise(key.hash(), nowMs + withinMs, nowMs);
+        if (openUntilMs >= nowMs) {
+            heldOff.raise(key.hash(), openUntilMs, nowMs);
+            shield.outdatedLoads().addKey(db, key.address(), key.length(), openUntilMs, withinMs);
         }
     }
 
     // ---- deletes
 
+    /** Returns whether the server only repeats deletes. Their origin has judged them, see {@link OutdatedLoads}. */
+    private boolean repeats() {
+        Keyspace keyspace = shield.server.keyspace();
+        return keyspace.isHeld(Keyspace.Hold.REPLICA) || keyspace.isHeld(Keyspace.Hold.LOADING);
+    }
+
+    /** Returns the rule of a deleted key, or null. A key that moves in or has moved away is another shard's matter. */
+    private @Nullable ActiveRule ruleOfDeleted(int db, long hash, long name, int length) {
+        ActiveRule rule = repeats() ? null : shield.ruleOf(name, length);
+        Cluster cluster = shield.server.cluster();
+        return rule == null || cluster == null || cluster.view().has(homeOf(db, hash)) ? rule : null;
+    }
+
     @Override
     public void deleted(int db, long hash, long name, int length) {
-        ActiveRule rule = shield.ruleOf(name, length);
+        ActiveRule rule = ruleOfDeleted(db, hash, name, length);
         if (rule == null) {
             return;
         }
+        ShieldedDeletes.add();
         long nowMs = shield.nowMs();
-        if (rule.rule().isStrict() || uncounted.holds(hash, nowMs)) {
-            heldOff.raise(hash, nowMs + rule.rule().withinMs(), nowMs);
+        int withinMs = rule.rule().withinMs();
+        long neededMs = Math.max(outdate(db, hash, rule, nowMs), inheritedUntilMs(db, hash, rule, nowMs));
+        if (neededMs >= nowMs) {
+            shield.outdatedLoads().addKey(db, name, length, neededMs, withinMs);
         }
+    }
+
+    /** Other servers need no note of this: they have the invalidation, and check the tags of each value that comes. */
+    @Override
+    public void endedByTag(int db, long hash, long name, int length) {
+        ActiveRule rule = ruleOfDeleted(db, hash, name, length);
+        if (rule != null) {
+            outdate(db, hash, rule, shield.nowMs());
+        }
+    }
+
+    /**
+     * Outdates a key's loads, and returns until when one may send its SET. Loads that have ended count too: a client
+     * that loses the reply in a failover sends its SET again.
+     */
+    private long outdate(int db, long hash, ActiveRule rule, long nowMs) {
         ShieldedKey key = find(db, hash);
         if (key != null) {
             key.deleted(nowMs);
         }
+        if (rule.rule().isStrict() || hasUncountedLoads(hash, nowMs)) {
+            heldOff.raise(hash, nowMs + rule.rule().withinMs(), nowMs);
+            return nowMs + rule.rule().withinMs();
+        }
+        return key == null ? 0 : key.loads.lastUntilMs();
     }
 
     /** The keys' names are not kept, so all loads of a rule are outdated if the pattern may match any of its keys. */
     @Override
     public void deletedMatching(int db, byte[] pattern) {
-        deleted(rule -> rule.mayOverlap(pattern), key -> key.db == db && key.rule.mayOverlap(pattern));
+        long nowMs = shield.nowMs();
+        long neededMs =
+                outdate(rule -> rule.mayOverlap(pattern), key -> key.db == db && key.rule.mayOverlap(pattern), nowMs);
+        if (neededMs >= nowMs) {
+            shield.outdatedLoads()
+                    .addMatching(db, pattern, neededMs, shield.ruleSet().longestMs());
+        }
     }
 
     @Override
     public void deletedSlots(int db, int firstSlot, int lastSlot) {
-        deleted(
+        long nowMs = shield.nowMs();
+        long neededMs = outdate(
                 _ -> true,
-                key -> key.db == db && Hasher.slot(key.hash) >= firstSlot && Hasher.slot(key.hash) <= lastSlot);
+                key -> key.db == db && Hasher.slot(key.hash) >= firstSlot && Hasher.slot(key.hash) <= lastSlot,
+                nowMs);
+        if (neededMs >= nowMs) {
+            shield.outdatedLoads()
+                    .addSlots(
+                            db, firstSlot, lastSlot, neededMs, shield.ruleSet().longestMs());
+        }
     }
 
-    private void deleted(Predicate<ActiveRule> isOfRule, Predicate<ShieldedKey> isOfKey) {
-        long nowMs = shield.nowMs();
-        boolean concernsAny = false;
-        for (ActiveRule rule : shield.rules()) {
-            if (isOfRule.test(rule)) {
-                concernsAny = true;
-                if (rule.rule().isStrict()) {
-                    heldOff.raiseAll(nowMs + rule.rule().withinMs());
-                }
+    /** Outdates the loads of several keys, and returns until when one may send its SET. */
+    private long outdate(Predicate<ActiveRule> isOfRule, Predicate<ShieldedKey> isOfKey, long nowMs) {
+        List<ActiveRule> rules =
+                repeats() ? List.of() : shield.rules().stream().filter(isOfRule).toList();
+        if (rules.isEmpty()) {
+            return 0;
+        }
+        ShieldedDeletes.add();
+        long untilMs = Math.max(uncounted.latestMs(), miscounted.latestMs());
+        for (ActiveRule rule : rules) {
+            int withinMs = rule.rule().withinMs();
+            if (rule.rule().isStrict()) {
+                heldOff.raiseAll(nowMs + withinMs);
+            }
+            if (rule.rule().isStrict() || shield.takeovers().anySince(nowMs - withinMs)) {
+                untilMs = Math.max(untilMs, nowMs + withinMs);
             }
         }
-        if (concernsAny) {
-            heldOff.raiseTo(uncounted, nowMs);
-            for (ShieldedKey key : keys) {
-                if (key != null && isOfKey.test(key)) {
-                    key.deleted(nowMs);
-                }
+        heldOff.raiseTo(uncounted, nowMs);
+        heldOff.raiseTo(miscounted, nowMs);
+        for (ShieldedKey key : keys) {
+            if (key != null && isOfKey.test(key)) {
+                key.deleted(nowMs);
+                untilMs = Math.max(untilMs, key.loads.lastUntilMs());
             }
         }
+        return untilMs;
     }
 }

@@ -39,6 +39,7 @@ public final class ShieldedStores {
         // The look-up reports a value whose tag was invalidated while it was being refreshed.
         boolean exists = call.findKey(key, Access.PEEK) != 0;
         long nowMs = shield.shield.nowMs();
+        shield.holdOffIfInherited(call.db(), key, rule, nowMs);
         boolean isKept =
                 (tags == null || admits(call, shield, key, rule, tags, nowMs)) && !shield.isHeldOff(key.hash(), nowMs);
         Verdict verdict = Verdict.KEPT;
@@ -106,6 +107,10 @@ public final class ShieldedStores {
         Partition partition = call.partition(key);
         Invalidations invalidations = call.keyspace().invalidations();
         long since = Invalidations.numberAt(call.nowMs() - rule.rule().withinMs());
+        if (shield.mayHaveInheritedLoads(call.db(), key.hash(), rule, nowMs)) {
+            return !shield.shield.outdatedLoads().mayLackTags(nowMs)
+                    && partition.tags().admits(key, tags, since);
+        }
         if (rule.rule().isStrict() || shield.hasUncountedLoads(key.hash(), nowMs)) {
             return partition.tags().admits(key, tags, since);
         }
