@@ -12,9 +12,11 @@ import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.WatchedManagers;
+import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +83,15 @@ class ShieldFaultsTest {
         int shard = random.nextInt(2);
         switch (what) {
             case 0 -> {
+                Topology topology = cluster.topology();
+                long ofFirst = IntStream.range(0, Topology.SLOTS)
+                        .filter(slot -> topology.owner(slot) == 0)
+                        .count();
+                int from = ofFirst >= Topology.SLOTS / 2 ? 0 : 1;
+                cluster.move(from, 1 - from, 7_000);
+                return "a move";
+            }
+            case 1 -> {
                 int primary = cluster.members(shard).getFirst();
                 cluster.node(primary).kill();
                 TestCluster.await("another primary")
@@ -89,13 +100,9 @@ class ShieldFaultsTest {
                 cluster.startNode(primary);
                 return "a killed primary";
             }
-            case 1 -> {
+            default -> {
                 cluster.failOver(shard);
                 return "a hand-over";
-            }
-            default -> {
-                cluster.move(shard, 1 - shard, 2_000);
-                return "a move";
             }
         }
     }

@@ -10,6 +10,9 @@
  * <p>Reading order: {@code KeyLoads} (one key), {@code ShieldedStores} and {@code ShieldedReads} (what commands call),
  * {@code LoadHistory} (what a rule learns), {@code PartitionShield} (the bounded memory), {@code Shield} (the rules).
  *
+ * <p>A load's miss and its SET may meet different processes. {@code ReplicaMisses} lets a primary count its replicas'
+ * misses. {@code Takeovers} and {@code OutdatedLoads} cover failovers, slot moves and restarts.
+ *
  * <p>Without a rule no partition has a shield, and a command pays one null check.
  */
 @NullMarked
