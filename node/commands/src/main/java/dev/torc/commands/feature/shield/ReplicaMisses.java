@@ -5,13 +5,13 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.ReplicaMiss;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +59,7 @@ public final class ReplicaMisses {
     }
 
     private void add(int db, Key key, ActiveRule rule, boolean isEarly, long ageMs, long patienceMs) {
-        String name = Memory.toLatin1(key.address(), key.length());
+        String name = new String(key.toArray(), StandardCharsets.ISO_8859_1);
         long atMs = server.bootTimeMs() - ageMs;
         ofTurn.add(new ReplicaMiss(db, name, isEarly, atMs, patienceMs, rule.history::loadedAtPrimary));
     }
