@@ -46,7 +46,7 @@ public final class MemorySettings extends SettingGroup {
                     + " WITHIN ms and STRICT: product:* page:* within 5000. In a cluster they hold on all nodes")));
 
     public final BooleanSetting hitCurve = flag(
-            own("hit-curve", "Sample keys to estimate the hit ratio with less or more memory; INFO curve shows it"),
+            own("hit-curve", "Sample keys for INFO curve, the hit ratio by memory, and for SHIELD SUGGEST"),
             true);
 
     public final TextSetting ssdDirectory = text(

@@ -182,6 +182,7 @@ public final class FollowCommand extends TerminalCommand {
                     .forEach(rule -> terminal.println(
                             "A TRUNCATE of " + rule.table() + " ends all values that have any tag. To spare"
                                     + " the others, begin its tags with a word and a colon: category:{id}."));
+            UnshieldedKeys.advice(rules, cluster).ifPresent(terminal::println);
             while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                 if (!follower.isAlive()) {
                     throw new IOException("the follower has failed. The log says why");

@@ -1,5 +1,6 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.feature.survey.EditSampler;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
@@ -75,6 +76,7 @@ final class Execution {
     private final Shield shield;
     private final DroppedKeys dropped;
     private final TurnWrites written;
+    private final EditSampler edits;
     private final LockSet locks;
     private final ReadAhead ahead;
     private final ReadyKeys ready;
@@ -102,6 +104,7 @@ final class Execution {
         this.shield = Shield.of(server); // puts the rules of the settings in force
         this.dropped = DroppedKeys.of(call);
         this.written = TurnWrites.of(call);
+        this.edits = EditSampler.of(call);
         this.sampler = stats.keys();
         this.latencies = LatencyMonitor.of(server);
         this.logs = CommandLogs.of(server);
@@ -229,6 +232,7 @@ final class Execution {
             }
         }
         if (registry.mayWrite(spec)) {
+            edits.wrote(spec);
             call.client().lastWrite(log.endPosition());
             boolean hasDeletedShielded = mayDeleteShielded && ShieldedDeletes.count() != shieldedBefore;
             written.add(hasDeletedShielded ? WriteKind.INVALIDATION : spec.writeKind());

@@ -104,7 +104,6 @@ class ShieldedFrameworksTest {
         until(() -> figure(Figure.DROPPED_SETS) == 1);
         assertThat(ttlMs()).isEqualTo(-2);
 
-        nowMs.addAndGet(3_000);
         assertThat(other.ask("get 17 60")).isEqualTo("load");
         store(other, "new");
         assertThat(slow.ask("get 17 60")).isEqualTo("value new");

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class Reader {
     private static final StateKey<Client, Reader> KEY = new StateKey<>(Reader::new);
 
+    /** How long a connection does not wait after it has held up a SET. It ends, since the signs can mislead. */
+    private static final long NO_WAITS_MS = 60_000;
+
     private final Client client;
 
     /** Whether several callers use the connection at once. One of them may be the loader, so none of them waits. */
@@ -29,6 +32,11 @@ public final class Reader {
 
     /** Counts the waits, so that the timer of an earlier one wakes nobody. */
     private long waits;
+
+    /** When a wait last ended without a value, on the shield's clock; 0 if none has. */
+    private long gaveUpMs;
+
+    private long noWaitsUntilMs;
 
     private Reader(Client client) {
         this.client = client;
@@ -74,6 +82,27 @@ public final class Reader {
         long taken = keyHash == hash ? giveUpMs : 0;
         giveUpMs = 0;
         return taken;
+    }
+
+    void gaveUp(long nowMs) {
+        gaveUpMs = nowMs;
+    }
+
+    /**
+     * Notes an overdue SET on this connection, and returns whether its wait has held that up. So it is if the SET comes
+     * too soon after the wait to be the reader's own: the loader stood in line for a pool whose connections all waited.
+     * One connection that does not wait keeps such a pool going.
+     */
+    boolean hasHeldUpSet(long soonMs, long nowMs) {
+        boolean has = gaveUpMs != 0 && nowMs - gaveUpMs <= soonMs;
+        if (has) {
+            noWaitsUntilMs = nowMs + NO_WAITS_MS;
+        }
+        return has;
+    }
+
+    boolean mayWait(long nowMs) {
+        return nowMs >= noWaitsUntilMs;
     }
 
     /** Postpones the running request. */

@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class Shield {
     private static final StateKey<ServerState, Shield> KEY = new StateKey<>(Shield::new);
 
-    private final ServerState server;
+    final ServerState server;
+    private final Takeovers takeovers = new Takeovers(this::nowMs);
+    private final OutdatedLoads outdatedLoads;
     private final long startMs;
     private final StoredRules store;
     private volatile RuleSet rules = RuleSet.EMPTY;
@@ -43,6 +45,8 @@ public final class Shield {
     private Shield(ServerState server) {
         this.server = server;
         this.startMs = server.bootTimeMs();
+        this.outdatedLoads = new OutdatedLoads(server, this);
+        server.keyspace().passingNotes(outdatedLoads);
         server.settings().memory.shield.onChange(() -> {
             update();
             return null;
@@ -116,6 +120,14 @@ public final class Shield {
                 partition.deleteListener(new PartitionShield(this, keyspace.partitions()));
             }
         }
+    }
+
+    public Takeovers takeovers() {
+        return takeovers;
+    }
+
+    public OutdatedLoads outdatedLoads() {
+        return outdatedLoads;
     }
 
     RuleSet ruleSet() {

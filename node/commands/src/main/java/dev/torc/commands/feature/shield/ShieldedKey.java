@@ -39,6 +39,9 @@ final class ShieldedKey {
 
     private int dropsInARow;
 
+    /** The client whose value was dropped, until the next miss; otherwise 0. */
+    private long dropped;
+
     /** The expiry time of the value that is to be refreshed, and when that begins, in Unix milliseconds. */
     long expireAtMs;
 
@@ -64,20 +67,28 @@ final class ShieldedKey {
         beganMs = 0;
         isFruitless = false;
         dropsInARow = 0;
+        dropped = 0;
         expireAtMs = 0;
         isRefreshing = false;
     }
 
-    /** Opens a load. */
+    /**
+     * Opens a load. A client whose value was just dropped may only be reading it back, as Django's {@code get_or_set}
+     * does. Its miss is counted, but nobody waits for it, and its time teaches nothing.
+     */
     void missed(long client, long lastInvalidation, long nowMs) {
-        if (loads.open(nowMs) == 0) {
+        boolean isFirst = loads.open(nowMs) == 0;
+        if (isFirst) {
             invalidation = lastInvalidation;
-            beganMs = nowMs;
-        } else if (beganMs == 0 && !isUnderWay(nowMs)) {
-            beganMs = nowMs;
         }
-        underWay = isUnderWay(nowMs) ? underWay + 1 : 1;
-        lastMissMs = nowMs;
+        if (client == 0 || client != dropped) {
+            if (isFirst || beganMs == 0 && !isUnderWay(nowMs)) {
+                beganMs = nowMs;
+            }
+            underWay = isUnderWay(nowMs) ? underWay + 1 : 1;
+            lastMissMs = nowMs;
+        }
+        dropped = 0;
         loader = client;
         loads.missed(nowMs + rule.rule().withinMs(), nowMs);
         rule.history.missed();
@@ -102,6 +113,7 @@ final class ShieldedKey {
         }
         loads.ended(client != 0 && client == loader, nowMs);
         beganMs = 0;
+        dropped = isKept ? 0 : client;
         underWay = isUnderWay(nowMs) ? underWay - 1 : 0;
         if (isKept) {
             isRefreshing = false;
@@ -112,6 +124,14 @@ final class ShieldedKey {
         }
         if (isKept || underWay == 0) {
             wakeReaders();
+        }
+    }
+
+    /** Looks at the sender of a SET. If its wait has held that up, the load's time would teach ever longer waits. */
+    void checkForHoldUp(@Nullable Reader sender, long nowMs) {
+        long longestMs = rule.history.longestMs();
+        if (sender != null && beganMs != 0 && nowMs - beganMs >= longestMs && sender.hasHeldUpSet(longestMs / 4, nowMs)) {
+            beganMs = 0;
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.torc.commands.feature.shield;
 
+import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.shield.ActiveRule.Figure;
-import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -36,6 +36,9 @@ public final class ShieldedReads {
      * @param mayWait false if the command reads several keys. Two such commands could wait for each other's loads
      */
     public static long filter(Call call, Key key, long record, boolean mayWait) {
+        if (record == 0) {
+            LoadSurvey.missed(call, key);
+        }
         PartitionShield shield = PartitionShield.of(call.partition(key));
         if (shield == null) {
             return record;
@@ -103,7 +106,8 @@ public final class ShieldedReads {
         known.isRefreshing = true;
         rule.history.refreshBegun();
         rule.count(Figure.EARLY_REFRESHES);
-        open(call, known, nowMs);
+        LoadSurvey.missed(call, key);
+        open(call, key, known, nowMs);
         return true;
     }
 
@@ -118,8 +122,10 @@ public final class ShieldedReads {
         boolean isShared = reader != null && reader.isShared();
         boolean waits = mayWait
                 && !isShared
+                && (reader == null || reader.mayWait(nowMs))
                 && (giveUpMs == 0 || nowMs < giveUpMs)
                 && known.isWorthWaiting(nowMs)
+                && !ReplicaMisses.areOnReplica(call)
                 && !shield.isHeldOff(key.hash(), nowMs)
                 && mayBeMisled(call)
                 && client.connection().hasOneRequest();
@@ -128,12 +134,13 @@ public final class ShieldedReads {
             return;
         }
         if (giveUpMs != 0) {
+            Reader.of(client).gaveUp(nowMs);
             rule.count(Figure.VAIN_WAITS);
             if (!isShared && (nowMs >= giveUpMs || known.isOverdue(nowMs))) {
                 known.waitedInVain();
             }
         }
-        open(call, known, nowMs);
+        open(call, key, known, nowMs);
     }
 
     private static void missOfProxy(
@@ -154,7 +161,7 @@ public final class ShieldedReads {
                 known.waitedInVain();
             }
         }
-        open(call, known, nowMs);
+        open(call, key, known, nowMs);
     }
 
     private static CommandException askAgain(Call call, Key key, AskAgain advice) {
@@ -173,8 +180,9 @@ public final class ShieldedReads {
         Reader.of(call.client()).await(known, atMostUntilMs, nowMs);
     }
 
-    private static void open(Call call, ShieldedKey known, long nowMs) {
+    private static void open(Call call, Key key, ShieldedKey known, long nowMs) {
         known.missed(Reader.idOf(call.client()), call.keyspace().invalidations().last(), nowMs);
+        ReplicaMisses.opened(call, key, known);
     }
 
     /** Returns whether the client may get another reply than the present one: a later value, or an early miss. */
@@ -183,7 +191,6 @@ public final class ShieldedReads {
         return call.mayWait()
                 && !client.noTouch()
                 && Reader.proxyReads(client) != ProxyReads.EXACT
-                && WatchedKeys.count(client) == 0
-                && !call.keyspace().isHeld(Keyspace.Hold.REPLICA);
+                && WatchedKeys.count(client) == 0;
     }
 }

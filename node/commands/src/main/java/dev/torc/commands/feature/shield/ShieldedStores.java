@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.shield;
 
+import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.shield.KeyLoads.Verdict;
@@ -26,6 +27,7 @@ public final class ShieldedStores {
      * @param tags the tags that the value is to get, or null
      */
     public static boolean keeps(Call call, Key key, long value, int length, @Nullable Extension tags) {
+        LoadSurvey.stored(call, key, length);
         PartitionShield shield = PartitionShield.of(call.partition(key));
         return shield == null || keeps(call, shield, key, value, length, tags);
     }
@@ -70,6 +72,12 @@ public final class ShieldedStores {
      * refreshed counts as missing, because its reader was told so. If a record stays, the client's load has ended.
      */
     public static long filter(Call call, Key key, long record) {
+        long seen = seenByAdding(call, key, record);
+        LoadSurvey.adding(call, key, seen != 0);
+        return seen;
+    }
+
+    private static long seenByAdding(Call call, Key key, long record) {
         PartitionShield shield = record == 0 ? null : PartitionShield.of(call.partition(key));
         ShieldedKey known = shield == null ? null : shield.find(call.db(), key.hash());
         if (shield == null || known == null) {
@@ -85,6 +93,7 @@ public final class ShieldedStores {
 
     private static void end(Call call, PartitionShield shield, ShieldedKey known, boolean hasValue, long nowMs) {
         shield.beforeEnd(known, nowMs);
+        known.checkForHoldUp(Reader.find(call.client()), nowMs);
         known.ended(Reader.idOf(call.client()), hasValue, nowMs);
     }
 
