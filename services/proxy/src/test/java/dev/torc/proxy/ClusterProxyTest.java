@@ -80,6 +80,7 @@ class ClusterProxyTest {
     @Test
     void aRequestToDebugReachesNoSharedLink() {
         assertThat(client.say("SCRIPT DEBUG YES")).startsWith("-ERR 'script debug' is not served by the proxy");
+        assertThat(client.say("EVAL return(1) 0")).contains("This script has not run");
     }
 
     @Test

@@ -19,6 +19,10 @@ final class ClientState {
     boolean noEvict;
 
     boolean noTouch;
+
+    /** Whether it has asked to debug its next script. That one is refused, as a node does it. */
+    boolean debugsNextScript;
+
     private @Nullable Tenant tenant;
 
     /** Returns the client's tenant, or null if it has to log in first. */
@@ -71,5 +75,6 @@ final class ClientState {
         replies = ReplyMode.ON;
         noEvict = false;
         noTouch = false;
+        debugsNextScript = false;
     }
 }

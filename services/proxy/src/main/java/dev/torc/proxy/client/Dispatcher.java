@@ -154,6 +154,10 @@ final class Dispatcher {
         if (spec == null) {
             return Rejection.unknown(commands, words);
         }
+        if (client.state().debugsNextScript && spec.name().startsWith("eval")) {
+            client.state().debugsNextScript = false;
+            return "ERR Torc has no debugger for scripts. This script has not run";
+        }
         return spec.allowsArguments(words.count()) ? null : Rejection.wrongArity(spec);
     }
 
@@ -178,9 +182,13 @@ final class Dispatcher {
             case ALL -> splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
             case SCAN -> scans.send(client, words);
-            case SUBSCRIBE, USERS, REFUSED ->
-                client.refuse("ERR '" + spec.fullName().replace('|', ' ')
+            case SUBSCRIBE, USERS, REFUSED -> {
+                if (spec.fullName().equals("script|debug")) {
+                    client.state().debugsNextScript = !words.is(2, "no"); // redis-cli --ldb ignores the error
+                }
+                yield client.refuse("ERR '" + spec.fullName().replace('|', ' ')
                         + "' is not served by the proxy (expected: sent to a node itself)");
+            }
         };
     }
 

@@ -181,21 +181,4 @@ class ShieldedFrameworksTest {
                 .until(condition);
     }
 
-    /** The time of expiries and of the shield moves only when the test moves it. */
-    private record StillWorld(AtomicLong nowMs) implements ServerState.World {
-        @Override
-        public long nanoTime() {
-            return System.nanoTime();
-        }
-
-        @Override
-        public long wallMs() {
-            return nowMs.get();
-        }
-
-        @Override
-        public long random() {
-            return ThreadLocalRandom.current().nextLong();
-        }
-    }
 }

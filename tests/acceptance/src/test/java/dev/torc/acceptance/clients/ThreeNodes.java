@@ -56,6 +56,11 @@ final class ThreeNodes implements AutoCloseable {
 
     /** @param lines settings besides the usual ones */
     ThreeNodes(String... lines) throws IOException {
+        this(null, lines);
+    }
+
+    /** @param world null for the real clock */
+    ThreeNodes(ServerState.@Nullable World world, String[] lines) throws IOException {
         for (int i = 0; i < 3; i++) {
             Settings settings = new Settings("/");
             settings.load(
@@ -66,6 +71,11 @@ final class ThreeNodes implements AutoCloseable {
             Told cluster = new Told();
             told.add(cluster);
             TorcServer server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
+                @Override
+                public ServerState.World world() {
+                    return world == null ? TorcServer.Surroundings.super.world() : world;
+                }
+
                 @Override
                 public ServerReplication replication(TorcServer server) {
                     return new ReplicationNode(server, new SocketConnector(server));

@@ -6,6 +6,8 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.call.InnerCommands;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -26,6 +28,8 @@ public final class ShieldedReads {
 
     private static final long PAUSE_MS_MIN = 2;
 
+    private static final NativeBuffer SET = NativeBuffer.permanent(3).put(0, new byte[] {'s', 'e', 't'});
+
     private ShieldedReads() {}
 
     /**
@@ -36,11 +40,11 @@ public final class ShieldedReads {
      * @param mayWait false if the command reads several keys. Two such commands could wait for each other's loads
      */
     public static long filter(Call call, Key key, long record, boolean mayWait) {
-        if (record == 0) {
-            LoadSurvey.missed(call, key);
-        }
         PartitionShield shield = PartitionShield.of(call.partition(key));
         if (shield == null) {
+            if (record == 0) {
+                LoadSurvey.missed(call, key);
+            }
             return record;
         }
         ProxyReads ofProxy = Reader.proxyReads(call.client());
@@ -48,9 +52,11 @@ public final class ShieldedReads {
             return hit(call, shield, key, record, ofProxy == ProxyReads.AGAIN || ofProxy == ProxyReads.LAST);
         }
         ActiveRule rule = shield.ruleOf(key);
-        if (rule != null && ofProxy != null) {
+        if (rule == null) {
+            LoadSurvey.missed(call, key);
+        } else if (ofProxy != null) {
             missOfProxy(call, shield, key, rule, ofProxy, mayWait);
-        } else if (rule != null) {
+        } else {
             miss(call, shield, key, rule, mayWait);
         }
         return 0;
@@ -100,15 +106,21 @@ public final class ShieldedReads {
             return false;
         }
         boolean isBlocked = known.loads.isOutdated(nowMs) || shield.isHeldOff(key.hash(), nowMs);
-        if (call.nowMs() < known.refreshAtMs || known.isUnderWay(nowMs) || isBlocked) {
+        if (call.nowMs() < known.refreshAtMs || known.isUnderWay(nowMs) || isBlocked || !mayStore(call, key)) {
             return false;
         }
         known.isRefreshing = true;
         rule.history.refreshBegun();
         rule.count(Figure.EARLY_REFRESHES);
-        LoadSurvey.missed(call, key);
         open(call, key, known, nowMs);
         return true;
+    }
+
+    /** Returns whether the client's user may SET a key. One that may only read cannot refresh it. */
+    private static boolean mayStore(Call call, Key key) {
+        long[] addresses = {SET.address(), key.address(), key.address()};
+        int[] lengths = {(int) SET.size(), key.length(), 0};
+        return call.inner().permission(addresses, lengths, addresses.length) != InnerCommands.Permission.DENIED;
     }
 
     // ---- misses
@@ -183,6 +195,7 @@ public final class ShieldedReads {
     private static void open(Call call, Key key, ShieldedKey known, long nowMs) {
         known.missed(Reader.idOf(call.client()), call.keyspace().invalidations().last(), nowMs);
         ReplicaMisses.opened(call, key, known);
+        LoadSurvey.missed(call, key);
     }
 
     /** Returns whether the client may get another reply than the present one: a later value, or an early miss. */

@@ -241,7 +241,11 @@ class StampedeTest {
         watcher.send("watch p:1");
         Connection tool = server.connect();
         tool.send("client no-touch on");
+        Connection viewer = server.connect();
+        viewer.send("acl setuser viewer on nopass ~* +@read");
+        assertThat(viewer.send("auth viewer any")).isEqualTo(OK);
 
+        assertThat(viewer.send("get p:1")).isEqualTo("v");
         assertThat(watcher.send("get p:1")).isEqualTo("v");
         assertThat(tool.send("get p:1")).isEqualTo("v");
         assertThat(reader.send("eval", "return redis.call('get', KEYS[1])", "1", "p:1"))
