@@ -45,9 +45,8 @@ public final class MemorySettings extends SettingGroup {
             "Patterns of keys whose plain GET and SET are shielded from stampedes and late values, each perhaps with"
                     + " WITHIN ms and STRICT: product:* page:* within 5000. In a cluster they hold on all nodes")));
 
-    public final BooleanSetting hitCurve = flag(
-            own("hit-curve", "Sample keys for INFO curve, the hit ratio by memory, and for SHIELD SUGGEST"),
-            true);
+    public final BooleanSetting hitCurve =
+            flag(own("hit-curve", "Sample keys for INFO curve, the hit ratio by memory, and for SHIELD SUGGEST"), true);
 
     public final TextSetting ssdDirectory = text(
             own("ssd-dir", "Directory on a local SSD for values that find no room in memory; their keys stay in memory")

@@ -54,8 +54,13 @@ public final class FollowCommand extends TerminalCommand {
     private static final int REPLAY_SECONDS_MAX = 3_600;
     private static final int PORT_MAX = 65_535;
     private static final Pattern ADDRESS = Pattern.compile("(?:\\[?(.+?)]?:)?([1-9][0-9]{0,4})");
-    private static final List<String> OF_POSTGRES =
-            List.of("--database", "--database-password-file", "--publication", "--standby", "--replay-seconds", "--allow-unbounded-slot");
+    private static final List<String> OF_POSTGRES = List.of(
+            "--database",
+            "--database-password-file",
+            "--publication",
+            "--standby",
+            "--replay-seconds",
+            "--allow-unbounded-slot");
 
     @Spec
     private @Nullable CommandSpec spec;

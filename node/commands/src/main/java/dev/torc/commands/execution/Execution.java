@@ -1,6 +1,5 @@
 package dev.torc.commands.execution;
 
-import dev.torc.commands.feature.survey.EditSampler;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
@@ -31,6 +30,7 @@ import dev.torc.commands.feature.stats.HotKeyTracking;
 import dev.torc.commands.feature.stats.KeySampler;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.Monitors;
+import dev.torc.commands.feature.survey.EditSampler;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;

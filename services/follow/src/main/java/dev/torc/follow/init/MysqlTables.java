@@ -71,7 +71,7 @@ public final class MysqlTables {
                 COMPARABLE.matcher(row.text(2)).matches(),
                 false,
                 primaryKey.indexOf(name) + 1,
- null);
+                null);
     }
 
     /** Returns a type under PostgreSQL's name, by which a proposal finds its Java type. */

@@ -49,8 +49,9 @@ public final class Proposal {
 
     public Proposal(List<Table> tables, Form form) {
         this.form = form;
-        this.referencesTo =
-                tables.stream().flatMap(table -> table.references().stream()).collect(groupingBy(Table.Reference::table));
+        this.referencesTo = tables.stream()
+                .flatMap(table -> table.references().stream())
+                .collect(groupingBy(Table.Reference::table));
         tables.forEach(this::add);
     }
 
@@ -167,9 +168,7 @@ public final class Proposal {
         }
         String columns = (others.isEmpty() ? table.primaryKey() : others)
                 .stream().limit(QUERY_COLUMNS_MAX).map(Table.Column::sqlName).collect(joining(", "));
-        String condition = table.primaryKey().stream()
-                .map(Proposal::comparison)
-                .collect(joining(" AND "));
+        String condition = table.primaryKey().stream().map(Proposal::comparison).collect(joining(" AND "));
         String fixed = "SELECT " + columns + " FROM " + table.sqlName() + " WHERE ";
         yaml.append("  query: " + quoted(literal(fixed) + condition) + "\n");
     }

@@ -58,7 +58,14 @@ public record Table(
      * @param keyPlace its place in the primary key, from 1 on; 0 if it is not in it
      * @param cast the type that a comparison with a parameter must name, if any
      */
-    record Column(String name, String sqlName, String type, boolean isComparable, boolean isGenerated, int keyPlace, @Nullable String cast) {
+    record Column(
+            String name,
+            String sqlName,
+            String type,
+            boolean isComparable,
+            boolean isGenerated,
+            int keyPlace,
+            @Nullable String cast) {
         /** Returns whether a key has the value in hexadecimal digits, as for MySQL's binary strings. */
         boolean isHexadecimal() {
             return type.matches("(var)?binary");
@@ -96,7 +103,8 @@ public record Table(
                 while (row.next()) {
                     Table table = tables.get(row.getLong(1));
                     if (table != null) {
-                        table.references.add(new Reference(row.getString(2), names(row.getArray(3)), names(row.getArray(4))));
+                        table.references.add(
+                                new Reference(row.getString(2), names(row.getArray(3)), names(row.getArray(4))));
                     }
                 }
             }

@@ -36,9 +36,7 @@ final class ServerCheck {
         return value.equalsIgnoreCase(settings.get(setting));
     }
 
-    /**
-     * From 9.6 on, MySQL logs the rows that a cascade changes, unless it leaves cascades to InnoDB.
-     */
+    /** From 9.6 on, MySQL logs the rows that a cascade changes, unless it leaves cascades to InnoDB. */
     boolean logsCascades() {
         return has("innodb_native_foreign_keys", "OFF");
     }

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The shield's promises hold through a proxy in front of two shards, which also keeps hot keys. The nodes' clock stands. */
+/**
+ * The shield's promises hold through a proxy in front of two shards, which also keeps hot keys. The nodes' clock
+ * stands.
+ */
 @Large
 @Timeout(300)
 class ProxyShieldTest {

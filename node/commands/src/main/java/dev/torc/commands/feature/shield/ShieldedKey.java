@@ -130,7 +130,10 @@ final class ShieldedKey {
     /** Looks at the sender of a SET. If its wait has held that up, the load's time would teach ever longer waits. */
     void checkForHoldUp(@Nullable Reader sender, long nowMs) {
         long longestMs = rule.history.longestMs();
-        if (sender != null && beganMs != 0 && nowMs - beganMs >= longestMs && sender.hasHeldUpSet(longestMs / 4, nowMs)) {
+        if (sender != null
+                && beganMs != 0
+                && nowMs - beganMs >= longestMs
+                && sender.hasHeldUpSet(longestMs / 4, nowMs)) {
             beganMs = 0;
         }
     }

@@ -1,12 +1,12 @@
 package dev.torc.commands.feature.shield;
 
-import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.InnerCommands;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.shield.ActiveRule.Figure;
-import dev.torc.commands.call.InnerCommands;
+import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;

@@ -1,9 +1,9 @@
 package dev.torc.commands.feature.shield;
 
-import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.shield.KeyLoads.Verdict;
+import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.store.Extension;
 import dev.torc.store.Invalidations;
 import dev.torc.store.Partition;
