@@ -109,6 +109,7 @@ final class SettingsPage {
             case RegionNumbersSetting _ -> "name=number pairs";
             case ReplicaOfSetting _ -> "host and port";
             case SaveSetting _ -> "pairs of seconds and changes";
+            case ShieldSetting _ -> "patterns with options";
             case TextSetting _ -> "text";
             default -> throw new AssertionError("the page has no words for " + setting.getClass());
         };

@@ -39,6 +39,9 @@ final class ShieldedKey {
 
     private int dropsInARow;
 
+    /** Whether readers were woken so that one of them loads, and none has begun yet. */
+    private boolean isHandingOver;
+
     /** The client whose value was dropped, until the next miss; otherwise 0. */
     private long dropped;
 
@@ -68,6 +71,7 @@ final class ShieldedKey {
         isFruitless = false;
         dropsInARow = 0;
         dropped = 0;
+        isHandingOver = false;
         expireAtMs = 0;
         isRefreshing = false;
     }
@@ -89,6 +93,7 @@ final class ShieldedKey {
             lastMissMs = nowMs;
         }
         dropped = 0;
+        isHandingOver = false;
         loader = client;
         loads.missed(nowMs + rule.rule().withinMs(), nowMs);
         rule.history.missed();
@@ -121,6 +126,10 @@ final class ShieldedKey {
             isFruitless = false;
         } else if (underWay == 0 && loads.isOutdated(nowMs)) {
             isFruitless |= ++dropsInARow > 1; // the values differ each time, so only time ends the outdated loads
+        }
+        isHandingOver = !isKept && underWay == 0 && waiting != null;
+        if (isHandingOver) {
+            lastMissMs = nowMs;
         }
         if (isKept || underWay == 0) {
             wakeReaders();
@@ -159,8 +168,13 @@ final class ShieldedKey {
         return lastMissMs + Math.min(rule.history.longestMs(), rule.rule().withinMs());
     }
 
-    boolean isWorthWaiting(long nowMs) {
-        return isUnderWay(nowMs) && !isFruitless && rule.history.waitsPay();
+    /**
+     * After a dropped value, the next load belongs to a reader that has waited. A newcomer may only be reading that
+     * value back, and its miss would count as a load that never ends.
+     */
+    boolean isWorthWaiting(boolean hasWaited, long nowMs) {
+        boolean isAboutToBegin = isHandingOver && !hasWaited && nowMs < expectedUntilMs();
+        return (isUnderWay(nowMs) || isAboutToBegin) && !isFruitless && rule.history.waitsPay();
     }
 
     void add(Reader reader, long nowMs) {

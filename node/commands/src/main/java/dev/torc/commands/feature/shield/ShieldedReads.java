@@ -136,7 +136,7 @@ public final class ShieldedReads {
                 && !isShared
                 && (reader == null || reader.mayWait(nowMs))
                 && (giveUpMs == 0 || nowMs < giveUpMs)
-                && known.isWorthWaiting(nowMs)
+                && known.isWorthWaiting(giveUpMs != 0, nowMs)
                 && !ReplicaMisses.areOnReplica(call)
                 && !shield.isHeldOff(key.hash(), nowMs)
                 && mayBeMisled(call)
@@ -163,7 +163,10 @@ public final class ShieldedReads {
         }
         long nowMs = shield.shield.nowMs();
         ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
-        if (mayAskAgain && known.isWorthWaiting(nowMs) && !shield.isHeldOff(key.hash(), nowMs) && mayBeMisled(call)) {
+        if (mayAskAgain
+                && known.isWorthWaiting(reads == ProxyReads.AGAIN, nowMs)
+                && !shield.isHeldOff(key.hash(), nowMs)
+                && mayBeMisled(call)) {
             long atMostMs = longestWaitMs(rule);
             throw askAgain(call, key, new AskAgain(Math.max(PAUSE_MS_MIN, atMostMs / 2 / ATTEMPTS_PER_LOAD), atMostMs));
         }

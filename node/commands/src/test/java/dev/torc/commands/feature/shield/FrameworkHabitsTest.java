@@ -84,6 +84,20 @@ class FrameworkHabitsTest {
     }
 
     @Test
+    void clientThatReadsItsDroppedValueBackWaitsForTheCrowdsNextLoad() {
+        pooled.send("get p:1");
+        assertThat(other.send("get p:1")).isEqualTo(WAITS);
+        server.connect().send("del p:1");
+        pooled.send("set p:1 old nx");
+
+        assertThat(pooled.send("get p:1")).isEqualTo(WAITS);
+
+        assertThat(other.reply()).isEqualTo(MISS);
+        other.send("set p:1 new nx");
+        assertThat(pooled.reply()).isEqualTo("new");
+    }
+
+    @Test
     void readingADroppedValueBackDoesNotMakeLoadsSeemSlow() {
         readBackADroppedValue();
         server.advance(1_500);
