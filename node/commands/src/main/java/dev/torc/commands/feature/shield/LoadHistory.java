@@ -64,6 +64,11 @@ final class LoadHistory {
         return (long) (mean + Math.max(mean, 4 * deviationMs) + SLACK_MS);
     }
 
+    /** Returns a time that is too short for a load. */
+    long tooShortMs() {
+        return (long) meanMs / 8 + 1;
+    }
+
     // ---- waits
 
     boolean waitsPay() {

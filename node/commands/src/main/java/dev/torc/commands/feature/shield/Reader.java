@@ -93,8 +93,8 @@ public final class Reader {
      * too soon after the wait to be the reader's own: the loader stood in line for a pool whose connections all waited.
      * One connection that does not wait keeps such a pool going.
      */
-    boolean hasHeldUpSet(long soonMs, long nowMs) {
-        boolean has = gaveUpMs != 0 && nowMs - gaveUpMs <= soonMs;
+    boolean hasHeldUpSet(long keyHash, long soonMs, long nowMs) {
+        boolean has = gaveUpMs != 0 && keyHash == hash && nowMs - gaveUpMs <= soonMs;
         if (has) {
             noWaitsUntilMs = nowMs + NO_WAITS_MS;
         }

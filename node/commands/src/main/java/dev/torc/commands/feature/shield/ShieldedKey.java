@@ -142,7 +142,7 @@ final class ShieldedKey {
         if (sender != null
                 && beganMs != 0
                 && nowMs - beganMs >= longestMs
-                && sender.hasHeldUpSet(longestMs / 4, nowMs)) {
+                && sender.hasHeldUpSet(hash, rule.history.tooShortMs(), nowMs)) {
             beganMs = 0;
         }
     }
