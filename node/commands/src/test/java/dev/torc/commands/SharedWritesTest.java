@@ -34,6 +34,9 @@ class SharedWritesTest {
                     .memory()
                     .evictionPolicy(EvictionPolicy.ALLKEYS_TINYLFU, 5, 10, 1, CommandFixture.START_MS);
             commands.run("set", "hot", "1000000");
+            for (int i = 0; i < 20_000; i++) { // the survey of loads looks at all commands of a quiet server
+                commands.run(command, key);
+            }
 
             Set<String> byAll = changedByANewThread(commands, command, key);
             assertThat(byAll).isNotEmpty();

@@ -12,6 +12,9 @@ final class FollowedKey {
     /** A SET that comes later after a miss ends no load. */
     static final int LOAD_MS_MAX = 60_000;
 
+    /** Most open loads that are counted. Further misses of a hot key then write once a millisecond at most. */
+    private static final int LOADS_MAX = 1_000;
+
     enum Ending {
         /** The SET ends the first load since the key went missing. */
         FIRST,
@@ -52,6 +55,9 @@ final class FollowedKey {
     }
 
     void missed(boolean isRead, long nowMs) {
+        if (fresh == LOADS_MAX && nowMs == missMs) {
+            return;
+        }
         if (!isLoading(nowMs)) {
             clear();
         }
@@ -60,7 +66,7 @@ final class FollowedKey {
             fresh = 0;
         }
         if (isRead || !wasRead || fresh == 0) {
-            fresh = Math.min(fresh + 1, Short.MAX_VALUE);
+            fresh = Math.min(fresh + 1, LOADS_MAX);
         }
         wasRead |= isRead;
         isStored = false;

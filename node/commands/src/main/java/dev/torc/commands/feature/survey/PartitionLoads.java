@@ -56,7 +56,9 @@ final class PartitionLoads {
         if (sample.admits(hash, nowMs)) {
             (sampled.find(id) instanceof FollowedKey known ? known : sampled.add(id)).missed(isRead, nowMs);
         } else if (isRead) {
-            otherMissMs = nowMs;
+            if (otherMissMs != nowMs) { // the misses of a hot key must not move this cache line between cores
+                otherMissMs = nowMs;
+            }
             FollowedKey known = contended(id);
             if (known != null) {
                 known.missed(true, nowMs);
