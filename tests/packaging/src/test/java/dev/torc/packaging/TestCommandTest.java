@@ -51,7 +51,7 @@ class TestCommandTest {
         List<String> lines = run("CI=");
 
         assertThat(lines)
-                .anyMatch(line -> line.endsWith("verify -DexcludedGroups=large -Dtorc.quick=true"))
+                .anyMatch(line -> line.contains("verify -DexcludedGroups=large -Dtorc.quick=true -pl !tests/"))
                 .containsSequence("    10  dev.torc.SlowTest", "     2  dev.torc.FastTest");
         assertThat(lines.getLast()).startsWith("torc: 2 tests passed in ").contains("Left out: ", "./torc test --all");
         assertThat(home.resolve(".torc/analysis.log")).content().contains("-Panalysis");
