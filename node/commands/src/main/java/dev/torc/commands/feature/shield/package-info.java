@@ -13,7 +13,7 @@
  * <p>A load's miss and its SET may meet different processes. {@code ReplicaMisses} lets a primary count its replicas'
  * misses. {@code Takeovers} and {@code OutdatedLoads} cover failovers, slot moves and restarts.
  *
- * <p>Without a rule no partition has a shield, and a command pays one null check.
+ * <p>Without a rule no partition has a shield. Misses and SETs then only feed {@code LoadSurvey}, for suggestions.
  */
 @NullMarked
 package dev.torc.commands.feature.shield;
