@@ -237,23 +237,21 @@ public final class Memory {
     }
 
     public static boolean equal(long a, long b, int length) {
-        if (length < 8) {
-            return shortEqual(a, b, length);
+        if (length < 8 || length > SMALL_COMPARISON) {
+            return shortOrLongEqual(a, b, length);
         }
+        // The first word overlaps the next one: cheaper than the odd bytes one by one.
+        long difference = peekLong(a) ^ peekLong(b);
+        for (long at = (length - 1 & 7) + 1; at != length && difference == 0; at += 8) {
+            difference = peekLong(a + at) ^ peekLong(b + at);
+        }
+        return difference == 0;
+    }
+
+    private static boolean shortOrLongEqual(long a, long b, int length) {
         if (length > SMALL_COMPARISON) {
             return MemorySegment.mismatch(ALL, a, a + length, ALL, b, b + length) < 0;
         }
-        int last = length - 8;
-        for (int i = 0; i < last; i += 8) {
-            if (peekLong(a + i) != peekLong(b + i)) {
-                return false;
-            }
-        }
-        // The last eight bytes overlap those before: cheaper than the odd bytes one by one.
-        return peekLong(a + last) == peekLong(b + last);
-    }
-
-    private static boolean shortEqual(long a, long b, int length) {
         if (length >= 4) {
             int last = length - 4;
             return getInt(a) == getInt(b) && getInt(a + last) == getInt(b + last);

@@ -14,15 +14,17 @@ import org.jspecify.annotations.Nullable;
 final class Databases {
     private final Keyspace keyspace;
     private final Heap heap;
+    private final IndexLayout layout;
     private final long firstHash;
     private final @Nullable Index[] indexes;
 
     /** Whether a bulk load is under way. */
     private boolean bulk;
 
-    Databases(Keyspace keyspace, Heap heap, long firstHash) {
+    Databases(Keyspace keyspace, Heap heap, IndexLayout layout, long firstHash) {
         this.keyspace = keyspace;
         this.heap = heap;
+        this.layout = layout;
         this.firstHash = firstHash;
         this.indexes = new Index[keyspace.hidden() + 1];
     }
@@ -46,7 +48,7 @@ final class Databases {
     }
 
     private Index newIndex() {
-        Index index = new Index(heap, keyspace.hasher(), keyspace.partitionBits(), firstHash);
+        Index index = new Index(heap, layout, keyspace.hasher(), keyspace.partitionBits(), firstHash);
         if (bulk) {
             index.beginBulk();
         }
@@ -57,6 +59,7 @@ final class Databases {
     @Nullable Index remove(int db) {
         Index index = indexes[db];
         indexes[db] = null;
+        layout.changed();
         return index;
     }
 
@@ -64,6 +67,7 @@ final class Databases {
         Index index = indexes[a];
         indexes[a] = indexes[b];
         indexes[b] = index;
+        layout.changed();
     }
 
     // ---- how many keys
@@ -140,6 +144,7 @@ final class Databases {
                 Index index = indexes[db];
                 if (index != null) {
                     indexes[db] = trimmed(index);
+                    layout.changed();
                 }
             }
         } catch (MemoryExhaustedException e) {

@@ -43,6 +43,7 @@ final class Index {
     private static final int EXPECTED_IN_SEGMENT = 400;
 
     private final Heap heap;
+    private final IndexLayout layout;
     private final Hasher hasher;
     private final int prefixBits;
     private final long prefix;
@@ -80,8 +81,9 @@ final class Index {
      * @param prefixBits number of hash bits that select the partition
      * @param prefix value of these bits, at the top of the number
      */
-    Index(Heap heap, Hasher hasher, int prefixBits, long prefix) {
+    Index(Heap heap, IndexLayout layout, Hasher hasher, int prefixBits, long prefix) {
         this.heap = heap;
+        this.layout = layout;
         this.hasher = hasher;
         this.prefixBits = prefixBits;
         this.prefix = prefix;
@@ -227,15 +229,15 @@ final class Index {
             return 0;
         }
         long segment = PageHeap.BASE + Directory.segmentOffset(entry);
-        long tag = hash << Directory.depth(entry) >>> Segment.TAG_SHIFT;
-        int b = (int) (tag * n >>> 16);
+        int tag = Segment.tag(hash, Directory.depth(entry));
+        int b = Segment.home(tag, n);
         int probed = 0;
         do {
             long bucket = Segment.bucket(segment, b);
-            for (int i = 0; i < Segment.SLOTS; i++) {
-                long slot = Memory.getLong(bucket + 8L * i);
-                if (slot >>> Segment.TAG_SHIFT == tag && slot != 0 && holdsKey(record(slot), key, keyLength)) {
-                    return bucket + 8L * i;
+            for (int slots = Segment.slotsWith(bucket, tag); slots != 0; slots &= slots - 1) {
+                long slot = bucket + 8L * Integer.numberOfTrailingZeros(slots);
+                if (holdsKey(slot, key, keyLength)) {
+                    return slot;
                 }
             }
             if (!Segment.overflows(segment, b)) {
@@ -246,7 +248,13 @@ final class Index {
         return 0;
     }
 
-    private static boolean holdsKey(long record, long key, int keyLength) {
+    /** Returns whether a slot of an index has the entry of this key. */
+    static boolean holdsKey(long slot, long key, int keyLength) {
+        long value = Memory.getLong(slot);
+        if (value == 0) {
+            return false;
+        }
+        long record = record(value);
         long layout = Record.layout(record);
         return Record.keyLength(layout) == keyLength && Memory.equal(Record.keyAddress(record, layout), key, keyLength);
     }
@@ -421,6 +429,7 @@ final class Index {
 
     private void free(long segment) {
         segments.remove(segment);
+        layout.changed();
         heap.free(segment, Heap.INDEX);
     }
 
@@ -635,6 +644,7 @@ final class Index {
         }
         link(to);
         segments.moved(to);
+        layout.changed();
         return true;
     }
 }

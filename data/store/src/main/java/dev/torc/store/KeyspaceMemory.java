@@ -219,6 +219,11 @@ public final class KeyspaceMemory {
         return limit != 0 && used.get() + reserved.get() + bytes > limit;
     }
 
+    /** Whether so many bytes may be stored without evicting or reserving. */
+    public boolean hasRoomAtHand(long bytes) {
+        return maxmemory == 0 || !isReservable(bytes) && !isShortOf(bytes);
+    }
+
     /**
      * Evicts until there is room for this many more bytes, or nothing more can be evicted; locks as it goes, so no lock
      * may be held. What was over the limit before is not all this call's: of that it evicts a bounded number of entries

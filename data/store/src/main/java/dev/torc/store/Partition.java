@@ -79,6 +79,7 @@ public final class Partition extends PartitionLock {
     final ChangeReporter reporter;
     final SampledKeys sampled;
     final Databases databases;
+    final IndexLayout layout;
     final DiscardedDatabases discarded;
 
     private final int number;
@@ -101,7 +102,8 @@ public final class Partition extends PartitionLock {
         this.heap = new Heap(pages);
         this.offloaded = new OffloadedValues(keyspace, this, heap);
         this.collections = new LargeCollections(heap, offloaded);
-        this.databases = new Databases(keyspace, heap, firstHash);
+        this.layout = new IndexLayout(number);
+        this.databases = new Databases(keyspace, heap, layout, firstHash);
         this.discarded = new DiscardedDatabases(heap, collections);
         this.stats = new PartitionStats(keyspace.databases());
         this.evictor = new Evictor(heap, keyspace.databases(), firstHash, keyspace.partitionBits(), seed, nowMs);
@@ -226,6 +228,17 @@ public final class Partition extends PartitionLock {
                 throw new AssertionError("a key of slot " + key.slot() + " does not belong to partition " + number);
             }
         }
+        long hinted = key.hintedSlot(layout.stamp(db));
+        if (hinted == 0 || !Index.holdsKey(hinted, key.address(), key.length())) {
+            return search(db, key);
+        }
+        if (CheckedMode.ON && hinted != search(db, key)) {
+            throw new AssertionError("a slot that was read ahead is not the key's");
+        }
+        return hinted;
+    }
+
+    private long search(int db, Key key) {
         Index index = databases.index(db);
         return index == null ? 0 : index.locate(key.hash(), key.address(), key.length());
     }
@@ -260,29 +273,17 @@ public final class Partition extends PartitionLock {
         if (slot == 0) {
             return miss(db, key, nowMs, access);
         }
-        long value = Memory.getLong(slot);
-        long record = Index.record(value);
-        if (Record.isExpired(record, nowMs) || Record.hasMore(record) && keyspace.isDead(this, record)) {
-            if (access != Access.OBSERVE) {
-                expire(db, key, record, slot);
-            }
+        long record = Index.recordAt(slot);
+        boolean isPlain = !Record.isExpired(record, nowMs)
+                && !Record.hasMore(record)
+                && Record.type(record) != Record.EXPIRING_HASH
+                && !keyspace.notes().hasPatterns();
+        record = isPlain ? record : living(db, key, slot, nowMs, access);
+        if (record == 0) {
             return miss(db, key, nowMs, access);
-        }
-        WaitingPatterns patterns = keyspace.patterns();
-        if (patterns != null
-                && (access == Access.READ || access == Access.INSPECT)
-                && patterns.outdates(this, db, key, nowMs)) {
-            return miss(db, key, nowMs, access);
-        }
-        if (Record.type(record) == Record.EXPIRING_HASH && fields.areDue(record, nowMs)) {
-            boolean removes = access != Access.OBSERVE && keyspace.mayDelete();
-            record = removes ? fields.remove(db, record, nowMs) : fields.hasLiving(record, nowMs) ? record : 0;
-            if (record == 0) {
-                return miss(db, key, nowMs, access);
-            }
-            value = Memory.getLong(slot); // the record may be another one, the slot is the same
         }
         if (access == Access.READ || access == Access.WRITE) {
+            long value = Memory.getLong(slot);
             int state = Index.state(value);
             int used = evictor.onHit(state, key.hash(), nowMs);
             if (used != state) {
@@ -292,6 +293,28 @@ public final class Partition extends PartitionLock {
         if (access == Access.READ || access == Access.INSPECT) {
             stats.addHits(1);
             sampled.read(db, key.hash(), record, access == Access.READ, nowMs);
+        }
+        return record;
+    }
+
+    /** Returns the record in a slot, or 0 if its entry has ended. Removing expired fields may replace the record. */
+    private long living(int db, Key key, long slot, long nowMs, Access access) {
+        long record = Index.recordAt(slot);
+        if (Record.isExpired(record, nowMs) || Record.hasMore(record) && keyspace.isDead(this, record)) {
+            if (access != Access.OBSERVE) {
+                expire(db, key, record, slot);
+            }
+            return 0;
+        }
+        WaitingPatterns patterns = keyspace.patterns();
+        if (patterns != null
+                && (access == Access.READ || access == Access.INSPECT)
+                && patterns.outdates(this, db, key, nowMs)) {
+            return 0;
+        }
+        if (Record.type(record) == Record.EXPIRING_HASH && fields.areDue(record, nowMs)) {
+            boolean removes = access != Access.OBSERVE && keyspace.mayDelete();
+            return removes ? fields.remove(db, record, nowMs) : fields.hasLiving(record, nowMs) ? record : 0;
         }
         return record;
     }
@@ -469,8 +492,8 @@ public final class Partition extends PartitionLock {
      */
     long place(int db, Key key, int type, int encoding, int valueLength, long expireAtMs, long extension, long nowMs) {
         tags.add(key, extension);
-        Index index = databases.indexForWriting(db);
         long slot = locate(db, key);
+        Index index = databases.indexForWriting(db);
         long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
         boolean hasExpiry = expireAtMs != Record.NEVER;
         long record;

@@ -4,6 +4,7 @@ import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Kind;
 import dev.torc.values.LeavesAhead;
 import dev.torc.values.Nodes;
@@ -19,8 +20,8 @@ import dev.torc.values.Nodes;
  *
  * <p>If a command names an element of a large set or hash, {@link LeavesAhead} goes on from the key's record.
  *
- * <p>Takes no lock, so it may read a bucket or record that another thread is changing or freeing. That is harmless: the
- * results are discarded, and memory stays readable after it was freed. Each thread needs its own object.
+ * <p>Takes no lock, so it may read a bucket or record that another thread is changing or freeing. That is harmless: memory
+ * stays readable after it was freed, and a look-up checks the {@link #hint} under the lock. Each thread needs its own object.
  */
 public final class ReadAhead {
     /**
@@ -34,20 +35,27 @@ public final class ReadAhead {
     /** Maximum number of bytes to load of a record. The processor itself fetches what follows. */
     private static final int RECORD_BYTES_MAX = 3 * CACHE_LINE;
 
+    /** Number of buckets that are searched for one key. Fewer than one key in a hundred has spilled further. */
+    private static final int BUCKETS_MAX = 6;
+
     private final Keyspace keyspace;
     private final int[] dbs = new int[KEYS_MAX];
     private final long[] hashes = new long[KEYS_MAX];
-    private final long[] tags = new long[KEYS_MAX];
+    private final int[] tags = new int[KEYS_MAX];
+    private final long[] stamps = new long[KEYS_MAX];
     private final long[] segments = new long[KEYS_MAX];
+    private final long[] segmentEnds = new long[KEYS_MAX];
+
+    /** For each key, the bucket that its search has reached. */
     private final long[] buckets = new long[KEYS_MAX];
-    private final long[] nextBuckets = new long[KEYS_MAX];
+
+    /** For each key, the slot that has its tag, or 0. */
+    private final long[] slots = new long[KEYS_MAX];
+
     private final long[] records = new long[KEYS_MAX];
 
-    /** Numbers of the keys that are not in their home bucket. They may have spilled into the next one. */
-    private final int[] elsewhere = new int[KEYS_MAX];
-
-    /** For each added key, its index in {@link #tags} and the arrays of buckets, or -1 if it has no bucket. */
-    private final int[] located = new int[KEYS_MAX];
+    /** The keys whose search goes on. */
+    private final int[] searching = new int[KEYS_MAX];
 
     /** The keys that come with the name of an element, and the address and length of that name. */
     private final int[] namedKeys = new int[KEYS_MAX];
@@ -74,14 +82,24 @@ public final class ReadAhead {
         this.keyspace = keyspace;
     }
 
-    /** Adds the key with this hash to the next run. If {@value #KEYS_MAX} keys are waiting, they are run first. */
-    public void add(int db, long hash) {
+    /**
+     * Adds the key with this hash to the next run. If {@value #KEYS_MAX} keys are waiting, they are run first.
+     *
+     * @return the key's number in the run
+     */
+    public int add(int db, long hash) {
         if (keys == KEYS_MAX) {
             run();
         }
         dbs[keys] = db;
         hashes[keys] = hash;
-        keys++;
+        slots[keys] = 0;
+        return keys++;
+    }
+
+    /** Tells a key in which slot the last run has found the key with this number. */
+    public void hint(int number, Key to) {
+        to.hint(slots[number], stamps[number]);
     }
 
     /** Adds the name of one field or member of the key that was added last. Its bytes must stay until the run. */
@@ -103,29 +121,15 @@ public final class ReadAhead {
             return; // a single look-up has nothing to overlap with
         }
         int n = locateBuckets(added);
-        long sum = 0;
-        for (int i = 0; i < n; i++) {
-            sum += Memory.peekLong(buckets[i]);
+        for (int round = 0; n > 0 && round < BUCKETS_MAX; round++) {
+            n = searchBuckets(n);
         }
-        int found = 0;
-        int missed = 0;
-        for (int i = 0; i < n; i++) {
-            long record = recordIn(buckets[i], tags[i]);
-            if (record != 0) {
-                records[found++] = record;
-            } else {
-                elsewhere[missed++] = i;
-            }
-        }
-        sum += readRecords(found);
-        if (missed > 0) {
-            sum += readElsewhere(missed);
-        }
+        int found = recordsRead;
+        readRecords(found);
         if (found > 0 && !CheckedMode.ON) { // the checked mode refuses to read the head of a freed record
             int bytes = Math.clamp(Record.size(Record.layout(records[found - 1])), CACHE_LINE, RECORD_BYTES_MAX);
             recordBytes = (7 * recordBytes + bytes + 7) >>> 3;
         }
-        read = sum;
         if (addedNames > 1) {
             readLeaves(addedNames);
         }
@@ -134,7 +138,7 @@ public final class ReadAhead {
     private void readLeaves(int n) {
         for (int i = 0; i < n; i++) {
             int key = namedKeys[i];
-            long record = located[key] < 0 ? 0 : recordOf(located[key]);
+            long record = slots[key] == 0 ? 0 : recordIn(slots[key]);
             Memory.putLong(header.address(), record == 0 ? 0 : Memory.peekLong(record));
             int type = Record.type(header.address());
             if (type == Record.SET || type == Record.HASH) {
@@ -148,82 +152,86 @@ public final class ReadAhead {
         leavesRead = leaves.run();
     }
 
-    private long recordOf(int i) {
-        long record = recordIn(buckets[i], tags[i]);
-        return record != 0 ? record : recordIn(nextBuckets[i], tags[i]);
-    }
-
     /** Finds the home buckets of the added keys. Returns how many keys have one. */
     private int locateBuckets(int added) {
         int n = 0;
         for (int i = 0; i < added; i++) {
             long hash = hashes[i];
-            Index index = keyspace.partitionOf(hash).index(dbs[i]);
+            Partition partition = keyspace.partitionOf(hash);
+            stamps[i] = partition.layout.stamp(dbs[i]);
+            Index index = partition.index(dbs[i]);
             long entry = index == null ? 0 : index.entryOf(hash);
             int bucketsThere = Directory.buckets(entry);
-            located[i] = bucketsThere != 0 ? n : -1;
             if (bucketsThere != 0) {
                 long segment = PageHeap.BASE + Directory.segmentOffset(entry);
-                int tag = Segment.tag(hash, Directory.depth(entry));
-                int home = Segment.home(tag, bucketsThere);
-                tags[n] = tag;
-                segments[n] = segment;
-                buckets[n] = Segment.bucket(segment, home);
-                nextBuckets[n] = Segment.bucket(segment, home + 1 == bucketsThere ? 0 : home + 1);
-                n++;
+                tags[i] = Segment.tag(hash, Directory.depth(entry));
+                segments[i] = segment;
+                segmentEnds[i] = Segment.bucket(segment, bucketsThere);
+                buckets[i] = Segment.bucket(segment, Segment.home(tags[i], bucketsThere));
+                searching[n++] = i;
             }
         }
         return n;
     }
 
-    private long readRecords(int n) {
-        recordsRead += n;
+    /** Looks into the bucket that each search has reached. Returns how many searches go on in the next bucket. */
+    private int searchBuckets(int n) {
+        long sum = 0;
+        for (int i = 0; i < n; i++) {
+            sum += Memory.peekLong(buckets[searching[i]]);
+        }
+        int missed = 0;
+        for (int i = 0; i < n; i++) {
+            int key = searching[i];
+            int matches = Segment.slotsWith(buckets[key], tags[key]);
+            long slot = buckets[key] + 8L * Integer.numberOfTrailingZeros(matches);
+            long record = matches == 0 ? 0 : recordIn(slot);
+            if (record != 0) {
+                slots[key] = slot;
+                records[recordsRead++] = record;
+            } else {
+                searching[missed++] = key;
+            }
+        }
+        for (int i = 0; i < missed; i++) {
+            int key = searching[i];
+            sum += Memory.peekLong(segments[key]) + Memory.peekLong(nextBucket(key));
+        }
+        read += sum;
+        int goingOn = 0;
+        for (int i = 0; i < missed; i++) {
+            int key = searching[i];
+            if (Segment.mayOverflow(segments[key], buckets[key])) {
+                buckets[key] = nextBucket(key);
+                searching[goingOn++] = key;
+            }
+        }
+        return goingOn;
+    }
+
+    private long nextBucket(int key) {
+        long next = buckets[key] + Segment.BUCKET_BYTES;
+        return next == segmentEnds[key] ? Segment.bucket(segments[key], 0) : next;
+    }
+
+    private void readRecords(int n) {
         long sum = 0;
         int last = recordBytes - Long.BYTES;
         for (int i = 0; i < n; i++) {
             long record = records[i];
-            sum += Memory.peekLong(record);
-            sum += Memory.peekLong(record + CACHE_LINE);
-            sum += Memory.peekLong(record + last);
+            sum += Memory.peekLong(record) + Memory.peekLong(record + CACHE_LINE) + Memory.peekLong(record + last);
         }
-        return sum;
+        read += sum;
     }
 
     /**
-     * Loads what the look-ups of absent or spilled keys need: the segment's header, which tells whether the bucket has
-     * spilled, and the next bucket.
+     * Returns the record in a slot, or 0. Another thread may have reused the slot's memory, so only addresses in
+     * readable memory are returned.
      */
-    private long readElsewhere(int n) {
-        long sum = 0;
-        for (int i = 0; i < n; i++) {
-            int key = elsewhere[i];
-            sum += Memory.peekLong(segments[key]) + Memory.peekLong(nextBuckets[key]);
-        }
-        int found = 0;
-        for (int i = 0; i < n; i++) {
-            int key = elsewhere[i];
-            long record = recordIn(nextBuckets[key], tags[key]);
-            if (record != 0) {
-                records[found++] = record;
-            }
-        }
-        return sum + readRecords(found);
-    }
-
-    /**
-     * Returns the record that the bucket holds under this tag, or 0. If there are several, it is the last one. With tag
-     * 0 an empty slot may hide it. The code has no branches, because the processor could not predict them. Another
-     * thread may have reused the bucket's memory, so only addresses in readable memory are returned.
-     */
-    private static long recordIn(long bucket, long tag) {
-        long match = 0;
-        for (int i = 0; i < Segment.SLOTS; i++) {
-            long slot = Memory.peekLong(bucket + 8L * i);
-            long same = ((slot >>> Segment.TAG_SHIFT ^ tag) - 1) >> 63; // all ones if the tags are equal
-            match = match & ~same | slot & same;
-        }
-        long record = Index.record(match);
-        return match == 0 || record > PageHeap.readableEnd() - RECORD_BYTES_MAX - Long.BYTES ? 0 : record;
+    private static long recordIn(long slot) {
+        long value = Memory.peekLong(slot);
+        long record = Index.record(value);
+        return value == 0 || record > PageHeap.readableEnd() - RECORD_BYTES_MAX - Long.BYTES ? 0 : record;
     }
 
     /** Returns how many records the last run loaded. */

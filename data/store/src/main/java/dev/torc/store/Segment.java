@@ -135,8 +135,26 @@ final class Segment {
         return tag * buckets >>> 16;
     }
 
+    /**
+     * Returns which slots of a bucket have this tag: bit i stands for slot i. With tag 0, empty slots count too. The
+     * code has no branches, because the processor could not predict them.
+     */
+    static int slotsWith(long bucket, int tag) {
+        int slots = 0;
+        for (int i = 0; i < SLOTS; i++) {
+            int difference = Memory.getShort(bucket + 8L * i + TAG_SHIFT / 8) & 0xFFFF ^ tag;
+            slots |= difference - 1 & 1 << 16 + i;
+        }
+        return slots >>> 16;
+    }
+
     static boolean overflows(long segment, int bucket) {
         return (Memory.getLong(segment + OVERFLOW) >>> bucket & 1) != 0;
+    }
+
+    /** Reads the overflow mark of the bucket at an address, in a segment that another thread may have freed. */
+    static boolean mayOverflow(long segment, long bucket) {
+        return (Memory.peekLong(segment + OVERFLOW) >>> (bucket - bucket(segment, 0)) / BUCKET_BYTES & 1) != 0;
     }
 
     /** Writes a slot value to its home bucket, or to the next bucket with room. The segment must have room. */

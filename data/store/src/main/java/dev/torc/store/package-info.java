@@ -25,7 +25,7 @@
  *   shared  Record Extension
  *
  * index: finds the record of a key
- *   shared  Index Directory Segment SegmentList IndexCheck
+ *   shared  Index Directory Segment SegmentList IndexCheck IndexLayout
  *   uses    records cuts
  *
  * keyspace: finds, stores and deletes keys; creates the other rooms' objects, which reach each other through it

@@ -9,6 +9,8 @@ public final class Key {
     private long address;
     private int length;
     private long hash;
+    private long hintedSlot;
+    private long hintStamp;
 
     /** Points this object at a key and computes its hash. The key's bytes must not change while the object is used. */
     public Key set(long address, int length, Hasher hasher) {
@@ -24,6 +26,23 @@ public final class Key {
         this.length = length;
         this.hash = hash;
         return this;
+    }
+
+    /**
+     * Says in which slot of an index a look-up may find the key. The look-up checks that, so a hint that is old or was
+     * meant for another key only costs time.
+     *
+     * @param slot the slot's address, or 0
+     * @param stamp tells which index had the slot, and when
+     */
+    public void hint(long slot, long stamp) {
+        hintedSlot = slot;
+        hintStamp = stamp;
+    }
+
+    /** Returns the slot of the last {@link #hint} if it had this stamp, else 0. */
+    public long hintedSlot(long stamp) {
+        return stamp == hintStamp ? hintedSlot : 0;
     }
 
     public long address() {

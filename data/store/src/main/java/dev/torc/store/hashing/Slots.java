@@ -25,7 +25,15 @@ public final class Slots {
 
     /** Returns the slot of the key at an address, 0 to 16383. */
     public static int of(long key, int length) {
-        return (hasOpeningBrace(key, length) ? crcOfTag(key, length) : crc16(key, length)) & COUNT - 1;
+        long head = head(key, length);
+        long braces = openingBraces(head);
+        int crc = (length & 7) == 0 ? 0 : step(0, head);
+        for (long at = key + (length & 7), end = key + length; at != end; at += 8) {
+            long bytes = Memory.getLong(at);
+            braces |= openingBraces(bytes);
+            crc = step(crc, bytes);
+        }
+        return (braces == 0 ? crc : crcOfTag(key, length)) & COUNT - 1;
     }
 
     /** Returns the slot of a key on the Java heap. */
@@ -33,15 +41,6 @@ public final class Slots {
         try (NativeBuffer copy = NativeBuffer.copyOf(key)) {
             return of(copy.address(), key.length);
         }
-    }
-
-    private static boolean hasOpeningBrace(long key, int length) {
-        int i = length & 7;
-        long found = openingBraces(head(key, length));
-        for (; i < length; i += 8) {
-            found |= openingBraces(Memory.getLong(key + i));
-        }
-        return found != 0;
     }
 
     /** Returns a number that is not 0 if one of the eight bytes is an opening brace. */
@@ -99,8 +98,8 @@ public final class Slots {
     /** Continues a CRC with eight bytes. */
     private static int step(int crc, long bytes) {
         char[] t = TABLES;
-        int b0 = (int) bytes & 0xFF ^ crc >>> 8;
-        int b1 = (int) (bytes >>> 8) & 0xFF ^ crc & 0xFF;
+        int b0 = ((int) bytes ^ crc >>> 8) & 0xFF;
+        int b1 = ((int) (bytes >>> 8) ^ crc) & 0xFF;
         return t[7 * 256 + b0]
                 ^ t[6 * 256 + b1]
                 ^ t[5 * 256 + ((int) (bytes >>> 16) & 0xFF)]

@@ -42,4 +42,24 @@ public interface AdmissionCheck {
      * @param arguments the command's words; {@link Arguments#keys} tells which are keys
      */
     @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context);
+
+    /** Whether a command on one key that this client may run now is allowed again, with any other arguments. */
+    default boolean allowsRepeats(Client client) {
+        return false;
+    }
+
+    /** Returns the same check, declared to {@linkplain #allowsRepeats allow repeats} to all clients. */
+    static AdmissionCheck allowingRepeats(AdmissionCheck check) {
+        return new AdmissionCheck() {
+            @Override
+            public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
+                return check.refusal(client, spec, arguments, context);
+            }
+
+            @Override
+            public boolean allowsRepeats(Client client) {
+                return true;
+            }
+        };
+    }
 }

@@ -39,6 +39,7 @@ public final class Call implements Arguments {
     private static final int QUEUED_ARGUMENTS = 64;
 
     private final ServerState server;
+    private final Keyspace keyspace;
     private final Reply reply;
     private final NativeBuffer scratch = NativeBuffer.permanent(SCRATCH_BYTES);
     private final Key key = new Key();
@@ -77,8 +78,9 @@ public final class Call implements Arguments {
     /** @param reply writes this loop's replies */
     public Call(ServerState server, Reply reply) {
         this.server = server;
+        this.keyspace = server.keyspace();
         this.reply = reply;
-        this.collections = new OpenCollections(server.keyspace());
+        this.collections = new OpenCollections(keyspace);
         this.rest = new UnlockedRest(collections);
     }
 
@@ -322,15 +324,14 @@ public final class Call implements Arguments {
 
     /** Returns about how many bytes the request has. */
     public long requestBytes() {
-        if (count <= SCATTERED_MAX) {
-            long bytes = 0;
-            for (int i = first; i < first + count; i++) {
-                bytes += lengths[i];
-            }
-            return bytes;
+        if (count > SCATTERED_MAX) {
+            return address(count - 1) + length(count - 1) - address(0);
         }
-        int last = first + count - 1;
-        return addresses[last] + lengths[last] - addresses[first];
+        return lengthIfThere(0) + lengthIfThere(1) + lengthIfThere(2) + lengthIfThere(3);
+    }
+
+    private long lengthIfThere(int i) {
+        return i < count ? length(i) : 0;
     }
 
     // ---- keys
@@ -355,7 +356,7 @@ public final class Call implements Arguments {
 
     /** Returns the hash that argument {@code i} has as a key. */
     public long hash(int i) {
-        return server.keyspace().hasher().hash(address(i), length(i));
+        return keyspace.hasher().hash(address(i), length(i));
     }
 
     /**
@@ -399,7 +400,7 @@ public final class Call implements Arguments {
     }
 
     public Partition partition(Key of) {
-        return server.keyspace().partitionOf(of);
+        return keyspace.partitionOf(of);
     }
 
     // ---- collections
@@ -556,7 +557,7 @@ public final class Call implements Arguments {
     }
 
     public Keyspace keyspace() {
-        return server.keyspace();
+        return keyspace;
     }
 
     /**
@@ -636,7 +637,7 @@ public final class Call implements Arguments {
             partition.stats().forgetLookup(counted);
             throw new ValueOffloadedException(SsdTier.place(db(), of.hash(), record));
         }
-        long found = Objects.requireNonNull(server.keyspace().ssd()).fetchNow(partition, db(), of, record);
+        long found = Objects.requireNonNull(keyspace.ssd()).fetchNow(partition, db(), of, record);
         if (found == 0) {
             partition.stats().wasLost(counted);
         }
@@ -660,7 +661,7 @@ public final class Call implements Arguments {
         try (NativeBuffer large = name.length <= SCRATCH_BYTES ? null : NativeBuffer.confined(name.length)) {
             long copy = large == null ? scratch() : large.address();
             Memory.copy(name, 0, copy, name.length);
-            return find(other.set(copy, name.length, server.keyspace().hasher()), access);
+            return find(other.set(copy, name.length, keyspace.hasher()), access);
         }
     }
 

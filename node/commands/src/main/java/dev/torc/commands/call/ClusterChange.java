@@ -43,10 +43,10 @@ public final class ClusterChange {
                     .filter(Objects::nonNull)
                     .mapToInt(CommandSpec::index)
                     .forEach(index -> changes[index] = true);
-            return (client, spec, arguments, context) ->
+            return AdmissionCheck.allowingRepeats((client, spec, arguments, context) ->
                     changes[spec.index()] && client.transaction() != null && isNeeded(server)
                             ? Errors.NOT_INSIDE_MULTI.text()
-                            : null;
+                            : null);
         };
     }
 

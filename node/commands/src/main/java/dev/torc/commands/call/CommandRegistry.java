@@ -46,6 +46,7 @@ public final class CommandRegistry {
     private final @Nullable Predicate<Call>[] anyKey;
     private final @Nullable ScriptHandler[] scripts;
     private final boolean[] writes;
+    private final boolean[] constantTime;
     private final Map<String, Predicate<Call>> waitConditions;
     private final List<Function<ServerState, AdmissionCheck>> checks;
 
@@ -66,6 +67,7 @@ public final class CommandRegistry {
         this.anyKey = new Predicate[table.indexLimit()];
         this.scripts = new ScriptHandler[table.indexLimit()];
         this.writes = new boolean[table.indexLimit()];
+        this.constantTime = new boolean[table.indexLimit()];
         for (CommandSpec spec : table.all()) {
             add(spec);
             spec.subcommands().forEach(this::add);
@@ -84,6 +86,8 @@ public final class CommandRegistry {
             scripts[spec.index()] = entry.handler instanceof ScriptHandler script ? script : null;
             writes[spec.index()] = spec.isWrite() || isScript(spec) && !spec.isReadonly();
             stored[spec.index()] = entry.stores ? entry.need : null;
+            constantTime[spec.index()] =
+                    spec.isFast() || locking(spec) == Locking.KEY && spec.group().equals("string");
         }
     }
 
@@ -155,6 +159,20 @@ public final class CommandRegistry {
     /** Whether the command may change keys, by itself or by commands that it runs. */
     public boolean mayWrite(CommandSpec spec) {
         return writes[spec.index()];
+    }
+
+    /** Whether the command's time depends on the size of its request and reply at most. */
+    public boolean takesConstantTime(CommandSpec spec) {
+        return constantTime[spec.index()];
+    }
+
+    /** Whether the command uses one key in constant time, and stores no more than its arguments. */
+    public boolean isShort(CommandSpec spec) {
+        return takesConstantTime(spec)
+                && locking(spec) == Locking.KEY
+                && (spec.isReadonly() || spec.isWrite())
+                && memoryNeed(spec) == null
+                && !isForAllShards(spec);
     }
 
     /** Creates the features' checks for an event loop. */

@@ -28,6 +28,7 @@ import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.RegionWait;
+import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SsdTier;
@@ -150,6 +151,29 @@ final class Admission {
         return waits(client, spec, writes, nowMs, writes ? journaledBytes(spec) : 0) || awaitsValues(client, spec)
                 ? Verdict.POSTPONED
                 : Verdict.RUN;
+    }
+
+    /**
+     * Whether a command on the {@link FastPath} may run without {@link #check}: its key is here, nothing pauses, and
+     * there is room for it. If not, nothing has happened yet.
+     *
+     * @param bytes the size of its request
+     */
+    boolean allowsAgain(Client client, CommandSpec spec, long hash, int bytes, long nowMs) {
+        Cluster cluster = server.cluster();
+        boolean allows = (cluster == null || slots.leads(cluster.view(), client, hash))
+                && !server.pause().isOn(nowMs)
+                && (!spec.isWrite() || keyspace.memory().hasRoomAtHand(ENTRY_BYTES + bytes) && log.hasRoomFor(bytes));
+        if (CheckedMode.ON && allows) {
+            CheckedKeys.of(call).hasRights(spec);
+            CheckedKeys.of(call).hasSlots(spec);
+        }
+        return allows;
+    }
+
+    /** Whether the client's rights and the features allow a command again that they have just allowed. */
+    boolean allowsRepeats(Client client) {
+        return checks.allowRepeats(client);
     }
 
     /** Whether the client is postponed by a pause, as while its shard changes primaries. */

@@ -15,26 +15,21 @@ import org.jspecify.annotations.Nullable;
 final class Checks {
     private final Call call;
 
-    // The first checks have a call site each, so that the compiler inlines them. Called from one loop, they would take
-    // a twentieth of a pipelined GET.
-    private final AdmissionCheck first;
-    private final AdmissionCheck second;
-    private final AdmissionCheck third;
-    private final AdmissionCheck fourth;
-    private final AdmissionCheck[] others;
+    private final AdmissionCheck[] checks;
 
     Checks(ServerState server, Call call) {
         this.call = call;
-        Deque<AdmissionCheck> all = new ArrayDeque<>(List.of(server.commands().newChecks(server)));
-        this.first = next(all);
-        this.second = next(all);
-        this.third = next(all);
-        this.fourth = next(all);
-        this.others = all.toArray(AdmissionCheck[]::new);
+        this.checks = server.commands().newChecks(server);
     }
 
-    private static AdmissionCheck next(Deque<AdmissionCheck> left) {
-        return left.isEmpty() ? (_, _, _, _) -> null : left.remove();
+    /** Whether all checks {@linkplain AdmissionCheck#allowsRepeats allow repeats}. */
+    boolean allowRepeats(Client client) {
+        for (AdmissionCheck check : checks) {
+            if (!check.allowsRepeats(client)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns why the client may not run a command with the call's arguments, or null. */
@@ -43,12 +38,9 @@ final class Checks {
         if (noted) {
             CheckedKeys.of(call).clearRights();
         }
-        String refusal = first.refusal(client, spec, call, context);
-        refusal = refusal != null ? refusal : second.refusal(client, spec, call, context);
-        refusal = refusal != null ? refusal : third.refusal(client, spec, call, context);
-        refusal = refusal != null ? refusal : fourth.refusal(client, spec, call, context);
-        for (int i = 0; refusal == null && i < others.length; i++) {
-            refusal = others[i].refusal(client, spec, call, context);
+        String refusal = null;
+        for (int i = 0; refusal == null && i < checks.length; i++) {
+            refusal = checks[i].refusal(client, spec, call, context);
         }
         if (noted && refusal == null) {
             CheckedKeys.of(call).hasRights(spec);

@@ -13,6 +13,7 @@ import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.interest.BlockedCommand;
 import dev.torc.commands.feature.interest.Outcome;
 import dev.torc.commands.feature.stats.CommandStats;
+import dev.torc.commands.feature.stats.KeySampler;
 import dev.torc.protocol.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class Dispatcher {
     private final Execution execution;
     private final Transactions transactions;
     private final KeyWaits waits;
+    private final FastPath fastPath;
 
     /**
      * @param stats this loop's counters
@@ -44,6 +46,7 @@ public final class Dispatcher {
         this.transactions = new Transactions(server, call, log, execution, checks);
         this.admission = new Admission(server, call, stats, log, transactions, checks);
         this.waits = new KeyWaits(server, call, execution, admission);
+        this.fastPath = new FastPath(registry);
         call.waits(waits);
         call.inner(new ScriptedCommands(
                 call, execution, admission, new ScriptAdmission(call, execution, admission, checks)));
@@ -59,18 +62,62 @@ public final class Dispatcher {
         return registry.locking(spec) == Locking.KEY && spec.allowsArguments(call.count());
     }
 
+    /** Begins a batch of one client's commands, which {@link #runInBatch} runs one after the other. */
+    public void beginBatch() {
+        fastPath.close();
+    }
+
+    /**
+     * Runs a command like {@link #run}, on the {@link FastPath} if that is open for it.
+     *
+     * @param bytes the size of its request
+     * @param isLast whether the batch ends with it
+     */
+    public void runInBatch(
+            Client client, @Nullable CommandSpec spec, long hash, int bytes, boolean isLast, long nowMs) {
+        if (spec != null
+                && fastPath.isOpenFor(spec)
+                && spec.allowsArguments(call.count())
+                && bytes < KeySampler.LARGE_REQUEST
+                && !client.isKilled()) {
+            execution.begin();
+            call.begin(client, spec, nowMs);
+            if (admission.allowsAgain(client, spec, hash, bytes, nowMs)) {
+                client.sent(spec);
+                execution.runShort(spec, hash);
+                if (!client.postponed()) {
+                    client.ran(nowMs);
+                }
+                return;
+            }
+        }
+        runAndOpen(client, spec, hash, isLast, nowMs);
+    }
+
+    private void runAndOpen(Client client, @Nullable CommandSpec spec, long hash, boolean isLast, long nowMs) {
+        boolean isUsual = client.replyMode() == Client.ReplyMode.ON && !client.admitted();
+        boolean hasRun = run(client, spec, hash, nowMs);
+        if (isLast || spec == null || !hasRun || !registry.isShort(spec)) {
+            fastPath.close();
+        } else if (isUsual && execution.isUnwatched() && admission.allowsRepeats(client)) {
+            fastPath.openFor(spec);
+        }
+    }
+
     /**
      * Runs the call's command, and writes its reply or an error.
      *
      * @param spec what {@link #resolve} returned
      * @param hash the hash of its key; only used if {@link #hasOneKey}
+     * @return whether the command was allowed and has run
      */
-    public void run(Client client, @Nullable CommandSpec spec, long hash, long nowMs) {
+    public boolean run(Client client, @Nullable CommandSpec spec, long hash, long nowMs) {
         if (client.isKilled()) {
             client.closeAfterReply(true);
-            return;
+            return false;
         }
         execution.begin();
+        boolean hasRun = false;
         Client.ReplyMode mode = client.replyMode();
         if (mode != Client.ReplyMode.ON) {
             reply.output().suppress();
@@ -104,18 +151,20 @@ public final class Dispatcher {
                     transactions.queue(transaction, hash);
                 } else {
                     execution.run(spec, handler, hash, nowMs);
+                    hasRun = true;
                 }
             }
             admission.releaseRoom();
             if (verdict == Admission.Verdict.POSTPONED || client.postponed()) {
                 reply.output().resume();
-                return;
+                return false;
             }
             client.ran(nowMs);
         }
         if (mode != Client.ReplyMode.ON || client.replyMode() != Client.ReplyMode.ON) {
             nextReplyMode(client, mode);
         }
+        return hasRun;
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.torc.commands.call.TextTooLongException;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.ValueOffloadedException;
 import dev.torc.commands.call.environment.WriteLog;
+import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.WriteKind;
@@ -193,52 +194,23 @@ final class Execution {
         long startNs = timed ? server.nanoTime() : 0;
         long errorsBefore = errors();
         long mark = reply.mark();
-        boolean mayDeleteShielded = !shield.rules().isEmpty() && registry.mayWrite(spec);
-        long shieldedBefore = mayDeleteShielded ? ShieldedDeletes.count() : 0;
+        long shieldedBefore = shieldedDeletes(spec);
         call.locked(locking != Locking.NONE);
         try {
             if (call.requestBytes() > Record.KEY_MAX && namesTooLongKey(spec)) {
                 reply.error(Errors.KEY_TOO_LONG);
             } else {
                 lockAndRun(spec, handler, locking, hash);
-                if (call.hasRest()) {
-                    call.doRest(() -> runAgain(spec, handler, locking, hash));
-                }
+                doRest(spec, handler, locking, hash);
             }
-        } catch (MemoryExhaustedException e) {
-            reply.truncate(mark);
-            reply.error(Errors.MEMORY_EXHAUSTED);
-        } catch (TextTooLongException e) {
-            reply.truncate(mark);
-            reply.error(Errors.ARGUMENTS_TOO_LONG);
-        } catch (ValueOffloadedException e) {
-            reply.truncate(mark);
-            SsdTier tier = Objects.requireNonNull(keyspace.ssd());
-            ValueFetches.of(server).fetch(tier, call.client(), List.of(e.place()));
         } catch (RuntimeException e) {
-            reply.truncate(mark);
-            reply.error("ERR internal error");
-            server.log().error("command " + spec + " failed", e);
+            fail(spec, e, mark);
         }
-        if (call.client().postponed()) {
-            reply.truncate(mark); // the command comes again
+        if (!end(spec, mark, shieldedBefore)) {
             return;
         }
-        if (!call.isWaiting()) {
-            call.client().traffic().countCommand();
-            logs.offerReply(call, mark);
-            if (tracked) {
-                addCost(server.nanoTime() - startNs, mark);
-            }
-        }
-        if (registry.mayWrite(spec)) {
-            edits.wrote(spec);
-            call.client().lastWrite(log.endPosition());
-            boolean hasDeletedShielded = mayDeleteShielded && ShieldedDeletes.count() != shieldedBefore;
-            written.add(hasDeletedShielded ? WriteKind.INVALIDATION : spec.writeKind());
-        }
-        if (log.guardsReads()) {
-            tellWhatWasSeen(spec);
+        if (tracked && !call.isWaiting()) {
+            addCost(server.nanoTime() - startNs, mark);
         }
         boolean failed = errors() != errorsBefore;
         if (call.isResumed()) {
@@ -260,6 +232,90 @@ final class Execution {
             stats.ranInBatch(spec, failed);
         }
         timedAlone = timed;
+    }
+
+    /** Whether no feature needs the time of each command, or has to see it. */
+    boolean isUnwatched() {
+        return !hotKeys.isOn()
+                && !slotStats.countsCommands()
+                && !latencies.isOn()
+                && !logs.needEveryCommand()
+                && !monitors.any();
+    }
+
+    /** Runs a small request of a {@linkplain CommandRegistry#isShort short} command while {@link #isUnwatched}. */
+    void runShort(CommandSpec spec, long hash) {
+        CommandHandler handler = Objects.requireNonNull(registry.handler(spec));
+        long errorsBefore = errors();
+        long mark = reply.mark();
+        long shieldedBefore = shieldedDeletes(spec);
+        call.locked(true);
+        try {
+            runOnKey(spec, handler, hash);
+            doRest(spec, handler, Locking.KEY, hash);
+        } catch (RuntimeException e) {
+            fail(spec, e, mark);
+        }
+        if (end(spec, mark, shieldedBefore)) {
+            stats.ranInBatch(spec, errors() != errorsBefore);
+            timedAlone = false;
+        }
+    }
+
+    private void doRest(CommandSpec spec, CommandHandler handler, Locking locking, long hash) {
+        if (call.hasRest()) {
+            call.doRest(() -> runAgain(spec, handler, locking, hash));
+        }
+    }
+
+    /** Replaces what a command has replied since a mark by an error, or postpones it until a value is in memory. */
+    private void fail(CommandSpec spec, RuntimeException problem, long mark) {
+        reply.truncate(mark);
+        switch (problem) {
+            case MemoryExhaustedException _ -> reply.error(Errors.MEMORY_EXHAUSTED);
+            case TextTooLongException _ -> reply.error(Errors.ARGUMENTS_TOO_LONG);
+            case ValueOffloadedException offloaded -> {
+                SsdTier tier = Objects.requireNonNull(keyspace.ssd());
+                ValueFetches.of(server).fetch(tier, call.client(), List.of(offloaded.place()));
+            }
+            default -> {
+                reply.error("ERR internal error");
+                server.log().error("command " + spec + " failed", problem);
+            }
+        }
+    }
+
+    /** Returns how many shielded keys this thread has deleted, or -1 if the command can delete none. */
+    private long shieldedDeletes(CommandSpec spec) {
+        return registry.mayWrite(spec) && !shield.rules().isEmpty() ? ShieldedDeletes.count() : -1;
+    }
+
+    /**
+     * Counts a command whose handler has run, and notes what its reply has to wait for.
+     *
+     * @param shieldedBefore {@link #shieldedDeletes} before it ran
+     * @return false if it is postponed, and comes again
+     */
+    private boolean end(CommandSpec spec, long mark, long shieldedBefore) {
+        Client client = call.client();
+        if (client.postponed()) {
+            reply.truncate(mark);
+            return false;
+        }
+        if (!call.isWaiting()) {
+            client.traffic().countCommand();
+            logs.offerReply(call, mark);
+        }
+        if (registry.mayWrite(spec)) {
+            edits.wrote(spec);
+            client.lastWrite(log.endPosition());
+            boolean hasDeletedShielded = shieldedBefore >= 0 && ShieldedDeletes.count() != shieldedBefore;
+            written.add(hasDeletedShielded ? WriteKind.INVALIDATION : spec.writeKind());
+        }
+        if (log.guardsReads()) {
+            tellWhatWasSeen(spec);
+        }
+        return true;
     }
 
     /** Whether one of the call's keys is longer than a record's header can say. */
@@ -335,9 +391,7 @@ final class Execution {
      * the batch's time, unless a log of commands or LATENCY needs each one.
      */
     private boolean isTimedAlone(CommandSpec spec) {
-        boolean constantTime = spec.isFast()
-                || registry.locking(spec) == Locking.KEY && spec.group().equals("string");
-        return !constantTime
+        return !registry.takesConstantTime(spec)
                 || call.requestBytes() >= KeySampler.LARGE_REQUEST
                 || latencies.isOn()
                 || logs.needEveryCommand();
@@ -464,9 +518,14 @@ final class Execution {
     }
 
     private void invokeObserved(CommandHandler handler) {
-        if (!outdated.clearAway()) {
-            return;
+        if (outdated.areNone() && !regions.isOn() && !watch.isOn()) {
+            call.run(handler);
+        } else if (outdated.clearAway()) {
+            invokeWithFeatures(handler);
         }
+    }
+
+    private void invokeWithFeatures(CommandHandler handler) {
         if (regions.isOn() && call.spec().isWrite()) {
             CommandHandler declaring =
                     declared.around(watch.isOn() ? observed -> watch.run(observed, handler) : handler);

@@ -53,11 +53,15 @@ final class SlotCheck {
         return refusal;
     }
 
+    /** Whether this node is the primary of a key, in a cluster that is whole. */
+    boolean leads(ClusterView view, Client client, long hash) {
+        return view.leads(home(client, hash)) && view.isOk();
+    }
+
     private @Nullable String findRefusal(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
         waits = false;
         if (registry.locking(spec) == Locking.KEY) {
-            int slot = home(client, hash);
-            return view.leads(slot) && view.isOk() ? null : refusalOf(slot, view, client, spec, call);
+            return leads(view, client, hash) ? null : refusalOf(home(client, hash), view, client, spec, call);
         }
         boolean keyless = spec.keySpecs().isEmpty() && !spec.hasMovableKeys();
         if (keyless) {

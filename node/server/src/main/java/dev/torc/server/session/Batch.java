@@ -29,6 +29,9 @@ final class Batch {
     private final long[] hashes = new long[COMMANDS_MAX];
     private final ReadAhead ahead;
 
+    /** For each command with one key, the key's number in {@link #ahead}. */
+    private final int[] keyNumbers = new int[COMMANDS_MAX];
+
     /** Messages for the client whose command runs. They must not come in the middle of its reply. */
     private final List<Push> pushes = new ArrayList<>();
 
@@ -54,40 +57,9 @@ final class Batch {
         int n = requests.commands();
         long startNs = server.nanoTime();
         stats.beginBatch(startNs - arrivedNs);
-        for (int i = 0; i < n; i++) {
-            point(requests, i);
-            CommandSpec spec = dispatcher.resolve();
-            specs[i] = spec;
-            if (spec != null && dispatcher.hasOneKey(spec)) {
-                int key = spec.firstKey();
-                hashes[i] = keyspace.hasher().hash(call.address(key), call.length(key));
-                ahead.add(client.db(), hashes[i]);
-                if (spec.isOnNames() && key + 1 < call.count()) {
-                    ahead.addName(call.address(key + 1), call.length(key + 1));
-                }
-            }
-        }
-        ahead.run();
-        int ran = 0;
+        readAhead(client.db(), requests);
         running = client;
-        Output output = call.reply().output();
-        long enough = output.pendingBytes() + Session.TURN_REPLY_BYTES;
-        while (ran < n
-                && !client.closeAfterReply()
-                && !client.isStopped()
-                && !output.overflowed()
-                && output.pendingBytes() < enough) {
-            point(requests, ran);
-            dispatcher.run(client, specs[ran], hashes[ran], nowMs);
-            if (!pushes.isEmpty()) {
-                writePushes(client);
-            }
-            if (!client.postponed()) {
-                ran++;
-            } else if (keyspace.ssd() != null) {
-                lookAhead(client, requests, ran + 1);
-            }
-        }
+        int ran = runEach(client, requests, nowMs);
         running = null;
         long endNs = server.nanoTime();
         stats.endBatch(endNs - startNs);
@@ -97,6 +69,50 @@ final class Batch {
         }
         if (ran == 1) {
             dispatcher.ranAlone(endNs - startNs);
+        }
+        return ran;
+    }
+
+    /** Finds the commands and hashes their keys. */
+    private void readAhead(int db, Requests requests) {
+        for (int i = 0; i < requests.commands(); i++) {
+            point(requests, i);
+            CommandSpec spec = dispatcher.resolve();
+            specs[i] = spec;
+            if (spec != null && dispatcher.hasOneKey(spec)) {
+                int key = spec.firstKey();
+                hashes[i] = keyspace.hasher().hash(call.address(key), call.length(key));
+                keyNumbers[i] = ahead.add(db, hashes[i]);
+                if (spec.isOnNames() && key + 1 < call.count()) {
+                    ahead.addName(call.address(key + 1), call.length(key + 1));
+                }
+            }
+        }
+        ahead.run();
+    }
+
+    private int runEach(Client client, Requests requests, long nowMs) {
+        int n = requests.commands();
+        int ran = 0;
+        Output output = call.reply().output();
+        long enough = output.pendingBytes() + Session.TURN_REPLY_BYTES;
+        dispatcher.beginBatch();
+        while (ran < n
+                && !client.closeAfterReply()
+                && !client.isStopped()
+                && !output.overflowed()
+                && output.pendingBytes() < enough) {
+            point(requests, ran);
+            ahead.hint(keyNumbers[ran], call.key());
+            dispatcher.runInBatch(client, specs[ran], hashes[ran], requests.bytes(ran), ran == n - 1, nowMs);
+            if (!pushes.isEmpty()) {
+                writePushes(client);
+            }
+            if (!client.postponed()) {
+                ran++;
+            } else if (keyspace.ssd() != null) {
+                lookAhead(client, requests, ran + 1);
+            }
         }
         return ran;
     }

@@ -186,9 +186,16 @@ public final class Reply {
         }
         int last = length - STEP;
         for (int at = 0; at != last; at = Math.min(at + STEP, last)) {
-            Memory.copy(from + at, to + at, STEP);
+            copyStep(from + at, to + at);
         }
-        Memory.copy(from + last, to + last, STEP);
+        copyStep(from + last, to + last);
+    }
+
+    private static void copyStep(long from, long to) {
+        Memory.putLong(to, Memory.peekLong(from));
+        Memory.putLong(to + 8, Memory.peekLong(from + 8));
+        Memory.putLong(to + 16, Memory.peekLong(from + 16));
+        Memory.putLong(to + 24, Memory.peekLong(from + 24));
     }
 
     /**

@@ -63,6 +63,11 @@ public final class Requests {
         return end[command];
     }
 
+    /** Returns how many bytes of the input a command has, with the empty requests before it. */
+    public int bytes(int command) {
+        return end[command] - (command == 0 ? 0 : end[command - 1]);
+    }
+
     /** Returns the addresses of all arguments of all commands. */
     public long[] addresses() {
         return addresses;

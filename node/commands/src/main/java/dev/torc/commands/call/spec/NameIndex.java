@@ -113,12 +113,15 @@ final class NameIndex {
             }
             if (entries[at + 6] == length
                     && ((head ^ entries[at]) & entries[at + 1]) == 0
-                    && ((tail ^ entries[at + 2]) & entries[at + 3]) == 0
-                    && ((middle(address, length) ^ entries[at + 4]) & entries[at + 5]) == 0) {
+                    && (length <= 8 || hasRest(at, tail, middle(address, length)))) {
                 return spec;
             }
             slot = (slot + 1) & (specs.length - 1);
         }
+    }
+
+    private boolean hasRest(int at, long tail, long middle) {
+        return ((tail ^ entries[at + 2]) & entries[at + 3] | (middle ^ entries[at + 4]) & entries[at + 5]) == 0;
     }
 
     private @Nullable CommandSpec findLong(long address, int length) {
@@ -139,8 +142,8 @@ final class NameIndex {
     }
 
     private int slot(long head, long tail, int length) {
-        long mixed = (head | CASE_BITS) * 0x9E3779B97F4A7C15L + (tail | CASE_BITS) * 0xC2B2AE3D27D4EB4FL + length;
-        return (int) (((mixed ^ (mixed >>> 32)) * 0x9E3779B97F4A7C15L) >>> shift);
+        long mixed = (head | CASE_BITS) + Long.rotateLeft(tail | CASE_BITS, 29) + length;
+        return (int) (mixed * 0x9E3779B97F4A7C15L >>> shift);
     }
 
     /** Returns the first eight bytes of a name; a shorter name is partly repeated. Reads nothing beyond the name. */

@@ -24,9 +24,14 @@ public final class OutdatedKeys {
         this.patterns = PatternInvalidations.of(call.server());
     }
 
+    /** Whether no pattern waits for its walk. */
+    public boolean areNone() {
+        return !keyspace.notes().hasPatterns();
+    }
+
     /** Returns whether the command may run. If not, it has an error or is postponed. Its partitions are locked. */
     public boolean clearAway() {
-        return !keyspace.notes().hasPatterns() || clearAway(patterns.waiting());
+        return areNone() || clearAway(patterns.waiting());
     }
 
     private boolean clearAway(List<PatternWalk> waiting) {

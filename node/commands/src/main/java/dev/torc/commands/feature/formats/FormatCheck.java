@@ -75,6 +75,11 @@ public final class FormatCheck implements AdmissionCheck {
                 : null;
     }
 
+    @Override
+    public boolean allowsRepeats(Client client) {
+        return older.limit().level() >= FormatLevel.CURRENT;
+    }
+
     /** Returns the words for what a command may create of level 2, beside values. Null stands for nothing. */
     private @Nullable String createdBy(CommandSpec spec, Arguments arguments) {
         if (spec.isWrite() && hasReplicatedKey(spec, arguments)) {

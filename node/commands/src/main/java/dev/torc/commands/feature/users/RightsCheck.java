@@ -25,12 +25,18 @@ public final class RightsCheck implements AdmissionCheck {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // the same constant, mostly; otherwise the name is looked up
     public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
-        if (client.user() == User.DEFAULT && users.isDefaultFree() || client.member()) {
-            return null;
-        }
-        return refusalOf(client, users.find(client.user()), spec, arguments, context);
+        return isFree(client) ? null : refusalOf(client, users.find(client.user()), spec, arguments, context);
+    }
+
+    @Override
+    public boolean allowsRepeats(Client client) {
+        return isFree(client) || users.find(client.user()) instanceof User user && user.isUnrestricted();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the same constant, mostly; otherwise the name is looked up
+    private boolean isFree(Client client) {
+        return client.user() == User.DEFAULT && users.isDefaultFree() || client.member();
     }
 
     private @Nullable String refusalOf(

@@ -41,7 +41,8 @@ public final class UserCommands {
      * @param describe returns what ACL LOG says about a client at a time in Unix milliseconds
      */
     public static void register(CommandRegistry.Builder commands, BiFunction<Client, Long, String> describe) {
-        commands.check(server -> newAdmission(server, client -> describe.apply(client, server.wallMs())))
+        commands.check(server -> Users.of(server).gate())
+.check(server -> new RightsCheck(server, client -> describe.apply(client, server.wallMs())))
                 .check(ClusterChange.outsideOfMulti("acl|setuser", "acl|deluser"))
                 .on("acl|whoami", call -> call.reply().bulk(call.client().user()))
                 .on("acl|users", UserCommands::users)
@@ -56,15 +57,6 @@ public final class UserCommands {
                 .on("acl|load", UserCommands::load)
                 .on("acl|save", UserCommands::save)
                 .on("torc|as", ProxiedUser::begin);
-    }
-
-    private static AdmissionCheck newAdmission(ServerState server, Function<Client, String> describe) {
-        UserGate gate = Users.of(server).gate();
-        RightsCheck rights = new RightsCheck(server, describe);
-        return (client, spec, arguments, context) -> {
-            String refusal = gate.refusal(client, spec, arguments, context);
-            return refusal != null ? refusal : rights.refusal(client, spec, arguments, context);
-        };
     }
 
     // ---- who there is

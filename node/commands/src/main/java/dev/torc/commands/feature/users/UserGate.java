@@ -105,6 +105,11 @@ public final class UserGate implements AdmissionCheck {
         return context == Context.COMMAND ? hold(client) : UNKNOWN;
     }
 
+    @Override
+    public boolean allowsRepeats(Client client) {
+        return client.authenticated();
+    }
+
     /**
      * Turns a client away that has found the gate shut.
      *
