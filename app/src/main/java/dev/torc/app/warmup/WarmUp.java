@@ -69,6 +69,14 @@ public final class WarmUp implements AutoCloseable {
             return false;
         }
         Logging.mute(threads);
+        boolean isComplete = play(server, pacing);
+        if (isComplete && pacing.goesOn()) {
+            System.gc(); // the heap shrinks only in a full collection, whose pause an idle server can afford
+        }
+        return isComplete;
+    }
+
+    private boolean play(ServerState server, Pacing pacing) throws IOException, InterruptedException {
         try (Stage stage = new Stage(server.settings(), server.cluster() != null);
                 Rehearsal rehearsal = new Rehearsal(stage.open())) {
             return rehearsal.play(rounds, pacing);

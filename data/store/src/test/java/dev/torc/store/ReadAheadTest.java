@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,10 +32,10 @@ class ReadAheadTest {
         store.close();
     }
 
-    /** A bucket's overflow mostly lies in the next one; what lies further on is not looked for. */
+    /** What has spilled very far is not looked for. */
     @Test
     void findsNearlyEveryRecordThatIsThere() {
-        assertThat(recordsOf(0, "key")).isBetween(KEYS * 95 / 100, KEYS);
+        assertThat(recordsOf(0, "key")).isBetween(KEYS * 99 / 100, KEYS);
     }
 
     @Test
@@ -48,6 +50,50 @@ class ReadAheadTest {
             ahead.add(0, hash("key" + i));
         }
         assertThat(ahead.recordsRead()).isBetween(ReadAhead.KEYS_MAX - 2, ReadAhead.KEYS_MAX);
+    }
+
+    @Test
+    void aLookUpTakesTheHintedSlot() {
+        Key key = hinted("key1");
+        Partition partition = store.keyspace.partitionOf(key);
+        long slot = key.hintedSlot(partition.layout.stamp(0));
+        assertThat(StoreFixture.name(Index.recordAt(slot))).isEqualTo("key1");
+        assertThat(store.get(0, StoreFixture.bytes("key1"), 1)).hasSize(100);
+    }
+
+    @Test
+    void aHintMisleadsNoOtherKeyOrDatabase() {
+        hinted("key1");
+        assertThat(store.get(1, StoreFixture.bytes("key1"), 1)).isNull();
+        assertThat(store.get(0, StoreFixture.bytes("{key1}beside"), 1)).isNull();
+        assertThat(store.delete(0, StoreFixture.bytes("key1"))).isTrue();
+        assertThat(store.get(0, StoreFixture.bytes("key1"), 1)).isNull();
+    }
+
+    /** The old slot would still lead to the key's record, or to memory that was freed. */
+    @ParameterizedTest
+    @ValueSource(strings = {"grow", "swap", "flush"})
+    void aHintEndsWithItsSegment(String change) {
+        Key key = hinted("key1");
+        Partition partition = store.keyspace.partitionOf(key);
+        switch (change) {
+            case "grow" -> IntStream.range(0, 500)
+                    .forEach(i -> store.set(0, StoreFixture.bytes("{key1}" + i), new byte[1], Record.NEVER, 1));
+            case "swap" -> store.keyspace.forEachPartition(each -> each.swap(0, 1));
+            default -> store.keyspace.forEachPartition(each -> each.discard(0));
+        }
+        assertThat(key.hintedSlot(partition.layout.stamp(0))).isZero();
+        assertThat(store.get(0, StoreFixture.bytes("key1"), 1) != null).isEqualTo(change.equals("grow"));
+    }
+
+    /** Returns the fixture's key object, which keeps its hint when it is pointed at other keys. */
+    private Key hinted(String name) {
+        ahead.add(0, hash("another"));
+        int number = ahead.add(0, hash(name));
+        ahead.run();
+        Key key = store.key(StoreFixture.bytes(name));
+        ahead.hint(number, key);
+        return key;
     }
 
     /** What it reads may have been freed and be anything by then, a length without an end too. */

@@ -163,11 +163,9 @@ public final class Evictor {
     /** Returns the new state of an entry that is read or overwritten. */
     public int onHit(int state, long hash, long nowMs) {
         int bits = state & FAMILY_MASK;
-        int used = switch (family) {
-            case RECENCY -> stamps.used(nowMs);
-            case FREQUENCY -> counter.used(bits, nowMs, nextRandom());
-            case VALUE -> tinyLfu.used(bits);
-        };
+        int used = family == Family.RECENCY
+                ? stamps.used(nowMs)
+                : family == Family.VALUE ? tinyLfu.used(bits) : counter.used(bits, nowMs, nextRandom());
         return policy.countsOnlyChanges() ? state : state & EXPIRY_BIT | used;
     }
 

@@ -17,11 +17,14 @@ package dev.torc.transport.epoll;
  *
  * A trial lasts for a window of {@value #WINDOW_NS} ns. After a failed trial the next one waits for {@value #RETRY_NS}
  * ns. Each further failure doubles the wait, up to {@value #RETRY_MAX_NS} ns, because some sleeps take a millisecond.
+ * If pauses have paid for longer than their trial, the load has probably only dipped, so the first wait is only
+ * {@value #RETRY_SOON_NS} ns.
  */
 class Coalescer {
     static final long WINDOW_NS = 5_000_000;
     static final long RETRY_NS = 250_000_000;
     static final long RETRY_MAX_NS = 2_000_000_000;
+    static final long RETRY_SOON_NS = 2 * WINDOW_NS;
     static final int CONNECTIONS_MIN = 16;
 
     /** Mean number of events per turn at which pauses go on after a trial. */
@@ -103,7 +106,7 @@ class Coalescer {
                 : events >= EVENTS_TO_LEAVE * turns;
         pausing = busy && pays && 2 * events <= connections * turns;
         if (pausing) {
-            delayNs = RETRY_NS;
+            delayNs = trial ? RETRY_NS : RETRY_SOON_NS;
         } else if (busy || trial) {
             retryNs = nowNs + delayNs;
             delayNs = Math.min(2 * delayNs, RETRY_MAX_NS);

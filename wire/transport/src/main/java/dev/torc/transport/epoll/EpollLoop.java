@@ -62,9 +62,9 @@ final class EpollLoop extends AbstractLoop implements Runnable {
 
     /**
      * Length of the pause that coalesces requests, similar to a network card's. In a virtual machine such a sleep takes
-     * two or three times as long.
+     * about twice as long.
      */
-    private static final long PAUSE_NS = 30_000;
+    private static final long PAUSE_NS = 60_000;
 
     private static final long ACCEPT_PAUSE_NS = 100_000_000L;
     private static final long AFTER_FAILURE_NS = 100_000_000L;

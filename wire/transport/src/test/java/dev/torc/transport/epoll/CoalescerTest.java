@@ -100,7 +100,6 @@ class CoalescerTest {
         assertThat(coalescer.pauses()).isTrue();
         windows(2, 4, MANY);
         assertThat(coalescer.pauses()).isFalse();
-        windows(RETRY_WINDOWS - 2, 1, MANY);
         tried(5);
         windows(1, 1, MANY);
         assertThat(coalescer.pauses()).as("after a trial with the same").isFalse();
@@ -125,6 +124,15 @@ class CoalescerTest {
         tried(10);
         windows(1, 10, MANY);
         assertThat(coalescer.pauses()).isTrue();
+    }
+
+    @Test
+    void triesAgainSoonAfterPausesThatHavePaid() {
+        tried(10);
+        windows(3, 10, MANY);
+        windows(2, 1, MANY);
+        assertThat(coalescer.pauses()).isFalse();
+        tried(10);
     }
 
     @Test
