@@ -1,7 +1,6 @@
 """For tools that carry writes from one server to another: their processes, a steady writer, and the delay."""
 
 import os
-import shlex
 import subprocess
 import tempfile
 import threading
@@ -9,7 +8,7 @@ import time
 from pathlib import Path
 
 from .resp import Connection, command
-from .server import CLOCK_TICKS, ROOT, die_with_parent
+from .server import CLOCK_TICKS, KINDS, ROOT, die_with_parent
 
 VALUE = "x" * 100
 KEYS = 100_000
@@ -48,9 +47,9 @@ class Program:
         os.unlink(self.log.name)
 
 
-def tool(name, *arguments, before=()):
-    """Starts `torc NAME` of the build that is measured, behind words such as `taskset -c 0`."""
-    words = shlex.split(os.environ.get("TORC", "./torc server"))
+def tool(name, *arguments, before=(), kind=KINDS["torc"]):
+    """Starts `torc NAME` of a build, behind words such as `taskset -c 0`."""
+    words = kind.command
     return Program([*before, *words[: words.index("server")], name, *arguments], name)
 
 

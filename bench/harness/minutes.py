@@ -6,14 +6,15 @@ import random
 import statistics
 import time
 from dataclasses import dataclass
-from functools import partial
+from functools import cached_property, partial
 
 from . import client, paced
+from .figures import LESS, Figures
 from .gaps import apart_from, awake
 from .host import Host
 from .report import percentile, say, table
 from .resp import command
-from .server import Server
+from .server import Kind, Server
 
 RATE = 10_000
 CONNECTIONS = 16
@@ -121,10 +122,15 @@ class Load:
 
 @dataclass
 class Result:
-    name: str
+    kind: Kind
+    state: str
     phases: list
     gaps: list
     cpu_s: float
+
+    @cached_property
+    def name(self):
+        return f"Torc, {STATES[self.state]}" if self.kind.is_torc else self.kind.version().capitalize()
 
     def latencies(self, with_gaps=True):
         """Milliseconds for each phase, of all requests or of those that met no gap."""
@@ -137,13 +143,13 @@ class Result:
 
 def measure_all(kinds, states, load, chosen):
     os.sched_setaffinity(0, {int(chosen.client_core)})
+    turns = [(kind, state) for state in states for kind in kinds if kind.is_torc]
+    turns += [(kind, "started") for kind in kinds if not kind.is_torc]
     results = []
-    for kind in kinds:
-        for state in states if kind.name == "torc" else ["started"]:
-            name = f"Torc, {STATES[state]}" if kind.name == "torc" else kind.version().capitalize()
-            say(name)
-            host = Host(chosen.most_stolen)
-            results.append(Result(name, *host.undisturbed(partial(_measure, kind, state, load, host, chosen))))
+    for kind, state in turns:
+        say(f"{kind.name}, {STATES[state]}")
+        host = Host(chosen.most_stolen)
+        results.append(Result(kind, state, *host.undisturbed(partial(_measure, kind, state, load, host, chosen))))
     return results
 
 
@@ -183,6 +189,14 @@ def summary(results):
 
 def _median_and_worst(p99s):
     return f"{statistics.median(p99s):.2f}", f"{max(p99s):.2f}"
+
+
+def print_figures(results):
+    """A phase counts as a turn, so the median phase is compared. The worst one is too much a matter of chance."""
+    figures = Figures()
+    for r in results:
+        figures.add(r.kind, f"p99 in ms without gaps, median phase, {STATES[r.state]}", LESS, r.p99s(with_gaps=False))
+    figures.print()
 
 
 def full_load(kinds, chosen):

@@ -10,6 +10,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from contextlib import contextmanager
 from pathlib import Path
 
 from .resp import Connection, ServerError, fill_keys
@@ -26,14 +27,30 @@ class Kind:
     settings: those it always runs with here; in redis-server's manner a setting is a flag.
     """
 
+    in_tables = True
+
     def __init__(self, name, command, settings):
         self.name = name
         self.command = shlex.split(os.environ.get(name.upper(), command))
         self.settings = settings
 
     @property
+    def is_torc(self):
+        """Today's build or a release: a JVM that needs a warm-up, and knows Torc's settings."""
+        return self.name == "torc"
+
+    @property
     def memcached(self):
         return self.name == "memcached"
+
+    def arguments(self, port, directory, settings):
+        """The words after its command, for a server on this port of 127.0.0.1."""
+        if self.memcached:
+            merged = {"p": port, "l": "127.0.0.1", "t": "1", "m": "16384", "c": "20000"} | settings
+            user = ["-u", "root"] if os.geteuid() == 0 else []
+            return [word for name, value in merged.items() for word in (f"-{name}", str(value))] + user
+        merged = self.settings | {"port": port, "bind": "127.0.0.1", "dir": directory} | settings
+        return [word for name, value in merged.items() for word in (f"--{name}", str(value))]
 
     def found(self):
         return shutil.which(self.command[0], path=f"{ROOT}:{os.environ.get('PATH', '')}") is not None
@@ -117,15 +134,7 @@ class Server:
         self.log = tempfile.NamedTemporaryFile(prefix=f"bench-{kind.name}-", suffix=".log", delete=False)
         self.directory = tempfile.mkdtemp(prefix=f"bench-{kind.name}-")
         words = ["taskset", "-c", cores] if cores else []
-        words += kind.command
-        if kind.memcached:
-            merged = {"p": self.port, "l": "127.0.0.1", "t": "1", "m": "16384", "c": "20000"} | (settings or {})
-            words += [word for name, value in merged.items() for word in (f"-{name}", str(value))]
-            if os.geteuid() == 0:
-                words += ["-u", "root"]
-        else:
-            merged = kind.settings | {"port": self.port, "bind": "127.0.0.1", "dir": self.directory} | (settings or {})
-            words += [word for name, value in merged.items() for word in (f"--{name}", str(value))]
+        words += kind.command + kind.arguments(self.port, self.directory, settings or {})
         self.words = words
         self.process = subprocess.Popen(
             words,
@@ -173,7 +182,7 @@ class Server:
         raise SystemExit(f"{self.name} did not start: {shlex.join(self.words)}\n{text[-2000:]}")
 
     def await_warm(self):
-        while not self.kind.memcached and self.info().get("warm") == "0":
+        while self.kind.is_torc and self.info().get("warm") == "0":
             time.sleep(0.5)
 
     def stop(self):
@@ -188,6 +197,15 @@ class Server:
         self.log.close()
         Path(self.log.name).unlink(missing_ok=True)
         shutil.rmtree(self.directory, ignore_errors=True)
+
+    @contextmanager
+    def frozen(self):
+        """Keeps the process off the cores meanwhile. An idle server still wakes for its timers."""
+        self.process.send_signal(signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            self.process.send_signal(signal.SIGCONT)
 
     def cpu_s(self):
         """Processor time used until now by all its threads, user and system."""

@@ -7,6 +7,7 @@ import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BenchReportTest {
     /** A row whose last cell is a command without its {@code bench/}. */
     private static final Pattern FURTHER_FIGURE = Pattern.compile("(?m)\\| `([a-z-]+(?: [^`]+)?)` \\|$");
+
+    private static final String LOSSES = "<!-- bench/report's losses -->\nthe old list\n<!-- end -->\n";
 
     @TempDir
     Path folder;
@@ -37,21 +40,83 @@ class BenchReportTest {
                 "Machine: old.\n" + block(fails, "first") + "Prose – stays.\n" + block(prints + " 'a\\1'", "second")
                         + block(silent, "third"));
 
-        String said = Commands.fail(List.of(
-                "env",
-                "TORC=true",
-                "REDIS=true",
-                "VALKEY=true",
-                "MEMCACHED=true",
-                Commands.ROOT.resolve("bench/report").toString(),
-                "--page",
-                page.toString()));
+        String said = Commands.fail(report(page));
 
         assertThat(said).contains("wrote 1 of 3", fails + ": exit code 3", silent + ": it printed no table");
         assertThat(Files.readString(page))
                 .contains(block(fails, "first"), "Prose – stays.", "| new |\n|--|\n| a\\1 |", block(silent, "third"))
                 .doesNotContain("second", "half", "Machine: old", "its own")
                 .startsWith("Machine: ");
+    }
+
+    @Test
+    void namesTheFiguresThatAreATenthWorseThanTheReleasesInTwoRuns() throws Exception {
+        String figures = figure("slower", "less", "1.11", "1")
+                + figure("a little slower", "less", "1.09", "1")
+                + figure("faster", "less", "0.5", "1")
+                + figure("less throughput", "more", "1780", "2000")
+                + figure("a little less throughput", "more", "1820", "2000")
+                + figure("more throughput", "more", "4000", "2000")
+                + figure("nothing", "less", "0", "0")
+                + figure("lost three turns", "less", "2, 2, 2, 0.5", "1, 1, 1, 1")
+                + figure("lost two turns", "less", "3, 3, 1, 1", "1, 1, 2, 2")
+                + figure("one outlier", "less", "1.01, 1.01, 100", "1, 1, 1");
+        String command = comparing(
+                "mixed",
+                figures + figure("noise", "less", "2", "1") + figure("late noise", "less", "1", "1"),
+                figures + figure("noise", "less", "1", "1") + figure("late noise", "less", "2", "1"));
+        Path page = Files.writeString(folder.resolve("page.md"), block(command, "old") + LOSSES);
+
+        String said = Commands.run(Map.of(), report(page));
+
+        String list = """
+                Compared with the last release: 1 of 1 table. A tenth worse:
+
+                - slower: 1.11 against 1, then 1.11 against 1.
+                - less throughput: 1,780 against 2,000, then 1,780 against 2,000.
+                - lost three turns: 2 against 1, then 2 against 1.
+                """;
+        assertThat(said).endsWith(list);
+        assertThat(Files.readString(page))
+                .endsWith(list + "<!-- end -->\n")
+                .contains("| first run |", "12 figures, 3 a tenth worse")
+                .doesNotContain("Figure:", "second run", "the old list");
+        assertThat(folder.resolve("mixed.calls")).hasContent("--release\n--release --servers torc");
+    }
+
+    @Test
+    void measuresOnlyOnceIfNothingSeemsWorse() throws Exception {
+        String command = comparing("same", figure("time", "less", "1", "1"), "");
+        Path page = Files.writeString(folder.resolve("page.md"), block(command, "old") + LOSSES);
+
+        assertThat(Commands.run(Map.of(), report(page))).endsWith("None of their figures is a tenth worse.\n");
+        assertThat(folder.resolve("same.calls")).hasContent("--release");
+    }
+
+    @Test
+    void aRunOfSomeCommandsKeepsTheLossesOfTheOthers() throws Exception {
+        String worse = figure("time", "less", "2", "1");
+        String blocks = block(comparing("worse", worse, worse), "old")
+                + block(comparing("same", figure("size", "less", "1", "1"), ""), "old");
+        Path page = Files.writeString(folder.resolve("page.md"), blocks + LOSSES);
+
+        assertThat(Commands.run(Map.of(), report(page, "/worse "))).contains("1 of 2 tables", "- time: 2 against 1");
+        assertThat(Commands.run(Map.of(), report(page, "/same "))).contains("2 of 2 tables", "- time: 2 against 1");
+    }
+
+    @Test
+    void aMissingComparisonDoesNotPassForAGoodOne() throws Exception {
+        String blocks = block(comparing("none", "", ""), "old")
+                + block(comparing("vague", figure("time", "other", "1", "1"), ""), "old")
+                + block(comparing("once", figure("time", "less", "2", "1"), ""), "old");
+        Path page = Files.writeString(folder.resolve("page.md"), blocks + LOSSES);
+
+        assertThat(Commands.fail(report(page)))
+                .contains(
+                        "none --release: it printed no figure of the release",
+                        "better is 'other' (expected: less or more)",
+                        "1 of 3 tables",
+                        "- time: 2 against 1, and a second run gave no figure.");
     }
 
     @Test
@@ -86,6 +151,37 @@ class BenchReportTest {
         assertThat(Commands.run(report, "--page", page.toString(), "--list", "sec")
                         .lines())
                 .containsExactly("second");
+    }
+
+    /** Returns the command of a report in which no server is needed. */
+    private static List<String> report(Path page, String... only) {
+        Stream<String> command = Stream.of(
+                "env",
+                "TORC=true",
+                "LAST_RELEASE=true",
+                "REDIS=true",
+                "VALKEY=true",
+                "MEMCACHED=true",
+                Commands.ROOT.resolve("bench/report").toString(),
+                "--page",
+                page.toString());
+        return Stream.concat(command, Stream.of(only)).toList();
+    }
+
+    /** Returns a command that prints a table and figures. It notes the arguments of each call in NAME.calls. */
+    private String comparing(String name, String firstFigures, String secondFigures) throws Exception {
+        Files.writeString(folder.resolve(name + ".first"), "| first run |\n|--|\n" + firstFigures);
+        Files.writeString(folder.resolve(name + ".second"), "| second run |\n|--|\n" + secondFigures);
+        return script(name, """
+                if [ -f "$0.calls" ]; then cat "$0.second"; else cat "$0.first"; fi
+                echo "$*" >>"$0.calls"
+                """) + " --release";
+    }
+
+    private static String figure(String name, String better, String torc, String release) {
+        return """
+                Figure: {"name": "%s", "better": "%s", "torc": [%s], "release": [%s]}
+                """.formatted(name, better, torc, release);
     }
 
     private String script(String name, String line) throws Exception {
