@@ -6,10 +6,12 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.TrackingArgs;
 import io.lettuce.core.support.caching.CacheAccessor;
 import io.lettuce.core.support.caching.ClientSideCaching;
+import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,7 +22,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.redisson.Redisson;
 import org.redisson.api.options.LocalCachedMapOptions;
 import org.redisson.client.codec.StringCodec;
@@ -35,8 +36,12 @@ import org.springframework.data.redis.serializer.RedisSerializer;
 /** The Java part of bench/clients. Its arguments are a port, the milliseconds of a round, calls and clients. */
 final class ClientBenchmark {
     private static final int THREADS = 4;
-    private static final int ROUNDS = 3;
-    private static final int WARM_UP_ROUNDS = 3;
+    private static final int ROUNDS = 5;
+    private static final Duration WARM_UP_MAX = Duration.ofMinutes(1);
+
+    /** The share of the time that the JIT compiler may take in the last round of a warm-up. */
+    private static final double COMPILING_MAX = 0.03;
+
     private static final String VALUE = "v".repeat(100);
     private static final List<String> KEYS =
             IntStream.range(0, 1_000).mapToObj(Integer::toString).toList();
@@ -78,20 +83,47 @@ final class ClientBenchmark {
                 "Redisson", this::addRedisson,
                 "Spring", this::addSpring);
         chosen.stream().filter(clients::containsKey).forEach(client -> clients.get(client).accept(uri));
-        cases.removeIf(one -> !chosen.contains(one.call.toString()));
-        cases.sort(Comparator.comparing(Case::call));
         System.out.println("| call | client | calls a second | CPU microseconds a call |\n|---|---|---:|---:|");
-        for (Case one : cases) {
-            run(one, WARM_UP_ROUNDS * roundNanos);
-            Round median = Stream.generate(() -> run(one, roundNanos))
-                    .limit(ROUNDS)
-                    .sorted(Comparator.comparingDouble(Round::cpuMicros))
-                    .toList()
-                    .get(ROUNDS / 2);
-            String row = "| %s | %s | %,.0f | %.2f |%n";
-            System.out.printf(Locale.ROOT, row, one.call, one.client, median.callsASecond, median.cpuMicros);
+        for (Call call : Call.values()) {
+            if (chosen.contains(call.toString())) {
+                compare(cases.stream().filter(one -> one.call == call).toList(), roundNanos);
+            }
         }
         System.exit(0);
+    }
+
+    /** Prints each client's median round. The clients take turns, so a change of the machine's speed hits them all. */
+    private static void compare(List<Case> rivals, long roundNanos) {
+        warmUp(rivals, roundNanos);
+        Map<Case, List<Round>> rounds = new LinkedHashMap<>();
+        for (int i = 0; i < ROUNDS; i++) {
+            rivals.forEach(one -> rounds.computeIfAbsent(one, _ -> new ArrayList<>()).add(run(one, roundNanos)));
+        }
+        rounds.forEach((one, all) -> {
+            all.sort(Comparator.comparingDouble(Round::cpuMicros));
+            Round median = all.get(ROUNDS / 2);
+            String row = "| %s | %s | %,.0f | %.2f |%n";
+            System.out.printf(Locale.ROOT, row, one.call, one.client, median.callsASecond, median.cpuMicros);
+        });
+    }
+
+    /**
+     * Runs the clients until the JIT compiler is nearly idle. Its time counts as the process's, and the clients share
+     * much code. So after a fixed warm-up the first client would still pay for compiling that of all.
+     */
+    private static void warmUp(List<Case> rivals, long roundNanos) {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        long giveUpNanos = System.nanoTime() + WARM_UP_MAX.toNanos();
+        double compiling;
+        do {
+            long compiledMs = compiler.getTotalCompilationTime();
+            long start = System.nanoTime();
+            rivals.forEach(one -> run(one, roundNanos));
+            compiling = (compiler.getTotalCompilationTime() - compiledMs) * 1e6 / (System.nanoTime() - start);
+        } while (compiling > COMPILING_MAX && System.nanoTime() < giveUpNanos);
+        if (compiling > COMPILING_MAX) {
+            System.err.println("The JIT compiler is still busy, so the next figures include its time.");
+        }
     }
 
     /** @param loading reads a key from the server, and stores it if it is missing */
