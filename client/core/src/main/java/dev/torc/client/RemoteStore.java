@@ -92,7 +92,7 @@ final class RemoteStore<K, V> {
      */
     Fetched<V> fetch(String key) {
         byte[] name = name(key);
-        Fetched<V> watched = watched(key, name, fetchRequests(name, true));
+        Fetched<V> watched = watched(key, name, () -> fetchRequests(name, true));
         if (watched != null) {
             return watched;
         }
@@ -111,7 +111,7 @@ final class RemoteStore<K, V> {
         byte[] name = name(key);
         Fetched<V> watched = null;
         try {
-            watched = watched(key, name, getRequests(name));
+            watched = watched(key, name, () -> getRequests(name));
         } catch (UnknownOutcomeException e) {
             return reader.decode(null, false, null);
         }
@@ -122,9 +122,10 @@ final class RemoteStore<K, V> {
      * Reads a key on the connection that reports changes, and keeps its value in the near cache. Returns null if the
      * key must be read in another way.
      */
-    private @Nullable Fetched<V> watched(String key, byte[] name, List<Request> requests) {
+    private @Nullable Fetched<V> watched(String key, byte[] name, Supplier<List<Request>> watching) {
         Read read = near.read(key, name);
         if (read != null) {
+            List<Request> requests = watching.get();
             List<Result> results = observed(requests, 1, () -> torc.servers.callOver(read.route(), requests));
             ReadOutcome<V> outcome = keep(key, read, results, 0);
             return outcome == null ? null : outcome.get();

@@ -21,7 +21,7 @@ public final class Connector {
     private static final long PAUSE_MS_MAX = 1_000;
 
     /** Objects that all connections of a client share. */
-    record Context(RedisClient client, ScheduledExecutorService timer, int waitingMax) {}
+    record Context(RedisClient client, ScheduledExecutorService timer, Backlog.Limits limits) {}
 
     private final Context context;
     private final RedisURI uri;
@@ -50,7 +50,7 @@ public final class Connector {
         try {
             context.client.connectAsync(ByteArrayCodec.INSTANCE, uri).whenComplete((connection, failure) -> {
                 if (failure == null) {
-                    connected(new Link(connection, context.waitingMax));
+                    connected(new Link(connection, context));
                 } else {
                     failed(failure);
                 }

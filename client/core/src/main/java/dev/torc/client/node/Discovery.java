@@ -27,6 +27,9 @@ public final class Discovery implements AutoCloseable {
     private static final long SOON_MS = 50;
     private static final long ANSWER_MS = 1_000;
 
+    /** How long a reply may take before its {@link Link} is closed, unless calls wait longer. */
+    private static final Duration SILENCE = Duration.ofSeconds(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
     private static final List<Request> QUESTIONS =
             List.of(Request.of("INFO"), Request.of("CLUSTER", "INFO"), Request.of("CLUSTER", "SLOTS"));
@@ -70,8 +73,9 @@ public final class Discovery implements AutoCloseable {
     public Discovery(
             List<RedisURI> uris, Duration timeout, Duration connectTimeout, int waitingMax, Duration regionTimeout) {
         health = new RegionHealth(regionTimeout.toNanos());
-        sockets = new Sockets(timeout, connectTimeout);
-        context = new Connector.Context(sockets.client(), timer, waitingMax);
+        sockets = new Sockets(connectTimeout);
+        long silenceNanos = Math.max(timeout.toNanos(), SILENCE.toNanos());
+        context = new Connector.Context(sockets.client(), timer, new Backlog.Limits(waitingMax, silenceNanos));
         template = uris.get(0);
         this.timeout = timeout;
         this.connectTimeout = connectTimeout;

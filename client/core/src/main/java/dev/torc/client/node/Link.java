@@ -2,7 +2,6 @@ package dev.torc.client.node;
 
 import dev.torc.client.error.UnavailableException;
 import io.lettuce.core.RedisChannelHandler;
-import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.protocol.AsyncCommand;
@@ -10,33 +9,32 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One connection. After it breaks it is never used again, so its tracked keys and the order of its messages are always
- * known. It is closed if a reply does not come at all: after a silent network, TCP may wait a minute to send again.
+ * known. It is closed if its {@link Backlog} misses a reply for long: after a silent network, TCP may wait a minute to
+ * send again.
  */
 public final class Link {
     private final StatefulRedisConnection<byte[], byte[]> connection;
-    private final int waitingMax;
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final Backlog backlog;
 
     /** Completed when the connection breaks or is closed. */
     final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    Link(StatefulRedisConnection<byte[], byte[]> connection, int waitingMax) {
+    Link(StatefulRedisConnection<byte[], byte[]> connection, Connector.Context context) {
         this.connection = connection;
-        this.waitingMax = waitingMax;
+        backlog = new Backlog(context.limits(), context.timer(), this::close);
         connection.addListener(new RedisConnectionStateListener() {
             @Override
             public void onRedisDisconnected(RedisChannelHandler<?, ?> handler) {
-                end.complete(null);
+                close();
             }
         });
         if (!connection.isOpen()) {
-            end.complete(null);
+            close();
         }
     }
 
@@ -92,22 +90,12 @@ public final class Link {
         if (!isOpen()) {
             throw new UnavailableException("the connection is broken");
         }
-        // A batch that is larger than the limit may be sent alone.
-        int before = waiting.getAndAdd(count);
-        if (before > 0 && before + count > waitingMax) {
-            waiting.addAndGet(-count);
-            throw new UnavailableException("more than " + waitingMax + " calls wait for this server");
-        }
+        backlog.add(count);
         List<AsyncCommand<byte[], byte[], List<Object>>> commands = new ArrayList<>(count);
         List<CompletableFuture<List<Object>>> replies = new ArrayList<>(count);
         for (Request request : requests) {
             AsyncCommand<byte[], byte[], List<Object>> command = request.toLettuce();
-            command.whenComplete((reply, failure) -> {
-                waiting.decrementAndGet();
-                if (failure instanceof RedisCommandTimeoutException && isOpen()) {
-                    close();
-                }
-            });
+            command.whenComplete((reply, failure) -> backlog.remove());
             commands.add(command);
             replies.add(command);
         }
@@ -121,8 +109,9 @@ public final class Link {
 
     public void close() {
         end.complete(null);
-        if (connection.isOpen()) {
-            connection.closeAsync();
+        // Lettuce's client holds on to a connection until it is closed, also to a broken one.
+        if (connection instanceof RedisChannelHandler<?, ?> handler && !handler.isClosed()) {
+            handler.closeAsync();
         }
     }
 }

@@ -87,7 +87,9 @@ public final class Servers implements AutoCloseable {
         try {
             List<CompletableFuture<List<Object>>> replies = route.link.send(requests);
             for (int i = 0; i < replies.size(); i++) {
-                sent.add(new Sent(route.node, replies.get(i), requests.get(i).late(), null));
+                CompletableFuture<?> last = i + 1 < replies.size() ? replies.get(replies.size() - 1) : null;
+                sent.add(new Sent(
+                        route.node, replies.get(i), last, requests.get(i).late(), null));
             }
         } catch (UnavailableException e) {
             requests.forEach(request -> sent.add(Sent.failed(route.node, e)));
@@ -140,10 +142,12 @@ public final class Servers implements AutoCloseable {
     /** Returns whether the servers are Torc's, which have more commands than Redis. Waits until one has answered. */
     public boolean areTorc() {
         Discovery discovery = regions.current();
-        try {
-            discovery.topology(System.nanoTime() + timeoutNanos);
-        } catch (UnavailableException e) {
-            // The next call fails for the same reason.
+        if (discovery.now() == null) {
+            try {
+                discovery.topology(System.nanoTime() + timeoutNanos);
+            } catch (UnavailableException e) {
+                // The next call fails for the same reason.
+            }
         }
         return discovery.areTorc();
     }

@@ -1,5 +1,7 @@
 package dev.torc.client.node;
 
+import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
+
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.MaintNotificationsConfig;
@@ -9,7 +11,9 @@ import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.NettyCustomizer;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,21 +24,15 @@ final class Sockets implements AutoCloseable {
     /** How long TCP's handshake may take. Then a new attempt is faster than the system's next one. */
     private static final Duration DIAL = Duration.ofSeconds(1);
 
-    /** How long a reply may take before its {@link Link} is closed, unless calls wait longer. */
-    private static final Duration SILENCE = Duration.ofSeconds(5);
-
     private final ClientResources resources =
-            ClientResources.builder().nettyCustomizer(new ResetOnClose()).build();
+            ClientResources.builder().nettyCustomizer(new Customizer()).build();
     private final RedisClient client = RedisClient.create(resources);
 
-    /**
-     * @param timeout time-out of calls
-     * @param connectTimeout time-out for opening a connection, including the greeting
-     */
-    Sockets(Duration timeout, Duration connectTimeout) {
+    /** @param connectTimeout time-out for opening a connection, including the greeting */
+    Sockets(Duration connectTimeout) {
         ClientOptions.Builder options = ClientOptions.builder()
                 .autoReconnect(false)
-                .timeoutOptions(TimeoutOptions.enabled(Collections.max(List.of(timeout, SILENCE))))
+                .timeoutOptions(TimeoutOptions.create()) // no timer for each command: see Backlog
                 .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(Collections.min(List.of(connectTimeout, DIAL)))
@@ -54,14 +52,23 @@ final class Sockets implements AutoCloseable {
         }
     }
 
-    /**
-     * Drops the unsent bytes of a closed connection. Otherwise the system would go on sending them, and a write that
-     * was given up could arrive a minute later, after newer ones.
-     */
-    private static final class ResetOnClose implements NettyCustomizer {
+    private static final class Customizer implements NettyCustomizer {
+        /**
+         * Drops the unsent bytes of a closed connection. Otherwise the system would go on sending them, and a write
+         * that was given up could arrive a minute later, after newer ones.
+         */
         @Override
         public void afterBootstrapInitialized(Bootstrap bootstrap) {
             bootstrap.option(ChannelOption.SO_LINGER, 0);
+        }
+
+        /**
+         * Sends the requests that wait for the event loop with one system call. Lettuce makes one for each, and the
+         * server then reads and answers them one by one. No request waits for a later one.
+         */
+        @Override
+        public void afterChannelInitialized(Channel channel) {
+            channel.pipeline().addLast(new FlushConsolidationHandler(DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
         }
     }
 

@@ -92,10 +92,22 @@ public interface ValueCodec<V> {
     }
 
     private static byte[] utf8(String value) {
-        if (value.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+        if (hasLoneSurrogate(value)) {
             throw new ValueException("a text with half of a surrogate pair is not stored, as UTF-8 would change it."
                     + " Cut texts between characters, or give the cache a codec of your own (ValueCodec.of)");
         }
         return value.getBytes(UTF_8);
+    }
+
+    private static boolean hasLoneSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                if (Character.isBmpCodePoint(text.codePointAt(i))) {
+                    return true;
+                }
+                i++; // the second half of the pair
+            }
+        }
+        return false;
     }
 }

@@ -257,6 +257,9 @@ class BehaviourTest {
     @Test
     void aTextWithHalfACharacterIsRefused() {
         assertThatThrownBy(() -> ValueCodec.strings().encode("a\uD83D")).isInstanceOf(ValueException.class);
+        assertThatThrownBy(() -> ValueCodec.strings().encode("\uD83Da")).isInstanceOf(ValueException.class);
+        assertThatThrownBy(() -> ValueCodec.strings().encode("\uD83D\uDE00\uDE00"))
+                .isInstanceOf(ValueException.class);
         assertThat(ValueCodec.strings().encode("?\uD83D\uDE00")).hasSize(5);
     }
 
