@@ -1,5 +1,6 @@
 package dev.torc.app;
 
+import dev.torc.app.logging.LogProvider;
 import dev.torc.app.process.LocalPorts;
 import dev.torc.app.warmup.Rehearsal;
 import dev.torc.nodes.Work;
@@ -12,15 +13,16 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
  * The training run for the start-up cache. Starts the real server in this process, as {@code torc server} does, and
- * lets it do a server's work: answer, evict, write its journal and read it, save during requests, load. The JVM records
- * the classes that it loads and links. At the end of the process it writes them to the file that
- * {@code -XX:AOTCacheOutput} names. A server with this cache starts sooner.
+ * lets it do a server's work: answer, evict, write its journal and read it, save during requests, load. Other servers
+ * play {@link TrainingFailovers}. The JVM records the classes that it loads and links. At the end of the process it
+ * writes them to the file that {@code -XX:AOTCacheOutput} names. A server with this cache starts sooner.
  *
  * <p>Exits with 0 only if the server answered everything and stopped. Otherwise the cache would record a failure.
  */
@@ -71,6 +73,7 @@ public final class TrainingRun {
     }
 
     public static void main(String[] args) throws IOException {
+        LogProvider.choose();
         TorcCommand.line().getUsageMessage(); // puts help and the tools into the cache too
         int port = LocalPorts.anyFree();
         Thread.ofPlatform().daemon().name("training-client").start(new TrainingRun(port)::visit);
@@ -91,15 +94,21 @@ public final class TrainingRun {
             client.call("CONFIG", "SET", "maxmemory", "1gb", "appendonly", "yes");
             awaitSaves(client);
             load(client);
+            new TrainingFailovers(Path.of(DIRECTORY, "failovers")).play();
             client.call("INFO");
             client.call("COMMAND", "COUNT");
             client.call("CONFIG", "GET", "maxmemory");
-            client.send("SHUTDOWN", "NOSAVE");
-            fail("SHUTDOWN was answered: " + client.receive());
+            shutDown(client);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            fail(e.toString());
+        }
+    }
+
+    private static void shutDown(RespClient client) throws IOException {
+        try {
+            fail("SHUTDOWN was answered: " + client.call("SHUTDOWN", "NOSAVE"));
         } catch (EOFException e) {
             // The server has ended as told.
-        } catch (IOException | InterruptedException e) {
-            fail(e.toString());
         }
     }
 
