@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * FAILOVER: this primary changes places with a replica, and no write is lost.
  *
  * <pre>
- *   NONE ──begin──▶ WAITING    clients move ({@link ClientMove}); writes pause; the replica gets what it has not yet
+ *   NONE ──begin──▶ WAITING    the replica is dialed, and clients move ({@link ClientMove}); then writes pause, and
+ *                     │        the replica gets what it has not yet
  *                     │ ╲___ time is up, or ABORT: writes go on ──▶ NONE
  *                     ▼
  *                  SWITCHING   this server asks the replica to lead, and follows it ──▶ NONE
@@ -44,6 +45,9 @@ final class Failover {
     /** Maximum time that writes pause. Every failover without a time-out takes less. */
     private static final long PAUSE_MS = TimeUnit.DAYS.toMillis(1);
 
+    /** How long the pause is put off for a connection to the replica. */
+    private static final long DIAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final ServerState server;
     private final ReplicationJournal log;
     private final ConnectedReplicas connectedReplicas;
@@ -55,6 +59,8 @@ final class Failover {
     private long timeoutMs;
     private long deadlineNs;
     private @Nullable ClientMove move;
+    private volatile @Nullable EarlyConnection early;
+    private long dialedNs;
     private boolean force;
     private volatile boolean isAborted;
 
@@ -100,22 +106,42 @@ final class Failover {
         return state != State.NONE;
     }
 
-    /** Tells the clients, and pauses writes unless some clients must move first. */
+    /** Tells the clients, and prepares what needs no pause. A later {@link #look} pauses writes. */
     void begin(String toHost, int toPort, long afterMs, boolean forced) {
         host = toHost;
         port = toPort;
         force = forced;
         timeoutMs = afterMs;
         Maintenance.of(server).note(Maintenance.Cause.FAILOVER, true);
-        move = connectedReplicas.all().stream()
+        ConnectedReplica likely = connectedReplicas.all().stream()
                 .filter(this::isCandidate)
                 .min(Comparator.comparingInt(ConnectedReplica::priority)
                         .thenComparingLong(replica -> -replica.applied()))
-                .map(replica -> ClientMove.begin(server, connector, replica))
                 .orElse(null);
-        if (move == null) {
+        if (likely == null) {
             pauseWrites();
+            return;
         }
+        dialedNs = server.nanoTime();
+        early = EarlyConnection.to(connector, likely.host(), likely.port());
+        move = ClientMove.begin(server, connector, likely);
+    }
+
+    private boolean isPrepared() {
+        EarlyConnection dialed = early;
+        return dialed != null
+                && (move == null || move.isOver())
+                && (!dialed.isDialing() || server.nanoTime() - dialedNs >= DIAL_NS);
+    }
+
+    boolean pausesWrites() {
+        return begun;
+    }
+
+    /** Returns the connector for the link to the replica that takes over. */
+    Connector connector() {
+        EarlyConnection dialed = early;
+        return dialed == null ? connector : dialed;
     }
 
     /** A replica of priority 0 takes over only if it is named, or if all replicas have that priority. */
@@ -139,8 +165,8 @@ final class Failover {
 
     /** Returns the replica that must be promoted now, or null. */
     @Nullable ConnectedReplica look() {
-        if (move != null && !begun && move.isOver()) {
-            Destination ofClients = move.destination();
+        if (state == State.WAITING && !begun && isPrepared()) {
+            Destination ofClients = move == null ? null : move.destination();
             if (ofClients != null) {
                 host = ofClients.host();
                 port = ofClients.port();
@@ -187,6 +213,11 @@ final class Failover {
 
     /** Ends the failover. Commands continue, whatever role the server has now. */
     void end() {
+        EarlyConnection dialed = early;
+        early = null; // before the state, so that the next failover finds none
+        if (dialed != null) {
+            dialed.discard();
+        }
         state = State.NONE;
         begun = false;
         move = null;

@@ -50,8 +50,8 @@ final class ServerRole {
     /** The primary of the last link. */
     private volatile @Nullable Target linked;
 
-    /** Whether a link to {@link #target} must still be opened. */
-    private boolean linkDue;
+    /** Opens the connections of a link to {@link #target} that must still be started; null if none is due. */
+    private @Nullable Connector linkDue;
 
     private long divergedBefore;
     private long receivedBefore;
@@ -130,11 +130,17 @@ final class ServerRole {
 
     /** Follows a primary before any other change of the role can come in between. */
     void followNow(Target next) {
+        followNow(next, connector);
+    }
+
+    /** @param through opens the connections of the new link */
+    void followNow(Target next, Connector through) {
         if (!next.equals(target)) { // an order to lead may have undone what follow() did
             becomeReplica(next);
         }
         stopLink();
-        connect();
+        linkDue = through;
+        look();
     }
 
     private void becomeReplica(Target next) {
@@ -152,14 +158,15 @@ final class ServerRole {
 
     /** Opens a link to the target as soon as that is possible. */
     void connect() {
-        linkDue = true;
+        linkDue = connector;
         look();
     }
 
     /** Opens the link if one is due and possible. */
     void look() {
         Target wanted = target;
-        if (!linkDue || wanted == null) {
+        Connector through = linkDue;
+        if (through == null || wanted == null) {
             return;
         }
         try {
@@ -171,16 +178,16 @@ final class ServerRole {
             server.log().info("Following {}:{} has to wait: {}", wanted.host(), wanted.port(), e.getMessage());
             return;
         }
-        linkDue = false;
+        linkDue = null;
         if (!wanted.isNobody()) {
-            startLink(wanted);
+            startLink(wanted, through);
         }
     }
 
-    private void startLink(Target wanted) {
+    private void startLink(Target wanted, Connector through) {
         PrimaryLink before = link;
         boolean isPartial = before != null && before.isCopying();
-        PrimaryLink next = new PrimaryLink(wanted, processName, isPartial, server, log, connector, promises, progress);
+        PrimaryLink next = new PrimaryLink(wanted, processName, isPartial, server, log, through, promises, progress);
         replaceLink(next);
         linked = wanted;
         next.start();
@@ -199,7 +206,7 @@ final class ServerRole {
             lead(log.nextEpoch(), () -> {});
         } catch (IOException e) {
             server.log().error("This server cannot lead: {}", e.getMessage());
-            linkDue = target != null;
+            linkDue = target == null ? null : connector;
         }
     }
 
@@ -211,13 +218,13 @@ final class ServerRole {
      */
     void lead(Epoch epoch, Preparation preparation) throws IOException {
         stopLink();
-        linkDue = false;
+        linkDue = null;
         log.lead(epoch);
         preparation.run();
         replaceLink(null);
         gate.reset();
         if (epoch.number() > 1) { // nobody has led before the first epoch
-            Shield.of(server).takeovers().add(SlotSet.ALL);
+            Shield.of(server).takeovers().addAll();
         }
         server.keyspace().hold(Keyspace.Hold.REPLICA, false);
         server.settings().replication.replicaOf.now("", 0);

@@ -56,11 +56,10 @@ public final class KeyFinder {
                 continue;
             }
             int start = ((KeySpec.Index) key.begin()).position();
-            boolean found = switch (key.find()) {
-                case KeySpec.Range range -> addRange(range, start, key.flags(), args, keys);
-                case KeySpec.KeyNum keyNum -> addCounted(keyNum, start, key.flags(), args, keys);
-                case KeySpec.Unknown _ -> false;
-            };
+            // A switch on types would generate a class during a server's first command with keys, which takes 10 ms.
+            boolean found = key.find() instanceof KeySpec.Range range
+                    ? addRange(range, start, key.flags(), args, keys)
+                    : key.find() instanceof KeySpec.KeyNum keyNum && addCounted(keyNum, start, key.flags(), args, keys);
             if (!found) {
                 return false;
             }

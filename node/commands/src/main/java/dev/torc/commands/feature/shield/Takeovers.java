@@ -2,6 +2,7 @@ package dev.torc.commands.feature.shield;
 
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,8 +15,11 @@ public final class Takeovers {
 
     private final LongSupplier clock;
 
-    /** The time of each home slot, or 0. It is replaced as a whole. */
+    /** The time of each home slot that came by a move, or 0. It is replaced as a whole. */
     private volatile long[] timesMs = {};
+
+    /** The time at which all slots came at once, or 0. */
+    private volatile long allMs;
 
     private volatile long latestMs;
 
@@ -24,19 +28,26 @@ public final class Takeovers {
     }
 
     /** Called when another server answers no more reads of these slots, and before this one takes their writes. */
-    public void add(SlotSet slots) {
-        add(slots, clock.getAsLong());
+    public synchronized void add(SlotSet slots) {
+        long atMs = clock.getAsLong();
+        long[] next = timesMs.length == 0 ? new long[Slots.COUNT] : timesMs.clone();
+        slots.forEachRange((first, last) -> Arrays.fill(next, first, last + 1, atMs));
+        timesMs = next;
+        latestMs = Math.max(latestMs, atMs);
+    }
+
+    /** Like {@link #add} for all slots. Clients wait for this in a failover, so it walks no slots. */
+    public void addAll() {
+        addAll(clock.getAsLong());
     }
 
     /** Called if this process has loaded the data of an earlier one. */
     public void addRestart() {
-        add(SlotSet.ALL, START_MS);
+        addAll(START_MS);
     }
 
-    private synchronized void add(SlotSet slots, long atMs) {
-        long[] next = latestMs == 0 ? new long[Slots.COUNT] : timesMs.clone();
-        slots.stream().forEach(slot -> next[slot] = Math.max(next[slot], atMs));
-        timesMs = next;
+    private synchronized void addAll(long atMs) {
+        allMs = Math.max(allMs, atMs);
         latestMs = Math.max(latestMs, atMs);
     }
 
@@ -48,6 +59,6 @@ public final class Takeovers {
     /** Returns when a home slot was taken over, or 0. */
     public long timeMs(int slot) {
         long[] times = timesMs;
-        return times.length == 0 ? 0 : times[slot];
+        return Math.max(allMs, times.length == 0 ? 0 : times[slot]);
     }
 }
