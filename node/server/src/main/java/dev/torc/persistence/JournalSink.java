@@ -27,6 +27,7 @@ final class JournalSink implements ChangeSink {
     private final BooleanSupplier guardsReads;
     private final RecentWrites recent = new RecentWrites();
     private final ThreadLocal<Writer> writers;
+    private volatile long resumedAt = Long.MIN_VALUE;
 
     /** @param guardsReads whether to keep {@link #recentWrites} */
     JournalSink(Journal journal, BooleanSupplier guardsReads) {
@@ -46,6 +47,20 @@ final class JournalSink implements ChangeSink {
     /** Returns where the calling thread's changes end so far. */
     long endPosition() {
         return writers.get().appender.endPosition();
+    }
+
+    /** Called with all partitions locked, when a replica becomes primary and this sink gets changes again. */
+    void resume() {
+        resumedAt = journal.endPosition();
+    }
+
+    /**
+     * Like {@link #endPosition}, but {@link Long#MIN_VALUE} until this thread has changed something since
+     * {@link #resume}. Otherwise a command that runs during a promotion would seem to have written.
+     */
+    long endSinceResume() {
+        long end = endPosition();
+        return end > resumedAt ? end : Long.MIN_VALUE;
     }
 
     void beginGroup() {

@@ -107,10 +107,13 @@ final class LiveJournal {
         keyspace.lockAll();
         try {
             current.beginEpoch(epoch);
-            sink = itsSink;
             if (itsSink != null) {
                 itsSink.recentWrites().clear();
+                if (sink == null) {
+                    itsSink.resume();
+                }
             }
+            sink = itsSink;
             keyspace.sink(itsSink);
         } finally {
             keyspace.unlockAll();

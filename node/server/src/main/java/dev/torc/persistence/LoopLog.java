@@ -97,7 +97,7 @@ public final class LoopLog implements WriteLog {
         if (sink == null || !live.isAlways() && !server.replication().gate().isOn()) {
             return Long.MIN_VALUE;
         }
-        return sink.endPosition();
+        return sink.endSinceResume();
     }
 
     /** Returns where the changes of all threads end; {@link Long#MIN_VALUE} if they go to no journal. */
