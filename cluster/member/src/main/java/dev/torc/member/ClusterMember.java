@@ -188,7 +188,7 @@ public final class ClusterMember implements ServerCluster {
 
     private void enter(LocalNode started, ZooKeeperCoordination service) {
         node = started;
-        replication.onWatermark(() -> decisions.submit(started::watermarkCame));
+        replication.onNews(() -> decisions.submit(started::replicationChanged));
         started.start();
         follow(service, Paths.FORMATS, "The nodes' format levels", formats::read);
         follow(service, Paths.FAILED, "The list of nodes that do not answer", place::readFailures);
@@ -309,7 +309,7 @@ public final class ClusterMember implements ServerCluster {
 
     private void adopt(Topology topology) {
         String id = place.self().id();
-        Objects.requireNonNull(stored).write(topology);
+        store(topology, id);
         formats.adopt(topology);
         place.adopt(topology);
         slotsMove = !topology.isBalanced();
@@ -322,6 +322,19 @@ public final class ClusterMember implements ServerCluster {
             Objects.requireNonNull(shard).expectToLead(mine.epoch());
         }
         show(place.viewOf(topology));
+    }
+
+    /** Writes the file a little later if this node's shard changes primaries: clients wait for processor and disk. */
+    private void store(Topology next, String id) {
+        StoredTopology file = Objects.requireNonNull(stored);
+        Shard before = place.topology().shardOf(id);
+        Shard after = next.shardOf(id);
+        file.note(next);
+        if (before != null && after != null && !before.primary().equals(after.primary())) {
+            decisions.after(Timing.TICK_NANOS, file::write);
+        } else {
+            file.write();
+        }
     }
 
     private void transfersChanged() {

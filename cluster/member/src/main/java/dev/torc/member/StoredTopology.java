@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -26,6 +28,7 @@ final class StoredTopology implements AutoCloseable {
     private final Path file;
     private final Logger log;
     private final ThreadPoolExecutor writer;
+    private final AtomicReference<@Nullable Topology> unwritten = new AtomicReference<>();
     private boolean failed;
 
     StoredTopology(Path directory, Logger log) {
@@ -51,12 +54,23 @@ final class StoredTopology implements AutoCloseable {
         }
     }
 
-    /** Replaces the file soon. If several topologies come quickly, some are skipped, but never the last one. */
-    void write(Topology topology) {
-        writer.execute(() -> writeNow(topology));
+    /** Sets the topology for the next {@link #write} or {@link #close}. */
+    void note(Topology topology) {
+        unwritten.set(topology);
     }
 
-    private void writeNow(Topology topology) {
+    /** Replaces the file soon. If several topologies come quickly, some are skipped, but never the last one. */
+    void write() {
+        if (unwritten.get() != null) {
+            writer.execute(this::writeNow);
+        }
+    }
+
+    private void writeNow() {
+        Topology topology = unwritten.getAndSet(null);
+        if (topology == null) {
+            return;
+        }
         try {
             WholeFile.write(file, TopologyFormat.encode(topology));
             failed = false;
@@ -70,6 +84,7 @@ final class StoredTopology implements AutoCloseable {
 
     @Override
     public void close() {
+        write();
         writer.shutdown();
         try {
             boolean ignored = writer.awaitTermination(CLOSING_MS, TimeUnit.MILLISECONDS);

@@ -65,9 +65,9 @@ public final class ClusterRole {
     private final Runnable progress;
     private final AtomicReference<@Nullable Runnable> onLinked = new AtomicReference<>();
 
-    private volatile Runnable onWatermark = () -> {};
+    private volatile Runnable onNews = () -> {};
 
-    /** The last watermark for which {@link #onWatermark} ran. */
+    /** The last watermark for which {@link #onNews} ran. */
     private volatile ReplicaWatermarks.@Nullable Watermark noticed;
 
     /** An order that could not be carried out yet, or null. */
@@ -114,6 +114,7 @@ public final class ClusterRole {
         this.progress = progress;
         this.reads = new ReadGate(server, role);
         connectedReplicas.sendWatermarks(reads::watermarkFor);
+        connectedReplicas.onAnswer(this::noticeAnswer);
         gate.shut();
         inSync.list(List.of());
     }
@@ -296,6 +297,7 @@ public final class ClusterRole {
                     .thenComposeAsync(done -> torc.loopsHaveTurned(), thread::submit)
                     .thenComposeAsync(done -> torc.loopsHaveTurned(), thread::submit);
             commandsEnded = ended;
+            var _ = ended.thenRun(onNews);
         }
         boolean readsWait = gate.guardsReads() && !gate.isSafe(journalEnd());
         return !ended.isDone() || HeldReplies.areAny(server) || readsWait;
@@ -389,6 +391,12 @@ public final class ClusterRole {
         noticeLink();
     }
 
+    private void noticeAnswer() {
+        if (holds || server.nanoTime() - repliesUntilNs >= 0) {
+            onNews.run();
+        }
+    }
+
     /** Called after each message of the primary. */
     void noticeLink() {
         Runnable action = onLinked.get();
@@ -398,7 +406,7 @@ public final class ClusterRole {
         ReplicaWatermarks.Watermark watermark = watermark();
         if (watermark != null && !watermark.equals(noticed) && reads.isClosed()) {
             noticed = watermark;
-            onWatermark.run();
+            onNews.run();
         }
     }
 
@@ -408,9 +416,12 @@ public final class ClusterRole {
         return current == null ? null : current.watermark();
     }
 
-    /** Sets a short action for each watermark that comes while this replica answers no reads. */
-    public void onWatermark(Runnable action) {
-        onWatermark = action;
+    /**
+     * Sets a short action for the events that clients may be waiting for: a watermark while this replica answers no
+     * reads, a replica's answer while writes wait, and the end of the commands that began before a hold.
+     */
+    public void onNews(Runnable action) {
+        onNews = action;
     }
 
     /** Returns for how long nothing was heard of the primary, or 0 without a primary. */

@@ -2,6 +2,7 @@ package dev.torc.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.call.ServerState;
 import dev.torc.links.Connector;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
@@ -88,6 +89,46 @@ class ClusterRoleTest {
 
             FollowTest.awaitTrue(role::isLinked);
             assertThat(keyspace.mayDelete()).isFalse();
+        }
+    }
+
+    /** If a replica's login were taken for a write, its reply would wait for that very replica. */
+    @Test
+    void aCommandThatRunsDuringAPromotionIsNoWrite() throws IOException {
+        InCluster cluster = new InCluster();
+        try (Node primary = new Node(directory, "primary");
+                Node replica = new Node(directory, "replica", cluster)) {
+            ClusterRole role = Objects.requireNonNull(cluster.role);
+            role.follow("127.0.0.1", primary.port, 0);
+            FollowTest.awaitTrue(role::isLinked);
+            ServerState server = replica.server().state();
+            server.settings().replication.priority.onChange(() -> {
+                role.lead(7, false); // no reply to a write may leave, because no lease follows
+                Awaitility.await().until(() -> role.epoch() == 7);
+                server.keyspace().lockAll(); // the epoch has begun under these locks
+                server.keyspace().unlockAll();
+                return null;
+            });
+
+            assertThat(replica.ask("config set replica-priority 5")).isEqualTo("+OK");
+        }
+    }
+
+    @Test
+    void aNewPrimaryHearsOfItsReplicaWithoutAsking() throws IOException {
+        InCluster cluster = new InCluster();
+        try (Node primary = new Node(directory, "primary", cluster);
+                Node replica = new Node(directory, "replica")) {
+            ClusterRole role = Objects.requireNonNull(cluster.role);
+            CompletableFuture<Long> appliedAtNews = new CompletableFuture<>();
+            role.onNews(() ->
+                    appliedAtNews.complete(role.connectedReplicas().getFirst().applied()));
+            role.lead(1, false);
+            role.acknowledgeUntil(primary.server().state().nanoTime(), 0);
+
+            replica.follow(primary);
+
+            assertThat(appliedAtNews).succeedsWithin(60, TimeUnit.SECONDS).isEqualTo(role.journalEnd());
         }
     }
 

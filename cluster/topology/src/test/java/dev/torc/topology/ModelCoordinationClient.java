@@ -1,8 +1,10 @@
 package dev.torc.topology;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -28,6 +30,7 @@ public final class ModelCoordinationClient implements Coordination {
     private final Executor owner;
     private final List<Notice> notices = new ArrayList<>();
     private final Set<Request> sent = new LinkedHashSet<>();
+    private final Map<String, Long> readNanos = new HashMap<>();
     private NavigableMap<String, Versioned> view;
     private boolean cut;
     private boolean stranded;
@@ -86,8 +89,14 @@ public final class ModelCoordinationClient implements Coordination {
         }
     }
 
+    /** Returns when this client last asked for the value at a path, or 0. */
+    public long lastReadNanos(String path) {
+        return readNanos.getOrDefault(path, 0L);
+    }
+
     @Override
     public void read(String path, ReadReply reply) {
+        readNanos.put(path, events.now());
         service.traffic.count(PATH_BYTES);
         request(
                 outcome -> reply.read(outcome, null),

@@ -48,6 +48,7 @@ public final class ConnectedReplicas {
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong sentBefore = new AtomicLong();
     private volatile @Nullable LongFunction<Heartbeat.Reads> watermarks;
+    private volatile Runnable onAnswer = () -> {};
     private volatile long lastLeftNs;
     private volatile String lastRefusal = "";
     private boolean closed;
@@ -202,6 +203,8 @@ public final class ConnectedReplicas {
     public void acknowledged(Client client, Acknowledgement positions) {
         ConnectedReplica replica = of(client);
         if (replica != null) {
+            long echoedNs = replica.echoNs;
+            boolean isFirst = replica.applied < 0 && positions.applied() >= 0;
             replica.heardNs = server.nanoTime();
             replica.synced = positions.synced();
             replica.durable = positions.durable();
@@ -213,7 +216,15 @@ public final class ConnectedReplicas {
                 replica.applied = applied;
             }
             onProgress.run();
+            if (isFirst || replica.echoNs != echoedNs) {
+                onAnswer.run();
+            }
         }
+    }
+
+    /** Sets a short action for each replica's first position, and for each of its answers to a heartbeat. */
+    public void onAnswer(Runnable action) {
+        onAnswer = action;
     }
 
     private void noteReads(ConnectedReplica replica, Acknowledgement told) {

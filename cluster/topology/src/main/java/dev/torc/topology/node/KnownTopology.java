@@ -28,6 +28,7 @@ final class KnownTopology {
     private int seenVersion = -1;
 
     private boolean isReading;
+    private boolean isCommitting;
     private boolean isOld = true;
 
     /**
@@ -45,11 +46,18 @@ final class KnownTopology {
         format = decoder;
     }
 
-    /** Reads each new topology from now on. */
-    void follow() {
+    /**
+     * Reads each new topology from now on.
+     *
+     * @param onNotice run at each change, when the read is on its way
+     */
+    void follow(Runnable onNotice) {
         coordination.watch(Paths.TOPOLOGY, () -> {
             isOld = true;
-            read();
+            if (!isCommitting) { // mostly the notice of that commit, whose answer has the topology
+                read();
+            }
+            onNotice.run();
         });
     }
 
@@ -103,7 +111,9 @@ final class KnownTopology {
         byte[] value = TopologyFormat.encode(next);
         List<Change> changes = new ArrayList<>(others);
         changes.add(new Change.Put(Paths.TOPOLOGY, value, expected));
+        isCommitting = true;
         coordination.commit(changes, outcome -> {
+            isCommitting = false;
             reply.committed(outcome);
             if (outcome == Outcome.DONE && seenVersion == expected) {
                 adopt(value, expected + 1);

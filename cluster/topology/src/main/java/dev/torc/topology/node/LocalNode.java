@@ -125,7 +125,7 @@ public final class LocalNode {
     public void start() {
         noticeLoaded();
         readSettings();
-        known.follow();
+        known.follow(this::readLeaseAhead);
         coordination.watch(Paths.SETTINGS, () -> settingsAreOld = true);
     }
 
@@ -187,8 +187,11 @@ public final class LocalNode {
         }
     }
 
-    /** Must be called when a replica that answers no reads has got a watermark. Reads then need not wait for a tick. */
-    public void watermarkCame() {
+    /**
+     * Must be called when a replica that answers no reads has got a watermark, and when a primary whose writes wait has
+     * got a replica's answer. Clients then need not wait for a tick.
+     */
+    public void replicationChanged() {
         role.tick(clocks.nanos());
     }
 
@@ -282,15 +285,26 @@ public final class LocalNode {
         });
     }
 
+    /** A new topology may make this replica primary. Writes then wait for one round trip instead of two. */
+    private void readLeaseAhead() {
+        if (role instanceof ReplicaRole) {
+            readLease();
+        }
+    }
+
     private void adopt(Topology next) {
         Shard mine = next.shardOf(id());
-        if (mine != null && mine.primary().equals(id()) && mine.epoch() > role.epoch()) {
+        if (mine != null && mine.primary().equals(id()) && mine.epoch() > role.epoch() && !knowsLeaseOf(mine)) {
             readLease(); // writes wait for the answer, so it is on its way while the topology is shown
         }
         role.adopt(next);
         onTopology.accept(next);
         decide();
         role.tick(clocks.nanos()); // held slots are redirected now
+    }
+
+    private boolean knowsLeaseOf(Shard shard) {
+        return lease != null && leaseShard.equals(shard.id()) && lease.epoch() >= shard.epoch();
     }
 
     private void readLease() {

@@ -149,9 +149,9 @@ final class PrimaryRole implements Role {
             return;
         }
         long waited = handover != null ? handover.waitedNanos(now) : now - leadsSinceNanos;
-        if (waited < timing.maxLagNanos() && (handover != null || inSync.awaitsReplica(now))) {
+        boolean clientsWait = waited < timing.maxLagNanos() && (handover != null || inSync.awaitsReplica(now));
+        if (clientsWait && node.extraTicks().tickSoon(waited)) { // each answer causes a tick, which must not ask again
             control.askReplicas();
-            node.extraTicks().tickSoon(waited);
         }
     }
 

@@ -56,6 +56,21 @@ class HandoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
+    void theSuccessorReadsTopologyAndLeaseInOneRoundTrip(int acks) {
+        play(acks, (world, primary) -> {
+            SimulatedNode next = replica(world);
+            beginHandover(world, primary, next);
+            long heldNanos = world.events.now();
+
+            world.await("the successor leads", SECOND, next.replication::leads);
+            assertThat(next.coordination.lastReadNanos(Paths.lease(SHARD)))
+                    .isGreaterThan(heldNanos)
+                    .isEqualTo(next.coordination.lastReadNanos(Paths.TOPOLOGY));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
     void aPrimaryWhoseAppointmentFailsGivesItsLeaseBack(int acks) {
         play(acks, (world, primary) -> {
             SimulatedNode next = replica(world);

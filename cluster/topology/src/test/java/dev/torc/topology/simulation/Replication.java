@@ -279,7 +279,12 @@ final class Replication implements ShardControl {
         int has = common < replica.replication.journal.length() ? common : replica.replication.journal.length();
         String process = replica.local.process();
         long caughtUp = has == journal.length() ? Long.MAX_VALUE : journal.arrivedNanos(has) - 1;
-        connectedReplicas.put(process, new ReplicaProgress(process, has, caughtUp, times.echoNanos));
+        ReplicaProgress before =
+                connectedReplicas.put(process, new ReplicaProgress(process, has, caughtUp, times.echoNanos));
+        boolean isNews = before == null || before.lastHeardNanos() != times.echoNanos;
+        if (isNews && (held || node.nanos() >= deadlineNanos)) {
+            world.events.after(0, () -> node.decisions.execute(node.local::replicationChanged));
+        }
         promises.merge(process, times.promisedNanos, Math::max);
         acknowledge();
         boolean isComplete = has == journal.length() && has == replica.replication.journal.length();
