@@ -14,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The commands that begin a connection to another server. */
 public final class Login {
-    private static final int LINE_MAX = 4096;
+    static final int LINE_MAX = 4096;
+    static final String NO_LINE = "its answer is no line of Redis's protocol";
 
     private Login() {}
 
@@ -53,22 +55,67 @@ public final class Login {
      * with masteruser and masterauth.
      */
     public static void authenticate(InputStream in, OutputStream out, ServerState server) throws IOException {
-        Cluster cluster = server.cluster();
-        String secret = cluster == null ? null : cluster.secret();
-        if (secret != null) {
-            out.write(command(List.of("AUTH", Cluster.MEMBER, secret)));
+        byte[] asMember = asMember(server);
+        if (asMember != null) {
+            out.write(asMember);
             if (line(in).startsWith("+")) {
                 return;
             }
         }
+        byte[] asMasterUser = asMasterUser(server);
+        if (asMasterUser != null) {
+            out.write(asMasterUser);
+            requireAdmitted(line(in));
+        }
+    }
+
+    /** Logs in like the other method of this name, on an event loop. A refusal ends the connection. */
+    public static void authenticate(LineConnection connection, ServerState server, Runnable then) {
+        byte[] asMember = asMember(server);
+        if (asMember == null) {
+            useMasterUser(connection, server, then);
+            return;
+        }
+        connection.ask(List.of(asMember), replies -> {
+            if (replies.getFirst().startsWith("+")) {
+                then.run();
+            } else {
+                useMasterUser(connection, server, then);
+            }
+        });
+    }
+
+    private static void useMasterUser(LineConnection connection, ServerState server, Runnable then) {
+        byte[] asMasterUser = asMasterUser(server);
+        if (asMasterUser == null) {
+            then.run();
+            return;
+        }
+        connection.ask(List.of(asMasterUser), replies -> {
+            requireAdmitted(replies.getFirst());
+            then.run();
+        });
+    }
+
+    /** Returns AUTH with the cluster's secret, or null if there is none. */
+    private static byte @Nullable [] asMember(ServerState server) {
+        Cluster cluster = server.cluster();
+        String secret = cluster == null ? null : cluster.secret();
+        return secret == null ? null : command(List.of("AUTH", Cluster.MEMBER, secret));
+    }
+
+    /** Returns AUTH with masteruser and masterauth, or null if there is no password. */
+    private static byte @Nullable [] asMasterUser(ServerState server) {
         ReplicationSettings settings = server.settings().replication;
         String user = settings.user.value();
         String password = settings.password.value();
         if (password.isEmpty()) {
-            return;
+            return null;
         }
-        out.write(command(user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password)));
-        String answer = line(in);
+        return command(user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password));
+    }
+
+    private static void requireAdmitted(String answer) throws IOException {
         if (!answer.startsWith("+")) {
             throw new IOException("it refuses masteruser and masterauth: " + answer.substring(1));
         }
@@ -100,7 +147,7 @@ public final class Login {
                 throw new EOFException("the connection was closed");
             }
             if (line.length() == LINE_MAX) {
-                throw new IOException("its answer is no line of Redis's protocol");
+                throw new IOException(NO_LINE);
             }
             if (c != '\r') {
                 line.append((char) c);

@@ -16,6 +16,7 @@ import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.LinkException;
+import dev.torc.links.LoopConnector;
 import dev.torc.messaging.channels.MessageLinks;
 import dev.torc.messaging.shards.ShardCommands;
 import dev.torc.persistence.ReplicationJournal;
@@ -113,7 +114,7 @@ public final class ReplicationNode implements ServerReplication {
         this.restarted = new RestartedPrimary(server, log, connector, role, connectedReplicas);
         this.figures = new ReplicationFigures(server, log, role, connectedReplicas);
         this.messages = new MessageLinks(server, connector);
-        this.shards = new ShardCommands(server, connector);
+        this.shards = new ShardCommands(server, new LoopConnector(torc, connector));
         this.misses = new MissLink(server, connector, figures::primary);
         this.nearCaches = new NearCaches(server, log, thread, postponed, this::leads);
         this.tools = new ToolFeeds(server, log, this::leads);

@@ -24,6 +24,7 @@ import dev.torc.storage.Storage;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.transport.EventLoop;
+import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
 import dev.torc.transport.TlsTransport;
@@ -370,6 +371,21 @@ public final class TorcServer implements AutoCloseable {
 
     public ServerState state() {
         return state;
+    }
+
+    /** Returns the transport of plain connections. */
+    public Transport transport() {
+        return transport;
+    }
+
+    /** Returns the transport of encrypted connections, or null if the server has never listened for them. */
+    public @Nullable TlsTransport tlsTransport() {
+        return tlsTransport;
+    }
+
+    /** Returns what makes a client of a new connection. */
+    public HandlerFactory sessions() {
+        return sessions;
     }
 
     PageHeap pages() {

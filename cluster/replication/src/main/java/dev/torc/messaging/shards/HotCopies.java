@@ -47,7 +47,7 @@ final class HotCopies {
     private record Sent(Seen what, long atMs) {}
 
     private final ServerState server;
-    private final ShardCommands shards;
+    private final ShardLinks links;
 
     /** The values of the copies by the text of each key's note. Only the thread of {@link #look} uses this. */
     private final Map<String, Sent> sent = new HashMap<>();
@@ -55,9 +55,9 @@ final class HotCopies {
     /** The answers of shards to which keys with copies have moved, by the same texts. */
     private final Map<String, CompletableFuture<?>> passedOn = new HashMap<>();
 
-    HotCopies(ServerState server, ShardCommands shards) {
+    HotCopies(ServerState server, ShardLinks links) {
         this.server = server;
-        this.shards = shards;
+        this.links = links;
     }
 
     /** Does what {@link ShardCommands#keepCopies} says. The caller has locked all partitions. */
@@ -88,11 +88,7 @@ final class HotCopies {
     }
 
     /** Sends changed values to their copies. Called ten times a second. */
-    void look() {
-        Cluster cluster = server.cluster();
-        if (cluster == null) {
-            return;
-        }
+    void look(Cluster cluster) {
         long nowMs = server.wallMs();
         List<Notes.Note> wanted = server.keyspace().notes().of(WORD).stream()
                 .filter(note -> isWanted(note, nowMs))
@@ -126,7 +122,7 @@ final class HotCopies {
             String seconds = Long.toString(Math.max(1, (note.number() + WANTED_MS - nowMs) / 1000));
             byte[] command = Login.command(List.of("TORC", "SPREAD", name, "FOR", seconds));
             sent.put(note.text(), new Sent(last.what, nowMs));
-            passedOn.put(note.text(), shards.link(view, owner.primary()).send(command));
+            passedOn.put(note.text(), links.to(view, owner, 0).send(command));
         }
     }
 
@@ -145,7 +141,7 @@ final class HotCopies {
                     value == null ? List.of("DEL", copy) : List.of("SET", copy, value, "PXAT", Long.toString(endMs)));
             ClusterView.Shard shard = view.owner(slotOf(copy));
             if (shard != null) {
-                shards.link(view, shard.primary()).send(command); // a failed command is sent again in a second
+                links.to(view, shard, 0).send(command); // a failed command is sent again in a second
             }
         }
     }

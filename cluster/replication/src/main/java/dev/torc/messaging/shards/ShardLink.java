@@ -1,30 +1,27 @@
 package dev.torc.messaging.shards;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.links.Connector;
+import dev.torc.links.LineConnection;
 import dev.torc.links.Login;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import dev.torc.links.LoopConnector;
+import dev.torc.transport.Connection;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.Socket;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to one database of a shard's primary, for commands with replies of one line. It is opened when it is
- * needed. Commands that have gathered meanwhile are sent together.
+ * needed, and an event loop serves it. Commands that have gathered meanwhile are sent together.
+ *
+ * <p>Thread-safe. Answers are completed outside this object's monitor, so their callbacks may send again.
  */
-final class ShardLink implements AutoCloseable {
+final class ShardLink implements LineConnection.User {
     private static final byte[] ALONE = Login.command(List.of("TORC", "ALONE"));
     private static final byte[] LAST_NUMBER = saw(0);
-    private static final int REPLY_MS = 5_000;
     private static final int WAITING_MAX = 10_000;
     private static final int TOGETHER_MAX = 100;
 
@@ -39,34 +36,48 @@ final class ShardLink implements AutoCloseable {
 
     private record Sent(byte[] command, CompletableFuture<Answer> answer) {}
 
-    private final Connector connector;
+    private final LoopConnector connector;
     private final ServerState server;
-    private final String host;
-    private final int port;
+    private final LoopConnector.Address address;
     private final int db;
-    private final BlockingQueue<Sent> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
-    private final Thread thread;
-    private @Nullable Socket socket;
-    private @Nullable InputStream in;
+    private final Queue<Sent> waiting = new ArrayDeque<>();
 
-    ShardLink(Connector connector, ServerState server, String host, int port, int db) {
+    /** The commands whose replies the connection awaits. */
+    private List<Sent> underWay = List.of();
+
+    private boolean isConnecting;
+    private @Nullable LineConnection connection;
+
+    /** Why the link is closed for good, or null. */
+    private @Nullable IOException closed;
+
+    ShardLink(LoopConnector connector, ServerState server, LoopConnector.Address address, int db) {
         this.connector = connector;
         this.server = server;
-        this.host = host;
-        this.port = port;
+        this.address = address;
         this.db = db;
-        this.thread = Thread.ofVirtual().name("torc-shard-" + host + ":" + port).start(this::run);
     }
 
     /**
-     * Sends a command in RESP to the primary.
+     * Sends a command in RESP to the primary. Never waits.
      *
-     * @return the answer; it fails if the topology has changed meanwhile, or with the primary's error
+     * @return the answer, which an event loop completes; it fails if the topology has changed meanwhile, or with the
+     *     primary's error
      */
-    CompletableFuture<Answer> send(byte[] command) {
+    synchronized CompletableFuture<Answer> send(byte[] command) {
+        if (closed != null) {
+            return CompletableFuture.failedFuture(closed);
+        }
+        if (waiting.size() == WAITING_MAX) {
+            return CompletableFuture.failedFuture(new IOException(WAITING_MAX + " commands wait for it"));
+        }
         Sent sent = new Sent(command, new CompletableFuture<>());
-        if (!waiting.offer(sent)) {
-            sent.answer.completeExceptionally(new IOException(WAITING_MAX + " commands wait for it"));
+        waiting.add(sent);
+        if (connection == null && !isConnecting) {
+            isConnecting = true;
+            connector.connect(address, this::opened, this::fail);
+        } else if (connection != null && waiting.size() == 1 && underWay.isEmpty()) {
+            connection.wake();
         }
         return sent.answer;
     }
@@ -76,83 +87,101 @@ final class ShardLink implements AutoCloseable {
         return Login.command(List.of("TORC", "SAW", Long.toString(number)));
     }
 
-    private void run() {
-        List<Sent> together = new ArrayList<>();
-        try {
-            while (true) {
-                together.add(waiting.take());
-                waiting.drainTo(together, TOGETHER_MAX - 1);
-                try {
-                    exchange(together);
-                } catch (IOException | RuntimeException e) {
-                    disconnect();
-                    together.forEach(sent -> sent.answer.completeExceptionally(e));
-                }
-                together.clear();
-            }
-        } catch (InterruptedException e) {
-            disconnect();
-            waiting.forEach(sent -> sent.answer.completeExceptionally(new IOException("it is no primary any more")));
+    private synchronized LineConnection opened(Connection to) {
+        LineConnection open = new LineConnection(to, this);
+        connection = open;
+        isConnecting = false;
+        if (closed == null) {
+            Login.authenticate(open, server, () -> select(open));
+        } else {
+            open.end(closed);
         }
+        return open;
     }
 
-    private void exchange(List<Sent> together) throws IOException {
-        Socket open = socket;
-        if (open == null) {
-            open = connector.connect(host, port);
-            socket = open;
-            open.setTcpNoDelay(true);
-            open.setSoTimeout(REPLY_MS);
-            in = new BufferedInputStream(open.getInputStream());
-            Login.authenticate(in, open.getOutputStream(), server);
-            select(in, open.getOutputStream());
-        }
-        InputStream replies = Objects.requireNonNull(in);
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        all.writeBytes(ALONE);
-        together.forEach(sent -> all.writeBytes(sent.command));
-        all.writeBytes(ALONE);
-        all.writeBytes(LAST_NUMBER);
-        OutputStream out = open.getOutputStream();
-        out.write(all.toByteArray());
-        String before = Login.line(replies);
-        List<String> answers = new ArrayList<>();
-        for (int i = 0; i < together.size(); i++) {
-            answers.add(Login.line(replies));
-        }
-        String after = Login.line(replies);
-        String last = Login.line(replies);
-        long number = last.startsWith(":") ? Long.parseLong(last.substring(1)) : -1;
-        for (int i = 0; i < together.size(); i++) {
-            String answer = answers.get(i);
-            String wrong = !before.startsWith(":") ? before : answer.startsWith("-") ? answer : "";
-            if (!wrong.isEmpty()) {
-                together.get(i).answer.completeExceptionally(new IOException(wrong.substring(1)));
-            } else if (!before.equals(after)) {
-                together.get(i).answer.completeExceptionally(new IOException("slots or roles have just changed"));
-            } else {
-                together.get(i).answer.complete(new Answer(Long.parseLong(before.substring(1)), answer, number));
-            }
-        }
-    }
-
-    private void select(InputStream replies, OutputStream out) throws IOException {
+    private void select(LineConnection open) {
         if (db != 0) {
-            out.write(Login.command(List.of("SELECT", Integer.toString(db))));
-            String reply = Login.line(replies);
-            if (!reply.startsWith("+")) {
-                throw new IOException(reply.substring(1));
-            }
+            open.ask(List.of(Login.command(List.of("SELECT", Integer.toString(db)))), replies -> {
+                if (!replies.getFirst().startsWith("+")) {
+                    throw new IOException(replies.getFirst().substring(1));
+                }
+            });
         }
-    }
-
-    private void disconnect() {
-        Connector.close(socket);
-        socket = null;
     }
 
     @Override
-    public void close() {
-        thread.interrupt();
+    public synchronized void mayAsk(LineConnection open) {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        List<Sent> together = new ArrayList<>();
+        List<byte[]> commands = new ArrayList<>();
+        commands.add(ALONE);
+        while (together.size() < TOGETHER_MAX && !waiting.isEmpty()) {
+            together.add(waiting.remove());
+            commands.add(together.getLast().command);
+        }
+        commands.add(ALONE);
+        commands.add(LAST_NUMBER);
+        underWay = together;
+        open.ask(commands, replies -> answer(together, replies));
+    }
+
+    /** @param replies those of the commands, between two versions of the topology, and then the last number */
+    private void answer(List<Sent> together, List<String> replies) {
+        String before = replies.getFirst();
+        String after = replies.get(together.size() + 1);
+        String last = replies.getLast();
+        long number = last.startsWith(":") ? Long.parseLong(last.substring(1)) : -1;
+        for (int i = 0; i < together.size(); i++) {
+            CompletableFuture<Answer> answer = together.get(i).answer;
+            String line = replies.get(1 + i);
+            String wrong = !before.startsWith(":") ? before : line.startsWith("-") ? line : "";
+            if (!wrong.isEmpty()) {
+                answer.completeExceptionally(new IOException(wrong.substring(1)));
+            } else if (!before.equals(after)) {
+                answer.completeExceptionally(new IOException("slots or roles have just changed"));
+            } else {
+                answer.complete(new Answer(Long.parseLong(before.substring(1)), line, number));
+            }
+        }
+        synchronized (this) {
+            underWay = List.of();
+        }
+    }
+
+    @Override
+    public void ended(LineConnection open, IOException why) {
+        synchronized (this) {
+            if (!open.equals(connection)) {
+                return; // its commands have failed already
+            }
+        }
+        fail(why);
+    }
+
+    /** Forgets the connection, and fails all open commands. The next command opens another. */
+    private void fail(Exception why) {
+        List<Sent> open;
+        synchronized (this) {
+            connection = null;
+            isConnecting = false;
+            open = new ArrayList<>(underWay);
+            open.addAll(waiting);
+            underWay = List.of();
+            waiting.clear();
+        }
+        open.forEach(sent -> sent.answer.completeExceptionally(why));
+    }
+
+    /** Fails all open and later commands. */
+    void close(IOException why) {
+        synchronized (this) {
+            closed = why;
+            if (connection != null) {
+                connection.end(why);
+            }
+        }
+        fail(why);
     }
 }

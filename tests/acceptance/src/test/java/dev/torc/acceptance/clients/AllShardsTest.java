@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.Large;
+import dev.torc.transport.TestCertificates;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.args.ClientPauseMode;
+import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.commands.ProtocolCommand;
+import redis.clients.jedis.params.ClientKillParams;
 
 /** INVALIDATE in a cluster: it reaches all shards, whichever node gets it, and says which one it has not reached. */
 @Large
@@ -87,9 +93,78 @@ class AllShardsTest {
             assertThatThrownBy(() -> invalidate(nodes, 0, "TAG", "all"))
                     .hasMessageStartingWith(
                             "PARTIAL 1 of 2 shards did not confirm it in time, among them second (127.0.0.1:" + port
-                                    + ": ")
+                                    + ": Connection refused)")
                     .hasMessageEndingWith("Send the command again: more than once does no harm");
             assertThat(exists(nodes, 0, "{b}1")).as("on the other shard").isFalse();
+        }
+    }
+
+    @Test
+    void aSilentShardIsNamedAndItsSuccessorGetsTheNextCommand() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes();
+                Jedis silent = PatientJedis.connect(nodes.port(1))) {
+            silent.clientPause(300_000, ClientPauseMode.WRITE);
+            assertThatThrownBy(() -> invalidate(nodes, 0, "TAG", "all"))
+                    .hasMessageContaining("second (127.0.0.1:" + nodes.port(1) + ": no answer)");
+
+            silent.clientKill(new ClientKillParams().type(ClientType.NORMAL));
+            Thread managers = Thread.startVirtualThread(() -> {
+                await().until(() -> silent.clientList().contains("cmd=invalidate"));
+                nodes.primaries(0, 0);
+            });
+            assertThat(invalidate(nodes, 0, "TAG", "all")).isEqualTo("OK");
+            managers.join();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "netty"})
+    void longCommandsAndKilledLinksGetThrough(String transport) throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes("transport " + transport)) {
+            fill(nodes);
+            for (int round = 0; round < 2; round++) {
+                assertThat(invalidate(nodes, 0, "TAG", "x".repeat(1 << 20), "tag" + round))
+                        .isEqualTo("OK");
+                assertThat(exists(nodes, 0, "{b}" + round)).isFalse();
+                assertThat(exists(nodes, 1, "{a}" + round)).isFalse();
+                for (int node = 0; node < 2; node++) {
+                    try (Jedis jedis = PatientJedis.connect(nodes.port(node))) {
+                        assertThat(jedis.clientKill(new ClientKillParams().type(ClientType.NORMAL)))
+                                .isPositive();
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void linksMayBeEncrypted() throws Exception {
+        TestCertificates certificates = TestCertificates.shared();
+        try (ThreeNodes nodes = new ThreeNodes(
+                "tls-replication yes",
+                "tls-auth-clients yes",
+                "tls-cert-file " + certificates.get("server").certificateFile(),
+                "tls-key-file " + certificates.get("server").keyFile(),
+                "tls-ca-cert-file " + certificates.get("ca").certificateFile())) {
+            fill(nodes);
+            assertThat(invalidate(nodes, 0, "TAG", "all")).isEqualTo("OK");
+            assertThat(exists(nodes, 0, "{b}1")).isFalse();
+            assertThat(exists(nodes, 1, "{a}1")).isFalse();
+        }
+    }
+
+    @Test
+    void linksLogInAlsoAtTheirOwnServer() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes("requirepass right", "masterauth right");
+                Jedis jedis = PatientJedis.connect(nodes.port(0))) {
+            jedis.auth("right");
+            jedis.configSet("masterauth", "wrong");
+            assertThatThrownBy(() -> jedis.sendCommand(Command.INVALIDATE, "TAG", "t"))
+                    .hasMessageStartingWith("PARTIAL 2 of 2")
+                    .hasMessageContaining("it refuses masteruser and masterauth: WRONGPASS");
+            jedis.configSet("masterauth", "right");
+            assertThat(jedis.sendCommand(Command.INVALIDATE, "TAG", "t"))
+                    .isEqualTo("OK".getBytes(StandardCharsets.US_ASCII));
         }
     }
 

@@ -68,6 +68,9 @@ final class ThreeNodes implements AutoCloseable {
                             + String.join("\n", lines),
                     pattern -> "",
                     name -> true);
+            if (settings.tls.replication.isOn()) {
+                settings.load("tls-port " + FreePort.find(), pattern -> "", name -> true);
+            }
             Told cluster = new Told();
             told.add(cluster);
             TorcServer server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
@@ -89,7 +92,7 @@ final class ThreeNodes implements AutoCloseable {
             servers.add(server);
             server.start();
         }
-        servers.get(2).state().replication().follow("127.0.0.1", port(1));
+        servers.get(2).state().replication().follow("127.0.0.1", tlsPort(1) == 0 ? port(1) : tlsPort(1));
         primaries(0, 1);
         await().atMost(Duration.ofMinutes(1)).until(() -> follows(2)); // until then the replica may reply LOADING
     }
@@ -147,7 +150,11 @@ final class ThreeNodes implements AutoCloseable {
     }
 
     private Node node(int i) {
-        return new Node(Integer.toString(i + 1).repeat(40), "127.0.0.1", "", port(i), 0, "", false);
+        return new Node(Integer.toString(i + 1).repeat(40), "127.0.0.1", "", port(i), tlsPort(i), "", false);
+    }
+
+    private int tlsPort(int i) {
+        return servers.get(i).state().settings().tls.port.intValue();
     }
 
     int port(int i) {
