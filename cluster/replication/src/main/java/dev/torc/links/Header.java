@@ -1,6 +1,5 @@
 package dev.torc.links;
 
-import dev.torc.journal.Checksum;
 import dev.torc.memory.Memory;
 
 /**
@@ -29,14 +28,10 @@ final class Header {
 
     private Header() {}
 
-    static void write(long to, MessageType type, int flags, long epoch, long body, long length) {
+    static void write(long to, MessageType type, int flags, long epoch, int checksum, long length) {
         Memory.putInt(to, type.number() | flags << 8);
-        Memory.putInt(to + 4, checksum(body, length));
+        Memory.putInt(to + 4, checksum);
         Memory.putLong(to + 8, length);
         Memory.putLong(to + 16, epoch);
-    }
-
-    static int checksum(long address, long length) {
-        return new Checksum().of(address, length);
     }
 }

@@ -1,5 +1,6 @@
 package dev.torc.links;
 
+import dev.torc.journal.Checksum;
 import dev.torc.memory.PageHeap;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ public final class Inbox implements AutoCloseable {
 
     private final InputStream in;
     private final Buffer body;
+    private final Checksum crc = new Checksum();
     private final byte[] piece = new byte[PIECE];
     private int start;
     private int end;
@@ -55,7 +57,7 @@ public final class Inbox implements AutoCloseable {
         flags = first >>> 8;
         body.clear();
         read(length);
-        int actual = Header.checksum(body.address(), length);
+        int actual = crc.of(body.address(), length);
         if (actual != checksum) {
             throw new LinkException("checksum of a message " + Integer.toHexString(checksum) + " (expected: "
                     + Integer.toHexString(actual) + ")");

@@ -3,6 +3,7 @@ package dev.torc.links;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
+import dev.torc.journal.Checksum;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.PageHeap;
@@ -42,6 +43,7 @@ public final class Outbox implements AutoCloseable {
     private final PageHeap pages;
     private final long timeoutNs;
     private final long chunks;
+    private final Checksum crc = new Checksum();
     private volatile @Nullable Thread sender;
     private int current;
     private int filled;
@@ -107,7 +109,7 @@ public final class Outbox implements AutoCloseable {
         if (CHUNK - filled < Header.BYTES) {
             flush();
         }
-        Header.write(chunks + (long) current * CHUNK + filled, type, flags, epoch, body, length);
+        Header.write(chunks + (long) current * CHUNK + filled, type, flags, epoch, crc.of(body, length), length);
         filled += Header.BYTES;
         write(body, length);
     }

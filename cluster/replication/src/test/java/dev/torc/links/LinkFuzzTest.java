@@ -3,6 +3,7 @@ package dev.torc.links;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.torc.journal.Checksum;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import java.io.ByteArrayInputStream;
@@ -50,7 +51,7 @@ class LinkFuzzTest {
         try (Arena arena = Arena.ofConfined()) {
             long at = arena.allocate(Header.BYTES + body.length + 1L, 8).address();
             Memory.copy(body, 0, at + Header.BYTES, body.length);
-            Header.write(at, type, 0, 1, at + Header.BYTES, body.length);
+            Header.write(at, type, 0, 1, new Checksum().of(at + Header.BYTES, body.length), body.length);
             return Memory.toArray(at, Header.BYTES + body.length);
         }
     }

@@ -3,6 +3,7 @@ package dev.torc.links;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.journal.Checksum;
 import dev.torc.journal.Epoch;
 import dev.torc.journal.EpochTable;
 import dev.torc.memory.Memory;
@@ -35,7 +36,7 @@ class MessagesTest {
                     MessageType.HEARTBEAT,
                     Header.ACKNOWLEDGE,
                     4,
-                    body.address(),
+                    new Checksum().of(body.address(), body.length()),
                     body.length());
             message.append(body.address(), body.length());
             return Memory.toArray(message.address(), (int) message.length());

@@ -48,7 +48,7 @@ class LoopSendsTest {
 
     /** A message may cost a few objects, whatever it carries. The smallest object has 16 bytes. */
     @Test
-    void aChangeIsSentWithoutAllocation() throws IOException {
+    void aChangeIsSentAndAppliedWithoutAllocation() throws IOException {
         int changes = 20_000;
         try (Node primary = new Node(directory, "primary", "event-loops 1");
                 Node replica = new Node(directory, "replica");
@@ -57,7 +57,7 @@ class LoopSendsTest {
             awaitTrue(replica::isLinked);
             long least = Long.MAX_VALUE;
             for (int round = 0; round < 30 && least >= 4L * changes; round++) { // the compiler needs some rounds
-                long before = allocatedByLoopsAndSender();
+                long before = allocatedByLoopsAndLink();
                 for (int i = 0; i < changes / 500; i++) {
                     client.send("incr counter\r\n".repeat(500));
                     for (int reply = 0; reply < 500; reply++) {
@@ -65,18 +65,18 @@ class LoopSendsTest {
                     }
                 }
                 assertThat(client.ask("wait 1 20000")).isEqualTo(":1");
-                least = Math.min(least, allocatedByLoopsAndSender() - before);
+                least = Math.min(least, allocatedByLoopsAndLink() - before);
             }
             assertThat(least).as("bytes for %d changes", changes).isBetween(1L, 4L * changes);
         }
     }
 
-    private static long allocatedByLoopsAndSender() {
+    private static long allocatedByLoopsAndLink() {
         com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         List<Thread> measured = Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().matches("torc-(loop|replica)-.*"))
+                .filter(thread -> thread.getName().matches("torc-(loop|replica|primary)-.*"))
                 .toList();
-        assertThat(measured).hasSizeGreaterThan(2);
+        assertThat(measured).hasSizeGreaterThan(3);
         return measured.stream()
                 .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.threadId()))
                 .sum();

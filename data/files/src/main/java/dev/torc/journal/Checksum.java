@@ -4,13 +4,16 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** Computes CRC32C of memory outside of the heap. Allocates nothing for ranges within its home. Not thread-safe. */
+/**
+ * Computes CRC32C of memory outside of the heap. Allocates nothing for ranges within its home. A range elsewhere makes
+ * the gigabyte around it the new home. Not thread-safe.
+ */
 public final class Checksum {
-    private static final long PIECE = 1 << 30;
+    private static final long PIECE = 1 << 29;
 
     private final CRC32C crc = new CRC32C();
-    private final long home;
-    private final ByteBuffer view;
+    private long home;
+    private ByteBuffer view;
 
     /**
      * @param home first address of the home
@@ -28,16 +31,19 @@ public final class Checksum {
 
     public int of(long address, long length) {
         crc.reset();
-        long offset = address - home;
-        if (offset >= 0 && offset + length <= view.capacity()) {
-            view.limit((int) (offset + length)).position((int) offset);
-            crc.update(view);
-        } else {
-            for (long done = 0; done < length; done += PIECE) {
-                crc.update(view(address + done, Math.min(PIECE, length - done)));
-            }
+        for (long done = 0; done < length; done += PIECE) {
+            update(address + done, Math.min(PIECE, length - done));
         }
         return (int) crc.getValue();
+    }
+
+    private void update(long address, long length) {
+        if (address < home || address + length > home + view.capacity()) {
+            home = address & -PIECE;
+            view = view(home, 2 * PIECE);
+        }
+        int offset = (int) (address - home);
+        crc.update(view.limit(offset + (int) length).position(offset));
     }
 
     private static ByteBuffer view(long address, long bytes) {

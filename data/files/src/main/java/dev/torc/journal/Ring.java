@@ -47,10 +47,12 @@ final class Ring {
     private static final int LINE = 128;
     private static final int WORDS = 4096;
 
-    /** How far ahead of the claims the ring's memory is prepared in its first round, in steps of a huge page. */
-    private static final long READY_AHEAD = 16 << 20;
+    /** How far ahead of the claims the ring's memory is prepared in its first round. */
+    static final long READY_AHEAD = 16 << 20;
 
-    private static final long READY_STEP = 2 << 20;
+    private static final long READY_STEP = 64 << 10;
+
+    private static final long HUGE_PAGE = 2 << 20;
 
     private static final long NAP_NS = 50_000;
 
@@ -93,7 +95,7 @@ final class Ring {
         synced = start;
         firstFrames = new AtomicLongArray((int) (size / STRETCH));
         firstFrames.set(stretch(start), start);
-        ready = start & -Math.min(READY_STEP, size);
+        ready = start & -Math.min(HUGE_PAGE, size);
         Memory.putLongRelease(words + CLAIMED, start);
         Memory.putLongRelease(words + PUBLISHED, start);
     }
@@ -161,14 +163,23 @@ final class Ring {
     /**
      * Lets the system provide the memory for the next claims. Otherwise the first writer to a page would wait for that
      * with its locks held, which takes tens of microseconds on some machines. Only one thread may call this.
+     *
+     * <p>A new huge page can take a virtual machine's core for milliseconds, and clients would wait for that. So the
+     * steps are small, unless a whole huge page is due.
+     *
+     * @return how many bytes were prepared
      */
-    void prepare() {
-        while (ready < start + size && ready < claimed() + READY_AHEAD) {
+    long prepare() {
+        long before = ready;
+        long wanted = Math.min(start + size, claimed() + READY_AHEAD);
+        while (ready < wanted) {
+            boolean isHuge = ready % HUGE_PAGE == 0 && wanted - ready >= HUGE_PAGE;
             long left = size - (ready & (size - 1));
-            long step = Math.min(READY_STEP, left);
+            long step = Math.min(isHuge ? HUGE_PAGE : READY_STEP, left);
             pages.populate(address(ready), step == left ? step + Frame.INLINE_MAX : step);
             ready += step;
         }
+        return ready - before;
     }
 
     /** Called when the claimed frame is written. */

@@ -311,6 +311,7 @@ final class ReplicaData {
             return;
         }
         ReplicaAppender to = required(appender, "frames");
+        Runnable append = to::append;
         while (at < end) {
             long bytes = to.check(at, end - at);
             while (!to.hasRoom()) {
@@ -319,7 +320,7 @@ final class ReplicaData {
                 }
                 LockSupport.parkNanos(this, ROOM_WAIT_NS);
             }
-            applier.apply(at, to::append, nowMs);
+            applier.apply(at, append, nowMs);
             at += bytes;
         }
         applied = to.end();
