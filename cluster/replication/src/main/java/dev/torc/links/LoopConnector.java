@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections to servers that an event loop serves, so that a request and its reply wake no other thread. All
- * lie on a transport's first loop, which then wakes once for a command to many servers. Thread-safe.
+ * Opens connections to servers that an event loop serves, so that a request and its reply wake no other thread. All lie
+ * on a transport's first loop, which then wakes once for a command to many servers. Thread-safe.
  */
 public final class LoopConnector {
     /** @param isThisServer whether the address is this server's own */
@@ -38,7 +38,8 @@ public final class LoopConnector {
     public void connect(Address to, HandlerFactory handlers, Consumer<Exception> failed) {
         Thread.ofVirtual().name("torc-connect").start(() -> {
             try {
-                EventLoop loop = to.isTls ? tlsLoop() : server.transport().loops().getFirst();
+                EventLoop loop =
+                        to.isTls ? tlsLoop() : server.transport().loops().getFirst();
                 // With TLS, a certificate may be what logs the link in.
                 if (to.isThisServer && !to.isTls) {
                     open(loop, () -> Pipe.open(loop, handlers, server.sessions()), failed);

@@ -101,7 +101,8 @@ final class Broadcast {
 
     private synchronized void answered(Shard shard, @Nullable Answer answer, @Nullable Throwable failure) {
         if (answer == null) {
-            problems.put(shard.id(), String.valueOf(Objects.requireNonNull(failure).getMessage()));
+            problems.put(
+                    shard.id(), String.valueOf(Objects.requireNonNull(failure).getMessage()));
         } else if (answer.epoch() != view.epoch()) {
             problems.put(shard.id(), "it does not know yet who has which slots, or knows more");
         } else {
@@ -127,7 +128,9 @@ final class Broadcast {
         }
         if (hasRun) {
             finish();
-        } else if (!view.shards().isEmpty() && lacking().isEmpty() && currentView().epoch() == view.epoch()) {
+        } else if (!view.shards().isEmpty()
+                && lacking().isEmpty()
+                && currentView().epoch() == view.epoch()) {
             hasRun = true;
             tellHighest();
         } else if (isOverdue() || links.isClosed()) {

@@ -35,6 +35,8 @@ final class RawAddresses {
             commands.data.string commands.feature.caching commands.feature.memcached commands.feature.scripting
             # A write's way into the journal and to replicas. The journal's files hold the same frames as its ring.
             journal links.Buffer links.Header links.Outbox
+            # A request for all shards. The transport's handlers take and give addresses.
+            links.LineConnection transport.Pipe
             # A snapshot copies records while requests wait for their lock.
             snapshot.Copies
             # RESTORE's checksum, compression and decoders, which a start uses too. They check each length themselves.
