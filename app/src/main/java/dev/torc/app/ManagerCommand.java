@@ -1,6 +1,7 @@
 package dev.torc.app;
 
 import dev.torc.app.process.Signals;
+import dev.torc.app.warmup.Priorities;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.Managers;
 import dev.torc.coordination.TlsFiles;
@@ -118,6 +119,7 @@ final class ManagerCommand extends TerminalCommand {
     protected int work() throws IOException, InterruptedException {
         CountDownLatch stopped = Signals.latch("TERM", "INT");
         Signals.on("HUP", () -> {}); // the manager goes on when its terminal is closed
+        Priorities.favourDeciding();
         try (ManagerProcess manager = ManagerProcess.start(UsageException.checking("", this::settings));
                 AdminServer _ = metrics.serve(manager, LOG)) {
             LOG.info(

@@ -15,7 +15,7 @@ import java.util.List;
  * <p>No thread is put so low that it can starve. A saturated server needs its compiler most, and a pause of the JVM
  * waits for all threads that run Java.
  */
-final class Priorities {
+public final class Priorities {
     /** The usual policy. */
     private static final int SCHED_OTHER = 0;
 
@@ -39,7 +39,8 @@ final class Priorities {
     private static final int COMPILER_SLICE_NS = 2 * SHORT_SLICE_NS;
 
     /** Threads that clients wait for. The one that follows a primary may start later, and inherits its rank then. */
-    private static final List<String> SERVING = List.of("torc-loop", "torc-tls", "torc-replicat", "torc-primary");
+    private static final List<String> SERVING = 
+            List.of("torc-loop", "torc-tls", "torc-replicat", "torc-primary", "torc-cluster", "coordination");
 
     private static final int THIS_THREAD = 0;
 
@@ -65,6 +66,14 @@ final class Priorities {
         rank(0);
     }
 
+    /**
+     * Ranks the threads of a manager, for which clients wait in a failover. It has no hot code, so both compilers give
+     * way to the calling thread and to all that it starts later.
+     */
+    public static void favourDeciding() {
+        rank(COMPILER_NICE, SCHED_OTHER, 0, SHORT_SLICE_NS);
+    }
+
     /** Lowers the first compiler too. A warm server has only code left for it that runs seldom. */
     static void lowerFirstCompiler() {
         rank(COMPILER_NICE);
@@ -72,12 +81,17 @@ final class Priorities {
 
     /** @param firstCompiler its nice value above that of the process */
     private static void rank(int firstCompiler) {
+        rank(firstCompiler, SCHED_BATCH, LOW_NICE, 0);
+    }
+
+    /** Also gives the calling thread a policy, a nice value above that of the process, and a slice. */
+    private static void rank(int firstCompiler, int policy, int nice, int sliceNs) {
         if (SCHED_SETATTR == 0) {
             return;
         }
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/self/task"))) {
             int usual = nice(Path.of("/proc/self/stat"));
-            set(THIS_THREAD, SCHED_BATCH, usual + LOW_NICE, 0);
+            set(THIS_THREAD, policy, usual + nice, sliceNs);
             for (Path thread : threads) {
                 int id = Integer.parseInt(thread.getFileName().toString());
                 String name = name(thread);

@@ -304,9 +304,11 @@ public final class ReplicationNode implements ServerReplication {
         return null;
     }
 
-    /** Looks at a failover that has just begun, with growing pauses, until ticks are as good. */
-    private void hurryFailover(long pauseNs) {
+    /** Looks at a failover with growing pauses, until ticks are as good. They start anew when writes begin to wait. */
+    private void hurryFailover(long grownNs) {
+        boolean wasPausing = failover.pausesWrites();
         advanceFailover();
+        long pauseNs = !wasPausing && failover.pausesWrites() ? FAILOVER_PAUSE_MIN_NS : grownNs;
         if (failover.state() == Failover.State.WAITING && pauseNs < TimeUnit.MILLISECONDS.toNanos(TICK_MS)) {
             thread.after(pauseNs, () -> hurryFailover(pauseNs + pauseNs / 4));
         }
@@ -317,7 +319,7 @@ public final class ReplicationNode implements ServerReplication {
         if (next != null) {
             server.log().info("Failover: replica {} takes over", next);
             long epoch = epochs().newest().number();
-            role.followNow(new Target(next.host(), next.port(), epoch, true));
+            role.followNow(new Target(next.host(), next.port(), epoch, true), failover.connector());
         }
     }
 

@@ -144,7 +144,9 @@ public final class PageHeap implements AutoCloseable {
      * pages until it is trimmed.
      */
     public void populate(long address, long bytes) {
-        SystemMemory.allowHugePages(address, bytes);
+        if (bytes >= Reservation.REGION_SIZE) { // else the kernel's daemon would make neighbours a huge page later
+            SystemMemory.allowHugePages(address, bytes);
+        }
         SystemMemory.populate(address, bytes);
     }
 

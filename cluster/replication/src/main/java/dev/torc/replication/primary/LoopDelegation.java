@@ -55,12 +55,15 @@ final class LoopDelegation {
     /** Takes the work from the loop, and throws what a step has thrown. */
     synchronized void end() throws IOException, PositionGoneException {
         step = null;
-        switch (failure) {
-            case null -> {}
-            case IOException e -> throw e;
-            case PositionGoneException e -> throw e;
-            case RuntimeException e -> throw e;
-            default -> throw new IllegalStateException(failure);
+        // A switch on types would generate a class while clients wait for the first failover.
+        if (failure instanceof IOException e) {
+            throw e;
+        }
+        if (failure instanceof PositionGoneException e) {
+            throw e;
+        }
+        if (failure != null) {
+            throw failure instanceof RuntimeException e ? e : new IllegalStateException(failure);
         }
     }
 
