@@ -2,18 +2,14 @@ package dev.torc.script.interpreter;
 
 import dev.torc.script.syntax.Expression;
 import dev.torc.script.syntax.Operator;
-import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Operations on two numbers. Each frequent operation has its own class, so that the JVM compiles it for its own
- * operands.
- */
-abstract class Arithmetic extends Operands {
+/** An operation on two numbers, or a negation, which ignores its right operand. */
+final class Arithmetic extends Node {
     private static final Map<Operator, LuaString> EVENTS = new EnumMap<>(Map.of(
             Operator.ADD, LuaString.of("__add"),
             Operator.SUBTRACT, LuaString.of("__sub"),
@@ -23,30 +19,20 @@ abstract class Arithmetic extends Operands {
             Operator.POWER, LuaString.of("__pow"),
             Operator.NEGATE, LuaString.of("__unm")));
 
-    /** An operation and its place in the script. */
-    record Operation(Operator operator, Site site, Expression left, Expression right) {
-        /** Returns the result for operands of any type. If it is not a number, {@link Frame#behindNaN} has it. */
-        double general(Frame frame, @Nullable Object a, @Nullable Object b) {
-            Object result = Metamethods.arithmetic(operator, frame.lua, a, b, site, left, right);
-            return result instanceof Double number ? number : frame.noNumber(result);
-        }
-    }
+    private final Operator operator;
+    private final Node left;
+    private final Node right;
+    private final Site site;
+    private final Expression leftName;
+    private final Expression rightName;
 
-    final Operation operation;
-
-    Arithmetic(Operation operation, Node left, Node right) {
-        super(left, right);
-        this.operation = operation;
-    }
-
-    static Arithmetic of(Operation operation, Node left, Node right) {
-        return switch (operation.operator) {
-            case ADD -> new Add(operation, left, right);
-            case SUBTRACT -> new Subtract(operation, left, right);
-            case MULTIPLY -> new Multiply(operation, left, right);
-            case DIVIDE -> new Divide(operation, left, right);
-            default -> new Other(operation, left, right);
-        };
+    Arithmetic(Operator operator, Node left, Node right, Site site, Expression leftName, Expression rightName) {
+        this.operator = operator;
+        this.left = left;
+        this.right = right;
+        this.site = site;
+        this.leftName = leftName;
+        this.rightName = rightName;
     }
 
     static LuaString event(Operator operator) {
@@ -72,96 +58,26 @@ abstract class Arithmetic extends Operands {
     }
 
     @Override
-    final @Nullable Object eval(Frame frame) {
-        double result = number(frame);
-        return Double.isNaN(result) ? frame.behindNaN(result) : LuaNumber.of(result);
+    @Nullable Object compute(Frame frame) {
+        return frame.box(result(frame));
     }
 
-    /** Returns the result for a left operand {@code a} that is not a number, or is NaN. */
-    final double withLeft(Frame frame, double a) {
-        Object first = frame.behindNaN(a);
-        return operation.general(frame, first, right.eval(frame));
+    /** Does the work of {@link #number}. */
+    double result(Frame frame) {
+        double a = left.number(frame);
+        if (Double.isNaN(a)) {
+            Object first = frame.behindNaN(a);
+            return general(frame, first, operator == Operator.NEGATE ? first : right.eval(frame));
+        }
+        double b = right.number(frame);
+        if (Double.isNaN(b)) {
+            return general(frame, a, frame.behindNaN(b));
+        }
+        return operator == Operator.ADD ? a + b : operator == Operator.SUBTRACT ? a - b : compute(operator, a, b);
     }
 
-    private static final class Add extends Arithmetic {
-        Add(Operation operation, Node left, Node right) {
-            super(operation, left, right);
-        }
-
-        @Override
-        double number(Frame frame) {
-            double a = left(frame);
-            if (Double.isNaN(a)) {
-                return withLeft(frame, a);
-            }
-            double b = right(frame);
-            return Double.isNaN(b) ? operation.general(frame, a, frame.behindNaN(b)) : a + b;
-        }
-    }
-
-    private static final class Subtract extends Arithmetic {
-        Subtract(Operation operation, Node left, Node right) {
-            super(operation, left, right);
-        }
-
-        @Override
-        double number(Frame frame) {
-            double a = left(frame);
-            if (Double.isNaN(a)) {
-                return withLeft(frame, a);
-            }
-            double b = right(frame);
-            return Double.isNaN(b) ? operation.general(frame, a, frame.behindNaN(b)) : a - b;
-        }
-    }
-
-    private static final class Multiply extends Arithmetic {
-        Multiply(Operation operation, Node left, Node right) {
-            super(operation, left, right);
-        }
-
-        @Override
-        double number(Frame frame) {
-            double a = left(frame);
-            if (Double.isNaN(a)) {
-                return withLeft(frame, a);
-            }
-            double b = right(frame);
-            return Double.isNaN(b) ? operation.general(frame, a, frame.behindNaN(b)) : a * b;
-        }
-    }
-
-    private static final class Divide extends Arithmetic {
-        Divide(Operation operation, Node left, Node right) {
-            super(operation, left, right);
-        }
-
-        @Override
-        double number(Frame frame) {
-            double a = left(frame);
-            if (Double.isNaN(a)) {
-                return withLeft(frame, a);
-            }
-            double b = right(frame);
-            return Double.isNaN(b) ? operation.general(frame, a, frame.behindNaN(b)) : a / b;
-        }
-    }
-
-    private static final class Other extends Arithmetic {
-        Other(Operation operation, Node left, Node right) {
-            super(operation, left, right);
-        }
-
-        @Override
-        double number(Frame frame) {
-            double a = left(frame);
-            if (Double.isNaN(a)) {
-                return withLeft(frame, a);
-            }
-            double b = right(frame);
-            return Double.isNaN(b)
-                    ? operation.general(frame, a, frame.behindNaN(b))
-                    : compute(operation.operator, a, b);
-        }
+    /** Returns the result for operands of any type, as {@link #number} does. */
+    private double general(Frame frame, @Nullable Object a, @Nullable Object b) {
+        return frame.unbox(Metamethods.arithmetic(operator, frame.lua, a, b, site, leftName, rightName));
     }
 }

@@ -41,6 +41,28 @@ final class Assignments {
         }
     }
 
+    /** Like {@link SetLocal}, for a variable that is {@link Variables.Unboxed}. */
+    static final class SetUnboxed extends Step implements Target {
+        private final int slot;
+        private final Node value;
+
+        SetUnboxed(int slot, Node value) {
+            this.slot = slot;
+            this.value = value;
+        }
+
+        @Override
+        @Nullable Object run(Frame frame) {
+            frame.number(slot, value.number(frame));
+            return null;
+        }
+
+        @Override
+        public void store(Frame frame, @Nullable Object[] parts, int at, @Nullable Object newValue) {
+            frame.number(slot, frame.unbox(newValue));
+        }
+    }
+
     /** {@code local name = value}, for a local that inner functions use. */
     static final class DeclareCell extends Step implements Target {
         private final int slot;

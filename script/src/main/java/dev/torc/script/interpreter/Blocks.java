@@ -68,7 +68,7 @@ final class Blocks {
         }
     }
 
-    /** {@code return value} */
+    /** {@code return value}, for an expression that has exactly one. */
     static final class Return extends Step {
         private final Node value;
 
@@ -78,7 +78,7 @@ final class Blocks {
 
         @Override
         Object run(Frame frame) {
-            Object result = value.evalAll(frame);
+            Object result = value.eval(frame);
             return result == null ? RETURN_NIL : result;
         }
     }

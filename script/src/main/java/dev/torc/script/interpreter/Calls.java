@@ -20,7 +20,7 @@ abstract class Calls extends Node {
     }
 
     @Override
-    final @Nullable Object eval(Frame frame) {
+    @Nullable Object compute(Frame frame) {
         return LuaFunction.first(evalAll(frame));
     }
 
@@ -28,39 +28,36 @@ abstract class Calls extends Node {
     abstract @Nullable Object evalLast(Frame frame);
 
     static Calls of(Node function, Node[] args, boolean lastIsMultiple, Site site, Expression called) {
-        if (lastIsMultiple) {
-            return new Many(function, args, true, site, called);
-        }
-        return switch (args.length) {
-            case 1 -> new One(function, args[0], site, called);
-            case 2 -> new Two(function, args[0], args[1], site, called);
-            case 3 -> new Three(function, args[0], args[1], args[2], site, called);
-            default -> new Many(function, args, false, site, called);
-        };
+        return lastIsMultiple || args.length < 1 || args.length > 3
+                ? new Many(function, args, lastIsMultiple, site, called)
+                : new Few(function, args, site, called);
     }
 
     /** Returns the values of some expressions. The last expression may have several values. */
     static @Nullable Object[] evalAll(Frame frame, Node[] nodes, int before, boolean lastIsMultiple) {
+        // Most often the last expression has one value, so the array gets room for one.
+        int count = before + nodes.length;
         int fixed = lastIsMultiple ? nodes.length - 1 : nodes.length;
-        @Nullable Object[] values = before + fixed == 0 ? LuaFunction.NONE : new Object[before + fixed];
+        @Nullable Object[] values = count == 0 ? LuaFunction.NONE : new Object[count];
         for (int i = 0; i < fixed; i++) {
             values[before + i] = nodes[i].eval(frame);
         }
-        if (!lastIsMultiple) {
+        return lastIsMultiple ? withLast(frame, values, nodes[fixed].evalAll(frame)) : values;
+    }
+
+    /** Puts all values of a result in the place of the array's last element. */
+    private static @Nullable Object[] withLast(Frame frame, @Nullable Object[] values, @Nullable Object result) {
+        int last = values.length - 1;
+        if (!(result instanceof Object[] several)) {
+            values[last] = result;
             return values;
         }
-        Object rest = nodes[fixed].evalAll(frame);
-        if (rest instanceof Object[] several) {
-            if (values.length == 0) {
-                return several;
-            }
-            frame.lua.allocate(4L * several.length);
-            @Nullable Object[] all = Arrays.copyOf(values, values.length + several.length);
-            System.arraycopy(several, 0, all, values.length, several.length);
-            return all;
+        if (last == 0) {
+            return several;
         }
-        @Nullable Object[] all = Arrays.copyOf(values, values.length + 1);
-        all[values.length] = rest;
+        frame.lua.allocate(4L * several.length);
+        @Nullable Object[] all = Arrays.copyOf(values, last + several.length);
+        System.arraycopy(several, 0, all, last, several.length);
         return all;
     }
 
@@ -85,25 +82,43 @@ abstract class Calls extends Node {
         return value instanceof LuaFunction function ? call(frame, function, args) : callOther(frame, value, args);
     }
 
-    private static final class One extends Calls {
+    /** A call with one to three arguments. */
+    private static final class Few extends Calls {
         private final Node function;
+        private final Node[] args;
         private final Node first;
+        private final @Nullable Node second;
+        private final @Nullable Node third;
 
-        One(Node function, Node first, Site site, Expression called) {
+        Few(Node function, Node[] args, Site site, Expression called) {
             super(site, called);
             this.function = function;
-            this.first = first;
+            this.args = args;
+            first = args[0];
+            second = args.length > 1 ? args[1] : null;
+            third = args.length > 2 ? args[2] : null;
+        }
+
+        /** Does the same as the inherited method, but the JVM knows here which {@code evalAll} is called. */
+        @Override
+        @Nullable Object compute(Frame frame) {
+            return LuaFunction.first(evalAll(frame));
         }
 
         @Override
         @Nullable Object evalAll(Frame frame) {
             Object value = function.eval(frame);
-            Object a = first.eval(frame);
             if (!(value instanceof LuaFunction callable)) {
-                return callOther(frame, value, a);
+                return callOther(frame, value, evalAll(frame, args, 0, false));
             }
+            Object a = first.eval(frame);
+            Object b = second == null ? null : second.eval(frame);
+            Object c = third == null ? null : third.eval(frame);
             try {
-                return callable.call(frame.lua, a);
+                if (second == null) {
+                    return callable.call(frame.lua, a);
+                }
+                return third == null ? callable.call(frame.lua, a, b) : callable.call(frame.lua, a, b, c);
             } catch (LuaError error) {
                 throw site.leaving(error, called);
             }
@@ -112,81 +127,7 @@ abstract class Calls extends Node {
         @Override
         @Nullable Object evalLast(Frame frame) {
             Object value = function.eval(frame);
-            return callLast(frame, value, new Object[] {first.eval(frame)});
-        }
-    }
-
-    private static final class Two extends Calls {
-        private final Node function;
-        private final Node first;
-        private final Node second;
-
-        Two(Node function, Node first, Node second, Site site, Expression called) {
-            super(site, called);
-            this.function = function;
-            this.first = first;
-            this.second = second;
-        }
-
-        @Override
-        @Nullable Object evalAll(Frame frame) {
-            Object value = function.eval(frame);
-            Object a = first.eval(frame);
-            Object b = second.eval(frame);
-            if (!(value instanceof LuaFunction callable)) {
-                return callOther(frame, value, a, b);
-            }
-            try {
-                return callable.call(frame.lua, a, b);
-            } catch (LuaError error) {
-                throw site.leaving(error, called);
-            }
-        }
-
-        @Override
-        @Nullable Object evalLast(Frame frame) {
-            Object value = function.eval(frame);
-            Object a = first.eval(frame);
-            return callLast(frame, value, a, second.eval(frame));
-        }
-    }
-
-    private static final class Three extends Calls {
-        private final Node function;
-        private final Node first;
-        private final Node second;
-        private final Node third;
-
-        Three(Node function, Node first, Node second, Node third, Site site, Expression called) {
-            super(site, called);
-            this.function = function;
-            this.first = first;
-            this.second = second;
-            this.third = third;
-        }
-
-        @Override
-        @Nullable Object evalAll(Frame frame) {
-            Object value = function.eval(frame);
-            Object a = first.eval(frame);
-            Object b = second.eval(frame);
-            Object c = third.eval(frame);
-            if (!(value instanceof LuaFunction callable)) {
-                return callOther(frame, value, a, b, c);
-            }
-            try {
-                return callable.call(frame.lua, a, b, c);
-            } catch (LuaError error) {
-                throw site.leaving(error, called);
-            }
-        }
-
-        @Override
-        @Nullable Object evalLast(Frame frame) {
-            Object value = function.eval(frame);
-            Object a = first.eval(frame);
-            Object b = second.eval(frame);
-            return callLast(frame, value, a, b, third.eval(frame));
+            return callLast(frame, value, evalAll(frame, args, 0, false));
         }
     }
 
@@ -244,7 +185,7 @@ abstract class Calls extends Node {
         private @Nullable Object find(Frame frame, @Nullable Object self) {
             Object holder = self instanceof LuaString ? frame.lua.stringMethods() : self;
             if (holder instanceof LuaTable table) {
-                Object value = table.get(name);
+                Object value = table.field(name);
                 if (value != null) {
                     return value;
                 }

@@ -16,7 +16,7 @@ final class Chain extends Node {
     }
 
     @Override
-    @Nullable Object eval(Frame frame) {
+    @Nullable Object compute(Frame frame) {
         for (Node piece : pieces) {
             frame.slots[slot] = piece.eval(frame);
         }

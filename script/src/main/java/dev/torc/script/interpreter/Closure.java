@@ -80,15 +80,21 @@ final class Closure extends LuaFunction {
     private @Nullable Object run(LuaState lua, @Nullable Object[] slots, @Nullable Object[] varargs) {
         lua.step();
         lua.enter(prototype.stackBytes);
+        if (prototype.wrapsArguments) {
+            wrapArguments(lua, slots, varargs);
+        }
+        Object result = prototype.body.run(new Frame(lua, this, slots, prototype.numberSlots, varargs));
+        lua.leave(prototype.stackBytes);
+        return result == null ? NONE : result;
+    }
+
+    private void wrapArguments(LuaState lua, @Nullable Object[] slots, @Nullable Object[] varargs) {
         for (int slot : prototype.capturedParameters) {
             slots[slot] = new Cell(slots[slot]);
         }
         if (prototype.argTable != null) {
             setArgTable(lua, prototype.argTable, slots, varargs);
         }
-        Object result = prototype.body.run(new Frame(lua, this, slots, varargs));
-        lua.leave(prototype.stackBytes);
-        return result == null ? NONE : result;
     }
 
     private static @Nullable Object finish(LuaState lua, @Nullable Object result) {

@@ -6,16 +6,19 @@ import dev.torc.script.value.Values;
 import org.jspecify.annotations.Nullable;
 
 /** Comparisons and the other operators whose results are true or false. */
-abstract class Comparison extends Operands {
+abstract class Comparison extends Node {
+    final Node left;
+    final Node right;
     final Site site;
 
     Comparison(Node left, Node right, Site site) {
-        super(left, right);
+        this.left = left;
+        this.right = right;
         this.site = site;
     }
 
     @Override
-    final @Nullable Object eval(Frame frame) {
+    final @Nullable Object compute(Frame frame) {
         return test(frame);
     }
 
@@ -32,11 +35,11 @@ abstract class Comparison extends Operands {
 
         @Override
         boolean test(Frame frame) {
-            double a = left(frame);
+            double a = left.number(frame);
             if (Double.isNaN(a)) {
                 return general(frame, frame.behindNaN(a), right.eval(frame));
             }
-            double b = right(frame);
+            double b = right.number(frame);
             if (Double.isNaN(b)) {
                 return general(frame, a, frame.behindNaN(b));
             }
@@ -61,11 +64,11 @@ abstract class Comparison extends Operands {
 
         @Override
         boolean test(Frame frame) {
-            Object a = left.eval(frame);
-            Object b = right.eval(frame);
-            return a instanceof Double x && b instanceof Double y
-                    ? (double) x == y
-                    : Metamethods.equal(frame.lua, a, b, site);
+            double a = left.number(frame);
+            if (Double.isNaN(a)) {
+                return Metamethods.equal(frame.lua, frame.behindNaN(a), right.eval(frame), site);
+            }
+            return frame.isEqual(right.number(frame), a);
         }
     }
 
@@ -80,13 +83,13 @@ abstract class Comparison extends Operands {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             return test(frame);
         }
 
         @Override
         boolean test(Frame frame) {
-            return operand.eval(frame) instanceof Double value && value == number;
+            return frame.isEqual(operand.number(frame), number);
         }
     }
 
@@ -101,7 +104,7 @@ abstract class Comparison extends Operands {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             return test(frame);
         }
 

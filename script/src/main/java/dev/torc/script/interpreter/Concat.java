@@ -22,7 +22,7 @@ final class Concat extends Node {
     }
 
     @Override
-    @Nullable Object eval(Frame frame) {
+    @Nullable Object compute(Frame frame) {
         @Nullable Object[] values = new Object[operands.length];
         for (int i = 0; i < values.length; i++) {
             values[i] = operands[i].eval(frame);

@@ -11,11 +11,15 @@ import dev.torc.script.value.LuaString;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles the expressions of one function to nodes. */
 class ExpressionCompiler {
+    static final Node ONE = new Logic.NumberConstant(LuaNumber.of(1));
+
     private static final int EXPRESSIONS_A_POLL = 16;
 
     final String chunk;
@@ -23,6 +27,7 @@ class ExpressionCompiler {
     /** Number of slots for the function's variables and for operands, see {@link Logic.ReadLate}. */
     private int slots;
 
+    private final Set<Variable> unboxed = new HashSet<>();
     private int sincePoll;
 
     ExpressionCompiler(String chunk, FunctionBody function) {
@@ -33,6 +38,22 @@ class ExpressionCompiler {
 
     final int slots() {
         return slots;
+    }
+
+    /** Returns the length of {@link Frame#numbers}. */
+    final int numberSlots() {
+        return unboxed.stream().mapToInt(variable -> variable.slot() + 1).max().orElse(0);
+    }
+
+    /** Makes a new variable {@link Variables.Unboxed}, unless inner functions use it. */
+    final void expectNumbers(Variable variable) {
+        if (!variable.isCaptured()) {
+            unboxed.add(variable);
+        }
+    }
+
+    final boolean isUnboxed(Variable variable) {
+        return unboxed.contains(variable);
     }
 
     final Site site(int line) {
@@ -50,8 +71,8 @@ class ExpressionCompiler {
     final Node compile(Expression expression) {
         Node node = plain(expression);
         boolean isConstant = node instanceof Logic.Constant || node instanceof Logic.NumberConstant;
-        // Calls poll by themselves. The compiler must see constants and calls as they are.
-        if (isConstant || node instanceof Calls || ++sincePoll < EXPRESSIONS_A_POLL) {
+        // Calls poll by themselves, and arithmetic in its operands. The compiler must see these nodes as they are.
+        if (isConstant || node instanceof Arithmetic || node instanceof Calls || ++sincePoll < EXPRESSIONS_A_POLL) {
             return node;
         }
         sincePoll = 0;
@@ -113,6 +134,9 @@ class ExpressionCompiler {
         if (!isOwn(variable)) {
             return new Variables.Upvalue(upvalue(variable));
         }
+        if (isUnboxed(variable)) {
+            return new Variables.Unboxed(variable.slot());
+        }
         return variable.isCaptured() ? new Variables.Captured(variable.slot()) : new Variables.Local(variable.slot());
     }
 
@@ -154,8 +178,7 @@ class ExpressionCompiler {
             default ->
                 node instanceof Logic.NumberConstant constant
                         ? new Logic.NumberConstant(-constant.value())
-                        : new Negation(
-                                new Arithmetic.Operation(Operator.NEGATE, site(unary.line()), operand, operand), node);
+                        : new Arithmetic(Operator.NEGATE, node, ONE, site(unary.line()), operand, operand);
         };
     }
 
@@ -217,8 +240,7 @@ class ExpressionCompiler {
                         yield new Logic.NumberConstant(result);
                     }
                 }
-                yield Arithmetic.of(
-                        new Arithmetic.Operation(binary.operator(), site, binary.left(), binary.right()), left, right);
+                yield new Arithmetic(binary.operator(), left, right, site, binary.left(), binary.right());
             }
         };
     }
@@ -241,32 +263,5 @@ class ExpressionCompiler {
         }
         operands.add(rest);
         return new Concat(compileAll(operands), operands, site(first.line()));
-    }
-
-    /** {@code -operand} */
-    private static final class Negation extends Node {
-        private final Arithmetic.Operation operation;
-        private final Node operand;
-
-        Negation(Arithmetic.Operation operation, Node operand) {
-            this.operation = operation;
-            this.operand = operand;
-        }
-
-        @Override
-        @Nullable Object eval(Frame frame) {
-            double result = number(frame);
-            return Double.isNaN(result) ? frame.behindNaN(result) : LuaNumber.of(result);
-        }
-
-        @Override
-        double number(Frame frame) {
-            double number = operand.number(frame);
-            if (Double.isNaN(number)) {
-                Object value = frame.behindNaN(number);
-                return operation.general(frame, value, value);
-            }
-            return -number;
-        }
     }
 }

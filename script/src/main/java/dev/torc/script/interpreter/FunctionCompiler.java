@@ -5,7 +5,6 @@ import dev.torc.script.syntax.Expression.Constant;
 import dev.torc.script.syntax.FunctionBody;
 import dev.torc.script.syntax.Statement;
 import dev.torc.script.syntax.Variable;
-import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Compiles a function to a prototype, statement by statement. */
 final class FunctionCompiler extends ExpressionCompiler {
     private static final Node NIL = new Logic.Constant(null);
-    private static final Node ONE = new Logic.NumberConstant(LuaNumber.of(1));
 
     private FunctionCompiler(String chunk, FunctionBody function) {
         super(chunk, function);
@@ -22,11 +20,14 @@ final class FunctionCompiler extends ExpressionCompiler {
     static Prototype compile(String chunk, FunctionBody function) {
         FunctionCompiler compiler = new FunctionCompiler(chunk, function);
         Step body = compiler.block(function.block());
-        return new Prototype(function, compiler.slots(), body);
+        return new Prototype(function, compiler.slots(), compiler.numberSlots(), body);
     }
 
     private Step block(Statement.Block block) {
-        Step[] steps = block.statements().stream().map(this::step).toArray(Step[]::new);
+        return sequence(block.statements().stream().map(this::step).toArray(Step[]::new));
+    }
+
+    private static Step sequence(Step[] steps) {
         return steps.length == 1 ? steps[0] : new Blocks.Block(steps);
     }
 
@@ -42,15 +43,7 @@ final class FunctionCompiler extends ExpressionCompiler {
                 new Loops.While(compile(condition), block(body));
             case Statement.Repeat(Statement.Block body, Expression condition) ->
                 new Loops.Repeat(block(body), compile(condition));
-            case Statement.NumericFor loop ->
-                new Loops.Numeric(
-                        loop.variable().slot(),
-                        loop.variable().isCaptured(),
-                        compile(loop.start()),
-                        compile(loop.limit()),
-                        loop.step() == null ? ONE : compile(loop.step()),
-                        block(loop.body()),
-                        site(loop.line()));
+            case Statement.NumericFor loop -> numericFor(loop);
             case Statement.GenericFor loop -> genericFor(loop);
             case Statement.Return(List<Expression> values) -> returnValues(values);
             case Statement.Break end -> new Blocks.Break();
@@ -60,9 +53,13 @@ final class FunctionCompiler extends ExpressionCompiler {
     private Step declaration(Statement.Declaration declaration) {
         List<Variable> names = declaration.names();
         List<Expression> values = declaration.values();
-        if (names.size() == 1 && values.size() <= 1) {
-            Node value = values.isEmpty() ? NIL : compile(values.getFirst());
-            return declare(names.getFirst(), value);
+        if (values.isEmpty() || values.size() == names.size()) {
+            // No value can see the new variables, so each is set at once.
+            Step[] steps = new Step[names.size()];
+            for (int i = 0; i < steps.length; i++) {
+                steps[i] = declare(names.get(i), values.isEmpty() ? NIL : compile(values.get(i)));
+            }
+            return sequence(steps);
         }
         Assignments.Target[] targets = names.stream()
                 .map(name -> (Assignments.Target) declare(name, NIL))
@@ -71,15 +68,23 @@ final class FunctionCompiler extends ExpressionCompiler {
     }
 
     /** Declares the variable before the function is made, if the function may call itself. */
-    private static Step localFunction(Variable name, Node function) {
+    private Step localFunction(Variable name, Node function) {
         return name.isCaptured()
                 ? new Blocks.Block(new Step[] {declare(name, NIL), new Assignments.SetCaptured(name.slot(), function)})
                 : declare(name, function);
     }
 
-    private static Step declare(Variable variable, Node value) {
-        return variable.isCaptured()
-                ? new Assignments.DeclareCell(variable.slot(), value)
+    private Step declare(Variable variable, Node value) {
+        if (value instanceof Logic.NumberConstant || value instanceof Arithmetic) {
+            expectNumbers(variable);
+        }
+        return variable.isCaptured() ? new Assignments.DeclareCell(variable.slot(), value) : set(variable, value);
+    }
+
+    /** Sets a variable that no inner function uses. */
+    private Step set(Variable variable, Node value) {
+        return isUnboxed(variable)
+                ? new Assignments.SetUnboxed(variable.slot(), value)
                 : new Assignments.SetLocal(variable.slot(), value);
     }
 
@@ -107,9 +112,7 @@ final class FunctionCompiler extends ExpressionCompiler {
                 if (!isOwn(variable)) {
                     yield new Assignments.SetUpvalue(upvalue(variable), value);
                 }
-                yield variable.isCaptured()
-                        ? new Assignments.SetCaptured(variable.slot(), value)
-                        : new Assignments.SetLocal(variable.slot(), value);
+                yield variable.isCaptured() ? new Assignments.SetCaptured(variable.slot(), value) : set(variable, value);
             }
             default -> throw new IllegalArgumentException("no target: " + target);
         };
@@ -124,6 +127,18 @@ final class FunctionCompiler extends ExpressionCompiler {
                 .toArray(Step[]::new);
         Statement.@Nullable Block otherwise = condition.otherwise();
         return new Blocks.If(conditions, bodies, otherwise == null ? null : block(otherwise));
+    }
+
+    private Step numericFor(Statement.NumericFor loop) {
+        expectNumbers(loop.variable());
+        return new Loops.Numeric(
+                loop.variable().slot(),
+                loop.variable().isCaptured(),
+                compile(loop.start()),
+                compile(loop.limit()),
+                loop.step() == null ? ONE : compile(loop.step()),
+                block(loop.body()),
+                site(loop.line()));
     }
 
     private Step genericFor(Statement.GenericFor loop) {
@@ -143,7 +158,7 @@ final class FunctionCompiler extends ExpressionCompiler {
     }
 
     private Step returnValues(List<Expression> values) {
-        if (values.size() != 1) {
+        if (values.size() != 1 || values.getFirst() instanceof Expression.Varargs) {
             return new Blocks.ReturnMany(compileAll(values), endsMultiple(values));
         }
         Node value = compile(values.getFirst());

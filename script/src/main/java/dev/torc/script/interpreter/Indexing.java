@@ -25,10 +25,10 @@ final class Indexing {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             Object holder = object.eval(frame);
             if (holder instanceof LuaTable table) {
-                Object value = table.get(key);
+                Object value = table.field(key);
                 if (value != null || table.metatable() == null) {
                     return value;
                 }
@@ -52,7 +52,7 @@ final class Indexing {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             Object holder = object.eval(frame);
             double number = key.number(frame);
             if (holder instanceof LuaTable table && !Double.isNaN(number)) {
@@ -61,7 +61,7 @@ final class Indexing {
                         ? value
                         : Metamethods.index(frame.lua, holder, LuaNumber.of(number), site, objectName);
             }
-            Object any = Double.isNaN(number) ? frame.behindNaN(number) : LuaNumber.of(number);
+            Object any = frame.box(number);
             if (holder instanceof LuaTable table) {
                 Object value = table.get(any);
                 if (value != null || table.metatable() == null) {
@@ -85,7 +85,7 @@ final class Indexing {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             Object value = operand.eval(frame);
             return value instanceof LuaTable table
                     ? LuaNumber.of(table.length())

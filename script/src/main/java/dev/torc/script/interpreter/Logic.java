@@ -20,7 +20,7 @@ final class Logic {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             return value;
         }
     }
@@ -39,13 +39,8 @@ final class Logic {
         }
 
         @Override
-        Object eval(Frame frame) {
+        Object compute(Frame frame) {
             return boxed;
-        }
-
-        @Override
-        double number(Frame frame) {
-            return value;
         }
     }
 
@@ -59,7 +54,7 @@ final class Logic {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             Object value = left.eval(frame);
             return Values.isTrue(value) ? right.eval(frame) : value;
         }
@@ -80,7 +75,7 @@ final class Logic {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             Object value = left.eval(frame);
             return Values.isTrue(value) ? value : right.eval(frame);
         }
@@ -99,7 +94,7 @@ final class Logic {
         }
 
         @Override
-        Object eval(Frame frame) {
+        Object compute(Frame frame) {
             return test(frame);
         }
 
@@ -112,7 +107,7 @@ final class Logic {
     /** {@code ...} */
     static final class Varargs extends Node {
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             return LuaFunction.first(frame.varargs);
         }
 
@@ -131,7 +126,7 @@ final class Logic {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             return inner.eval(frame);
         }
     }
@@ -152,7 +147,7 @@ final class Logic {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             frame.slots[slot] = other.eval(frame);
             return variable.eval(frame);
         }

@@ -84,8 +84,11 @@ final class Loops {
             double by = check(difference, "step");
             for (double i = from; by > 0 ? i <= to : to <= i; i += by) {
                 frame.lua.step();
-                Double boxed = LuaNumber.of(i);
-                frame.slots[slot] = captured ? new Cell(boxed) : boxed;
+                if (captured) {
+                    frame.slots[slot] = new Cell(LuaNumber.of(i));
+                } else {
+                    frame.numbers[slot] = i;
+                }
                 Object result = body.run(frame);
                 if (result != null) {
                     return afterLoop(result);

@@ -18,7 +18,7 @@ final class MakeClosure extends Node {
     }
 
     @Override
-    @Nullable Object eval(Frame frame) {
+    @Nullable Object compute(Frame frame) {
         frame.lua.allocate(BYTES + 4L * sources.length);
         Cell[] cells = new Cell[sources.length];
         for (int i = 0; i < cells.length; i++) {

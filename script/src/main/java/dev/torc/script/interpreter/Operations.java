@@ -35,6 +35,9 @@ public final class Operations {
         if (handler != null) {
             return LuaFunction.first(lua.call(handler, value));
         }
+        if (value instanceof Double number) {
+            return Values.textOf(number);
+        }
         return value instanceof LuaString ? value : LuaString.of(Values.describe(value));
     }
 }

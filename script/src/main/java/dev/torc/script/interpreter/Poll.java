@@ -14,7 +14,7 @@ final class Poll extends Node {
     }
 
     @Override
-    @Nullable Object eval(Frame frame) {
+    @Nullable Object compute(Frame frame) {
         frame.lua.poll();
         return inner.eval(frame);
     }
@@ -23,12 +23,6 @@ final class Poll extends Node {
     @Nullable Object evalAll(Frame frame) {
         frame.lua.poll();
         return inner.evalAll(frame);
-    }
-
-    @Override
-    double number(Frame frame) {
-        frame.lua.poll();
-        return inner.number(frame);
     }
 
     @Override

@@ -18,11 +18,16 @@ final class Prototype {
     final int[] capturedParameters;
     final boolean hasVarargs;
     final @Nullable Variable argTable;
+
+    /** Whether there are {@link #capturedParameters} or an {@link #argTable}. */
+    final boolean wrapsArguments;
+
     final int slots;
+    final int numberSlots;
     final int stackBytes;
     final Step body;
 
-    Prototype(FunctionBody function, int slots, Step body) {
+    Prototype(FunctionBody function, int slots, int numberSlots, Step body) {
         parameters = function.parameters().size();
         capturedParameters = function.parameters().stream()
                 .filter(Variable::isCaptured)
@@ -30,7 +35,9 @@ final class Prototype {
                 .toArray();
         hasVarargs = function.hasVarargs();
         argTable = function.argTable();
+        wrapsArguments = capturedParameters.length > 0 || argTable != null;
         this.slots = slots;
+        this.numberSlots = numberSlots;
         stackBytes = BYTES_A_CALL + BYTES_A_LEVEL * function.depth();
         this.body = body;
     }

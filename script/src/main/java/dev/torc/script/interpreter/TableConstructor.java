@@ -47,7 +47,7 @@ final class TableConstructor extends Node {
     }
 
     @Override
-    @Nullable Object eval(Frame frame) {
+    @Nullable Object compute(Frame frame) {
         LuaTable table = new LuaTable(frame.lua, arraySize, hashSize);
         @Nullable Object[] batch = new Object[Math.min(BATCH, items)];
         int stored = 0;

@@ -9,25 +9,32 @@ final class Variables {
     private Variables() {}
 
     static final class Local extends Node {
-        private final int slot;
+        final int slot;
 
         Local(int slot) {
             this.slot = slot;
         }
 
-        int slot() {
-            return slot;
-        }
-
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             return frame.slots[slot];
         }
+    }
+
+    /**
+     * A local variable that begins as a number, such as a counter or a sum. While it is one, it lies in
+     * {@link Frame#numbers}, and a new value needs no object. It may still get a value of any type.
+     */
+    static final class Unboxed extends Node {
+        final int slot;
+
+        Unboxed(int slot) {
+            this.slot = slot;
+        }
 
         @Override
-        double number(Frame frame) {
-            Object value = frame.slots[slot];
-            return value instanceof Double number ? number : frame.noNumber(value);
+        @Nullable Object compute(Frame frame) {
+            return frame.box(frame.number(slot));
         }
     }
 
@@ -39,7 +46,7 @@ final class Variables {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             return cell(frame, slot).value;
         }
     }
@@ -52,7 +59,7 @@ final class Variables {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             return frame.closure.upvalues[index].value;
         }
     }
@@ -67,9 +74,9 @@ final class Variables {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             LuaTable globals = frame.closure.globals;
-            Object value = globals.get(name);
+            Object value = globals.field(name);
             return value != null || globals.metatable() == null
                     ? value
                     : Metamethods.index(frame.lua, globals, name, site, null);

@@ -37,7 +37,7 @@ public abstract class LuaFunction extends LuaObject {
 
     /** Returns a function that runs {@code body}. */
     public static LuaFunction of(Body body) {
-        return new JavaFunction(body);
+        return new JavaFunction(body, false);
     }
 
     /**
@@ -45,7 +45,7 @@ public abstract class LuaFunction extends LuaObject {
      * state of the host need this.
      */
     public static LuaFunction ofHost(Body body) {
-        return new JavaFunction(args -> args.lua().onHost(() -> body.call(args)));
+        return new JavaFunction(body, true);
     }
 
     /** Returns whether this is a Java function. */
@@ -79,15 +79,18 @@ public abstract class LuaFunction extends LuaObject {
 
     private static final class JavaFunction extends LuaFunction {
         private final Body body;
+        private final boolean needsHost;
 
-        JavaFunction(Body body) {
+        JavaFunction(Body body, boolean needsHost) {
             this.body = body;
+            this.needsHost = needsHost;
         }
 
         @Override
         public @Nullable Object invoke(LuaState lua, @Nullable Object[] args) {
             lua.poll();
-            return body.call(new Arguments(lua, args));
+            Arguments arguments = new Arguments(lua, args);
+            return needsHost && lua.current() != null ? lua.onHost(() -> body.call(arguments)) : body.call(arguments);
         }
     }
 }

@@ -79,14 +79,16 @@ public final class LuaString implements Comparable<LuaString> {
     /** Returns Redis's hash of the string, which uses all bytes. It decides the order of {@code pairs}. */
     @Override
     public int hashCode() {
-        int h = hash;
-        if (h == 0) {
-            h = bytes.length;
-            for (int i = bytes.length - 1; i >= 0; i--) {
-                h ^= (h << 5) + (h >>> 2) + (bytes[i] & 0xff);
-            }
-            hash = h;
+        int known = hash;
+        return known != 0 ? known : computeHash();
+    }
+
+    private int computeHash() {
+        int h = bytes.length;
+        for (int i = bytes.length - 1; i >= 0; i--) {
+            h ^= (h << 5) + (h >>> 2) + (bytes[i] & 0xff);
         }
+        hash = h;
         return h;
     }
 

@@ -28,9 +28,13 @@ public final class LuaTable extends LuaObject {
     private static final @Nullable Object[] NOTHING = new Object[0];
     private static final int[] NO_LINKS = {};
     private static final int NONE = -1;
+    private static final int HOLES = -1;
 
     private final @Nullable LuaState memory;
     private @Nullable Object[] array = NOTHING;
+
+    /** The array part has so many values at its beginning, and none behind them. Or it may have {@link #HOLES}. */
+    private int filled;
     /** The key and the value of each node. Empty if the hash part has no nodes. */
     private @Nullable Object[] nodes = NOTHING;
     /** For each node, the next node of its chain, or {@link #NONE}. */
@@ -110,6 +114,29 @@ public final class LuaTable extends LuaObject {
         return node == NONE ? null : nodes[2 * node + 1];
     }
 
+    /**
+     * Returns the value of a name that stands in a script. The table takes this string in place of an equal key, so that
+     * the next look-up compares no bytes.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    public @Nullable Object field(LuaString name) {
+        @Nullable Object[] all = nodes;
+        int at = 2 * name.hashCode() & all.length - 1;
+        return all.length > 0 && all[at] == name ? all[at + 1] : fieldInChain(name);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable Object fieldInChain(LuaString name) {
+        int node = findString(name);
+        if (node == NONE) {
+            return null;
+        }
+        if (nodes[2 * node] != name) {
+            nodes[2 * node] = name;
+        }
+        return nodes[2 * node + 1];
+    }
+
     public @Nullable Object get(double key) {
         int whole = (int) key;
         if (whole == key && whole - 1 >= 0 && whole - 1 < array.length) {
@@ -129,7 +156,7 @@ public final class LuaTable extends LuaObject {
 
     public void set(int key, @Nullable Object value) {
         if (key - 1 >= 0 && key - 1 < array.length && !readOnly) {
-            array[key - 1] = value;
+            setItem(key - 1, value);
         } else {
             set((Object) LuaNumber.of(key), value);
         }
@@ -147,7 +174,7 @@ public final class LuaTable extends LuaObject {
         if (key instanceof Double number) {
             int whole = (int) (double) number;
             if (whole == number && whole - 1 >= 0 && whole - 1 < array.length) {
-                array[whole - 1] = value;
+                setItem(whole - 1, value);
                 return;
             }
         }
@@ -165,6 +192,15 @@ public final class LuaTable extends LuaObject {
         insert(key, value);
     }
 
+    private void setItem(int index, @Nullable Object value) {
+        array[index] = value;
+        if (value == null) {
+            filled = index >= filled ? filled : index == filled - 1 ? index : HOLES;
+        } else if (index >= filled) {
+            filled = index == filled ? index + 1 : HOLES;
+        }
+    }
+
     /** Sets a key to a function in Java, as libraries do. */
     public void define(String name, LuaFunction.Body body) {
         set(name, LuaFunction.of(body));
@@ -177,7 +213,7 @@ public final class LuaTable extends LuaObject {
     public boolean replace(double key, @Nullable Object value) {
         int whole = (int) key;
         if (whole == key && whole - 1 >= 0 && whole - 1 < array.length && metatable == null && !readOnly) {
-            array[whole - 1] = value;
+            setItem(whole - 1, value);
             return true;
         }
         return false;
@@ -203,6 +239,9 @@ public final class LuaTable extends LuaObject {
     public int length() {
         int size = array.length;
         if (size > 0 && array[size - 1] == null) {
+            if (filled != HOLES) {
+                return filled;
+            }
             int low = 0;
             int high = size;
             while (high - low > 1) {
@@ -347,10 +386,11 @@ public final class LuaTable extends LuaObject {
         if (size == 0) {
             return NONE;
         }
-        int node = key.hashCode() & (size - 1);
+        int hash = key.hashCode();
+        int node = hash & (size - 1);
         do {
             Object there = nodes[2 * node];
-            if (there == key || there instanceof LuaString string && string.equals(key)) {
+            if (there == key || there instanceof LuaString string && string.hashCode() == hash && string.equals(key)) {
                 return node;
             }
             node = links[node];
@@ -439,13 +479,7 @@ public final class LuaTable extends LuaObject {
     /** Computes new sizes for both parts, with room for the key {@code extra}, and inserts all keys again. */
     private void rehash(Object extra) {
         int[] counts = new int[MAX_BITS + 1];
-        int inArray = 0;
-        for (int i = 0; i < array.length; i++) {
-            if (array[i] != null) {
-                counts[ceilLog2(i + 1)]++;
-                inArray++;
-            }
-        }
+        int inArray = countItems(counts);
         int total = inArray + 1;
         int candidates = inArray + countIndex(extra, counts);
         for (int node = 0; node < links.length; node++) {
@@ -472,6 +506,24 @@ public final class LuaTable extends LuaObject {
         resize(size, total - kept);
     }
 
+    /** Counts the keys of the array part by their next power of two. Returns their number. */
+    private int countItems(int[] counts) {
+        if (filled != HOLES) {
+            for (int bits = 0, below = 0; below < filled; below = 1 << bits++) {
+                counts[bits] = Math.min(filled, 1 << bits) - below;
+            }
+            return filled;
+        }
+        int items = 0;
+        for (int i = 0; i < array.length; i++) {
+            if (array[i] != null) {
+                counts[ceilLog2(i + 1)]++;
+                items++;
+            }
+        }
+        return items;
+    }
+
     private static int countIndex(Object key, int[] counts) {
         if (key instanceof Double number) {
             int whole = (int) (double) number;
@@ -496,6 +548,7 @@ public final class LuaTable extends LuaObject {
         newNodes(hashSize);
         if (arraySize != oldArray.length) {
             array = Arrays.copyOf(oldArray, arraySize);
+            filled = Math.min(filled, arraySize);
         }
         for (int i = arraySize; i < oldArray.length; i++) {
             if (oldArray[i] != null) {

@@ -4,6 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The type, text and number of any value. */
 public final class Values {
+    /** The text of a whole number from here on has an exponent. */
+    private static final long PLAIN_END = 100_000_000_000_000L;
+
     private Values() {}
 
     /** Returns the result of Lua's {@code type}. */
@@ -52,7 +55,23 @@ public final class Values {
 
     /** Returns a number's text like {@code tostring} and {@code ..}: {@code %.14g}. */
     public static LuaString textOf(double number) {
-        return LuaString.of(NumberText.general(number, 14));
+        long whole = (long) number;
+        return whole == number && whole > 0 && whole < PLAIN_END
+                ? digitsOf(whole)
+                : LuaString.of(NumberText.general(number, 14));
+    }
+
+    private static LuaString digitsOf(long positive) {
+        int length = 1;
+        for (long power = 10; power <= positive; power *= 10) {
+            length++;
+        }
+        byte[] digits = new byte[length];
+        long rest = positive;
+        for (int i = length - 1; i >= 0; i--, rest /= 10) {
+            digits[i] = (byte) ('0' + rest % 10);
+        }
+        return LuaString.wrap(digits);
     }
 
     /** Returns the number that a string contains, or null if it contains none. */
