@@ -10,6 +10,9 @@ public final class Bytes {
     /** Length of the longest decimal text of a 64-bit integer. */
     private static final int INTEGER_MAX = 20;
 
+    /** Any number of so many digits is a 64-bit integer. */
+    private static final int DIGITS_THAT_FIT = 18;
+
     private Bytes() {}
 
     /**
@@ -71,12 +74,16 @@ public final class Bytes {
         long value = 0; // The sum is negative, because the smallest integer has no positive counterpart.
         for (; i < length; i++) {
             int digit = Memory.getByte(address + i) - '0';
-            if (digit < 0 || digit > 9 || value < Long.MIN_VALUE / 10 || value * 10 < Long.MIN_VALUE + digit) {
+            if (digit < 0 || digit > 9 || i >= DIGITS_THAT_FIT && overflows(value, digit)) {
                 return false;
             }
             value = value * 10 - digit;
         }
         return first == '-' || value != Long.MIN_VALUE;
+    }
+
+    private static boolean overflows(long negative, int digit) {
+        return negative < Long.MIN_VALUE / 10 || negative * 10 < Long.MIN_VALUE + digit;
     }
 
     /** Parses a text for which {@link #isInteger} is true. */

@@ -37,6 +37,9 @@ public interface InnerCommands {
      */
     boolean run(long[] addresses, int[] lengths, int count, Output reply, int protocol);
 
+    /** Returns whether the script's last command, if there was one, is of those that cannot take long. */
+    boolean wasShort();
+
     /** Replies with the error of an inner command. The outer command fails, but the error is not counted again. */
     void passOn(String error);
 

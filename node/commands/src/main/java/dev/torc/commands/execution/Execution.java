@@ -172,6 +172,22 @@ final class Execution {
         nestedErrors += errors() - errorsBefore;
     }
 
+    /** Does what {@link #runLocked} does, for a command that {@link #runShort} could run. */
+    void runShortLocked(CommandSpec spec, CommandHandler handler, long hash) {
+        call.placeKey(spec.firstKey(), hash);
+        long errorsBefore = errors();
+        long mark = reply.mark();
+        long shieldedBefore = shieldedDeletes(spec);
+        call.locked(false);
+        try {
+            invoke(handler);
+        } catch (RuntimeException e) {
+            fail(spec, e, mark);
+        }
+        endShort(spec, mark, shieldedBefore, errorsBefore);
+        nestedErrors += errors() - errorsBefore;
+    }
+
     /** Notes that the last error belongs to a command inside the running one. */
     void errorWasNested() {
         nestedErrors++;
@@ -256,6 +272,10 @@ final class Execution {
         } catch (RuntimeException e) {
             fail(spec, e, mark);
         }
+        endShort(spec, mark, shieldedBefore, errorsBefore);
+    }
+
+    private void endShort(CommandSpec spec, long mark, long shieldedBefore, long errorsBefore) {
         if (end(spec, mark, shieldedBefore)) {
             stats.ranInBatch(spec, errors() != errorsBefore);
             timedAlone = false;

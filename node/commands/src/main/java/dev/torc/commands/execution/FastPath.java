@@ -11,6 +11,8 @@ import dev.torc.commands.call.spec.CommandSpec;
  * fast path for later ones with the same name. Any command that is not short closes it, because it may take long or
  * change those answers. So does the end of the batch.
  *
+ * <p>The commands of a script are such a batch too, with a fast path of their own.
+ *
  * <p>Another thread may change an answer meanwhile. That also happens between any command's check and its lock, so
  * whoever needs an exact moment waits for the loops' turns to end. What must hold under a lock is still checked there.
  */

@@ -15,6 +15,7 @@ import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.interest.LockSet;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.memory.CheckedMode;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,18 @@ final class ScriptAdmission {
         if (onlyReads && (spec.isWrite() || spec.has(Trait.MAY_REPLICATE))) {
             return "ERR Write commands are not allowed from read-only scripts.";
         }
+        return refusalOfKeysAndState(client, spec, hash, nowMs);
+    }
+
+    /** Does what {@link #admit} does, for a command whose {@link FastPath} is open. */
+    @Nullable String admitAgain(Client client, CommandSpec spec, long hash, long nowMs) {
+        if (CheckedMode.ON) {
+            CheckedKeys.of(call).hasRights(spec);
+        }
+        return refusalOfKeysAndState(client, spec, hash, nowMs);
+    }
+
+    private @Nullable String refusalOfKeysAndState(Client client, CommandSpec spec, long hash, long nowMs) {
         if (!isLocked(spec, hash)) {
             return "ERR a script's command uses a key that the script does not name (expected: one of KEYS)";
         }

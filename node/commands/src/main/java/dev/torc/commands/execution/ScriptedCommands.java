@@ -11,6 +11,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.commands.feature.stats.KeySampler;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +28,13 @@ final class ScriptedCommands implements InnerCommands {
     private final ScriptAdmission rules;
     private final Monitors monitors;
     private final ScriptClock clock;
+    private final FastPath fastPath;
+    private boolean wasShort;
 
     ScriptedCommands(Call call, Execution execution, Admission admission, ScriptAdmission rules) {
         this.registry = call.server().commands();
         this.rules = rules;
+        this.fastPath = new FastPath(registry);
         this.clock = ScriptClock.of(call);
         this.monitors = Monitors.of(call.server());
         this.call = call;
@@ -44,6 +48,8 @@ final class ScriptedCommands implements InnerCommands {
             monitors.feed(call, call.nowMs());
         }
         clock.scriptBegins();
+        fastPath.close();
+        wasShort = true;
         return rules.begin(flags);
     }
 
@@ -79,6 +85,7 @@ final class ScriptedCommands implements InnerCommands {
         Output outerOutput = reply.output();
         int outerProtocol = reply.isResp3() ? 3 : 2;
         try {
+            wasShort = false;
             client.inExec(true);
             call.inScript(true);
             reply.begin(to, protocol);
@@ -89,15 +96,7 @@ final class ScriptedCommands implements InnerCommands {
                 reject(spec == null ? UNKNOWN : WRONG_ARITY, spec);
                 return false;
             }
-            long hash = call.hashOfKey(spec);
-            String refusal = rules.admit(client, spec, hash, nowMs);
-            if (refusal != null) {
-                reject(refusal, spec);
-                return false;
-            }
-            call.begin(client, spec, nowMs);
-            execution.runLocked(spec, handler, hash, nowMs);
-            return spec.isWrite();
+            return admitAndRun(client, spec, handler, nowMs) && spec.isWrite();
         } finally {
             client.inExec(inExec);
             call.inScript(false);
@@ -105,6 +104,36 @@ final class ScriptedCommands implements InnerCommands {
             call.begin(client, outer.spec(), nowMs);
             call.request(outer);
         }
+    }
+
+    /** Checks and runs the command that the call points at. Returns false if it is refused. */
+    private boolean admitAndRun(Client client, CommandSpec spec, CommandHandler handler, long nowMs) {
+        long hash = call.hashOfKey(spec);
+        boolean isSmall = call.requestBytes() < KeySampler.LARGE_REQUEST;
+        boolean isRepeat = isSmall && fastPath.isOpenFor(spec);
+        String refusal = isRepeat ? rules.admitAgain(client, spec, hash, nowMs) : rules.admit(client, spec, hash, nowMs);
+        if (refusal != null) {
+            reject(refusal, spec);
+            return false;
+        }
+        call.begin(client, spec, nowMs);
+        wasShort = isRepeat || isSmall && registry.isShort(spec);
+        if (isRepeat) {
+            execution.runShortLocked(spec, handler, hash);
+            return true;
+        }
+        execution.runLocked(spec, handler, hash, nowMs);
+        if (!wasShort) {
+            fastPath.close();
+        } else if (execution.isUnwatched() && admission.allowsRepeats(client)) {
+            fastPath.openFor(spec);
+        }
+        return true;
+    }
+
+    @Override
+    public boolean wasShort() {
+        return wasShort;
     }
 
     /** Refuses an inner command. The script may catch the error, so its own command has not failed yet. */

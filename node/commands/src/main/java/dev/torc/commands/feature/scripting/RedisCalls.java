@@ -72,12 +72,15 @@ final class RedisCalls {
     }
 
     private @Nullable Object run(Arguments args) {
-        args.lua().pollNow(); // the command before may have taken long
+        InnerCommands commands = call.inner();
+        if (!commands.wasShort()) {
+            args.lua().pollNow(); // reads the clock
+        }
         Output to = Objects.requireNonNull(output);
         to.attach(replyMemory.address(), REPLY_BYTES);
         words.take(args, call.client().connection().memory());
         try {
-            if (call.inner().run(words.addresses, words.lengths, words.count, to, protocol)) {
+            if (commands.run(words.addresses, words.lengths, words.count, to, protocol)) {
                 run.wrote();
             }
         } finally {
