@@ -171,13 +171,21 @@ final class Assignments {
         @Override
         @Nullable Object run(Frame frame) {
             Object holder = object.eval(frame);
+            if (key instanceof Variables.Counter counter) {
+                long index = frame.numbers[counter.slot];
+                Object newValue = value.eval(frame);
+                if (!(holder instanceof LuaTable table && table.replaceItem(index, newValue))) {
+                    set(frame, holder, LuaNumber.ofWhole(index), newValue);
+                }
+                return null;
+            }
             double number = key.number(frame);
             if (!Double.isNaN(number)) {
                 Object newValue = value.eval(frame);
-                if (holder instanceof LuaTable table && table.replace(number, newValue)) {
-                    return null;
+                int index = (int) number;
+                if (!(index == number && holder instanceof LuaTable table && table.replaceItem(index, newValue))) {
+                    set(frame, holder, LuaNumber.of(number), newValue);
                 }
-                set(frame, holder, LuaNumber.of(number), newValue);
                 return null;
             }
             Object name = frame.behindNaN(number);

@@ -11,9 +11,9 @@ import dev.torc.script.value.LuaString;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles the expressions of one function to nodes. */
@@ -27,7 +27,9 @@ class ExpressionCompiler {
     /** Number of slots for the function's variables and for operands, see {@link Logic.ReadLate}. */
     private int slots;
 
-    private final Set<Variable> unboxed = new HashSet<>();
+    /** The variables in {@link Frame#numbers}, and the nodes that read them. */
+    private final Map<Variable, Node> numbers = new HashMap<>();
+
     private int sincePoll;
 
     ExpressionCompiler(String chunk, FunctionBody function) {
@@ -42,18 +44,22 @@ class ExpressionCompiler {
 
     /** Returns the length of {@link Frame#numbers}. */
     final int numberSlots() {
-        return unboxed.stream().mapToInt(variable -> variable.slot() + 1).max().orElse(0);
+        return numbers.keySet().stream().mapToInt(variable -> variable.slot() + 1).max().orElse(0);
     }
 
     /** Makes a new variable {@link Variables.Unboxed}, unless inner functions use it. */
     final void expectNumbers(Variable variable) {
         if (!variable.isCaptured()) {
-            unboxed.add(variable);
+            keepInNumbers(variable, new Variables.Unboxed(variable.slot()));
         }
     }
 
+    final void keepInNumbers(Variable variable, Node reader) {
+        numbers.put(variable, reader);
+    }
+
     final boolean isUnboxed(Variable variable) {
-        return unboxed.contains(variable);
+        return numbers.get(variable) instanceof Variables.Unboxed;
     }
 
     final Site site(int line) {
@@ -70,9 +76,9 @@ class ExpressionCompiler {
 
     final Node compile(Expression expression) {
         Node node = plain(expression);
-        boolean isConstant = node instanceof Logic.Constant || node instanceof Logic.NumberConstant;
+        boolean isPlain = node instanceof Logic.Constant || node instanceof Logic.NumberConstant || node instanceof Variables.Counter;
         // Calls poll by themselves, and arithmetic in its operands. The compiler must see these nodes as they are.
-        if (isConstant || node instanceof Arithmetic || node instanceof Calls || ++sincePoll < EXPRESSIONS_A_POLL) {
+        if (isPlain || node instanceof Arithmetic || node instanceof Calls || ++sincePoll < EXPRESSIONS_A_POLL) {
             return node;
         }
         sincePoll = 0;
@@ -134,8 +140,8 @@ class ExpressionCompiler {
         if (!isOwn(variable)) {
             return new Variables.Upvalue(upvalue(variable));
         }
-        if (isUnboxed(variable)) {
-            return new Variables.Unboxed(variable.slot());
+        if (numbers.get(variable) instanceof Node reader) {
+            return reader;
         }
         return variable.isCaptured() ? new Variables.Captured(variable.slot()) : new Variables.Local(variable.slot());
     }

@@ -9,15 +9,18 @@ final class Frame {
     /** Stands for nil in {@link #other}, where null means that no value is kept. */
     private static final Object NIL = new Object();
 
-    private static final double[] NO_NUMBERS = {};
+    private static final long[] NO_NUMBERS = {};
 
     final LuaState lua;
     final Closure closure;
     /** The variables by their slots. Variables that inner functions use are in {@link Cell}s. */
     final @Nullable Object[] slots;
 
-    /** The {@link Variables.Unboxed} variables by their slots. NaN means that the value is in {@link #slots}. */
-    final double[] numbers;
+    /**
+     * The variables that are no objects, by their slots: each {@link Variables.Counter}, and the bits of each
+     * {@link Variables.Unboxed} one. NaN means that the value is in {@link #slots}.
+     */
+    final long[] numbers;
 
     final @Nullable Object[] varargs;
 
@@ -28,19 +31,19 @@ final class Frame {
         this.lua = lua;
         this.closure = closure;
         this.slots = slots;
-        this.numbers = numberSlots == 0 ? NO_NUMBERS : new double[numberSlots];
+        this.numbers = numberSlots == 0 ? NO_NUMBERS : new long[numberSlots];
         this.varargs = varargs;
     }
 
     /** Reads an unboxed variable as {@link Node#number} does. */
     double number(int slot) {
-        double number = numbers[slot];
+        double number = Double.longBitsToDouble(numbers[slot]);
         return Double.isNaN(number) ? noNumber(slots[slot]) : number;
     }
 
     /** Sets an unboxed variable to a result of {@link Node#number}. */
     void number(int slot, double number) {
-        numbers[slot] = number;
+        numbers[slot] = Double.doubleToRawLongBits(number);
         if (Double.isNaN(number)) {
             slots[slot] = behindNaN(number);
         }

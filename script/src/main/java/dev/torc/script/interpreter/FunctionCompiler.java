@@ -130,15 +130,23 @@ final class FunctionCompiler extends ExpressionCompiler {
     }
 
     private Step numericFor(Statement.NumericFor loop) {
-        expectNumbers(loop.variable());
-        return new Loops.Numeric(
-                loop.variable().slot(),
-                loop.variable().isCaptured(),
-                compile(loop.start()),
-                compile(loop.limit()),
-                loop.step() == null ? ONE : compile(loop.step()),
-                block(loop.body()),
-                site(loop.line()));
+        Variable variable = loop.variable();
+        Node start = compile(loop.start());
+        Node limit = compile(loop.limit());
+        Node step = loop.step() == null ? ONE : compile(loop.step());
+        Site site = site(loop.line());
+        if (!variable.isCaptured()
+                && !variable.isAssigned()
+                && start instanceof Logic.NumberConstant from
+                && Loops.Counting.allows(from.value())
+                && step instanceof Logic.NumberConstant by
+                && Loops.Counting.allows(by.value())) {
+            keepInNumbers(variable, new Variables.Counter(variable.slot()));
+            return new Loops.Counting(
+                    variable.slot(), (int) from.value(), limit, (int) by.value(), block(loop.body()), site);
+        }
+        expectNumbers(variable);
+        return new Loops.Numeric(variable.slot(), variable.isCaptured(), start, limit, step, block(loop.body()), site);
     }
 
     private Step genericFor(Statement.GenericFor loop) {

@@ -54,6 +54,16 @@ final class Indexing {
         @Override
         @Nullable Object compute(Frame frame) {
             Object holder = object.eval(frame);
+            if (key instanceof Variables.Counter counter && holder instanceof LuaTable table) {
+                Object item = table.item(frame.numbers[counter.slot]);
+                if (item != null) {
+                    return item;
+                }
+            }
+            return find(frame, holder);
+        }
+
+        private @Nullable Object find(Frame frame, @Nullable Object holder) {
             double number = key.number(frame);
             if (holder instanceof LuaTable table && !Double.isNaN(number)) {
                 Object value = table.get(number);

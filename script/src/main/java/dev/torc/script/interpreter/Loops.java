@@ -79,15 +79,15 @@ final class Loops {
             Object first = start.eval(frame);
             Object last = limit.eval(frame);
             Object difference = step.eval(frame);
-            double from = check(first, "initial value");
-            double to = check(last, "limit");
-            double by = check(difference, "step");
+            double from = check(site, first, "initial value");
+            double to = check(site, last, "limit");
+            double by = check(site, difference, "step");
             for (double i = from; by > 0 ? i <= to : to <= i; i += by) {
                 frame.lua.step();
                 if (captured) {
                     frame.slots[slot] = new Cell(LuaNumber.of(i));
                 } else {
-                    frame.numbers[slot] = i;
+                    frame.number(slot, i);
                 }
                 Object result = body.run(frame);
                 if (result != null) {
@@ -96,13 +96,58 @@ final class Loops {
             }
             return null;
         }
+    }
 
-        private double check(@Nullable Object value, String what) {
-            Double number = Values.toNumber(value);
-            if (number == null) {
-                throw site.error("'for' " + what + " must be a number");
+    private static double check(Site site, @Nullable Object value, String what) {
+        Double number = Values.toNumber(value);
+        if (number == null) {
+            throw site.error("'for' " + what + " must be a number");
+        }
+        return number;
+    }
+
+    /** A numeric loop with a constant whole start and step, whose variable is only read: {@code for i = 1, n}. */
+    static final class Counting extends Step {
+        /** With such starts and steps, no loop runs long enough to reach numbers that a double would round. */
+        private static final int CONSTANT_MAX = 1024;
+
+        private final int slot;
+        private final int start;
+        private final Node limit;
+        private final int step;
+        private final Step body;
+        private final Site site;
+
+        Counting(int slot, int start, Node limit, int step, Step body, Site site) {
+            this.slot = slot;
+            this.start = start;
+            this.limit = limit;
+            this.step = step;
+            this.body = body;
+            this.site = site;
+        }
+
+        /** Returns whether a number may be the start or the step. -0 may not, because it is no integer. */
+        static boolean allows(double number) {
+            return Math.abs(number) <= CONSTANT_MAX && Double.compare(number, (int) number) == 0;
+        }
+
+        @Override
+        @Nullable Object run(Frame frame) {
+            double to = check(site, limit.eval(frame), "limit");
+            if (Double.isNaN(to)) {
+                return null;
             }
-            return number;
+            long last = (long) (step > 0 ? Math.floor(to) : Math.ceil(to));
+            for (long i = start; step > 0 ? i <= last : last <= i; i += step) {
+                frame.lua.step();
+                frame.numbers[slot] = i;
+                Object result = body.run(frame);
+                if (result != null) {
+                    return afterLoop(result);
+                }
+            }
+            return null;
         }
     }
 

@@ -31,6 +31,9 @@ abstract class Node {
      * {@link Frame#behindNaN} has the value.
      */
     final double number(Frame frame) {
+        if (this instanceof Variables.Counter counter) {
+            return (double) frame.numbers[counter.slot];
+        }
         if (this instanceof Variables.Unboxed variable) {
             return frame.number(variable.slot);
         }

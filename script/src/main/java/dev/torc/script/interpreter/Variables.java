@@ -1,5 +1,6 @@
 package dev.torc.script.interpreter;
 
+import dev.torc.script.value.LuaNumber;
 import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ final class Variables {
     }
 
     /**
-     * A local variable that begins as a number, such as a counter or a sum. While it is one, it lies in
+     * A local variable that begins as a number, such as a sum. While it is one, it lies in
      * {@link Frame#numbers}, and a new value needs no object. It may still get a value of any type.
      */
     static final class Unboxed extends Node {
@@ -35,6 +36,23 @@ final class Variables {
         @Override
         @Nullable Object compute(Frame frame) {
             return frame.box(frame.number(slot));
+        }
+    }
+
+    /**
+     * The variable of a {@link Loops.Counting} loop. It is kept as an integer, because converting a double to an index
+     * takes longer than the look-up in a table.
+     */
+    static final class Counter extends Node {
+        final int slot;
+
+        Counter(int slot) {
+            this.slot = slot;
+        }
+
+        @Override
+        Object compute(Frame frame) {
+            return LuaNumber.ofWhole(frame.numbers[slot]);
         }
     }
 

@@ -25,6 +25,10 @@ public final class LuaNumber {
     }
 
     public static Double of(int number) {
-        return number >= 0 && number < CACHED ? CACHE[number] : (Double) (double) number;
+        return ofWhole(number);
+    }
+
+    public static Double ofWhole(long number) {
+        return number >= 0 && number < CACHED ? CACHE[(int) number] : (Double) (double) number;
     }
 }

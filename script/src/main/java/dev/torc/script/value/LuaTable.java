@@ -114,27 +114,10 @@ public final class LuaTable extends LuaObject {
         return node == NONE ? null : nodes[2 * node + 1];
     }
 
-    /**
-     * Returns the value of a name that stands in a script. The table takes this string in place of an equal key, so that
-     * the next look-up compares no bytes.
-     */
-    @SuppressWarnings("ReferenceEquality")
+    /** Returns the value of a name that stands in a script, and that is likely to be looked up again. */
     public @Nullable Object field(LuaString name) {
-        @Nullable Object[] all = nodes;
-        int at = 2 * name.hashCode() & all.length - 1;
-        return all.length > 0 && all[at] == name ? all[at + 1] : fieldInChain(name);
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    private @Nullable Object fieldInChain(LuaString name) {
-        int node = findString(name);
-        if (node == NONE) {
-            return null;
-        }
-        if (nodes[2 * node] != name) {
-            nodes[2 * node] = name;
-        }
-        return nodes[2 * node + 1];
+        int node = findName(name);
+        return node == NONE ? null : nodes[2 * node + 1];
     }
 
     public @Nullable Object get(double key) {
@@ -148,6 +131,11 @@ public final class LuaTable extends LuaObject {
 
     public @Nullable Object get(int key) {
         return key - 1 >= 0 && key - 1 < array.length ? array[key - 1] : get((double) key);
+    }
+
+    /** Returns the value of a key if it is in the array part, otherwise null. */
+    public @Nullable Object item(long key) {
+        return key > 0 && key <= array.length ? array[(int) key - 1] : null;
     }
 
     public void set(String key, @Nullable Object value) {
@@ -210,10 +198,9 @@ public final class LuaTable extends LuaObject {
      * Sets the value of a number in the array part. Returns false without a change if the key is elsewhere, or if the
      * table has a metatable or is read-only.
      */
-    public boolean replace(double key, @Nullable Object value) {
-        int whole = (int) key;
-        if (whole == key && whole - 1 >= 0 && whole - 1 < array.length && metatable == null && !readOnly) {
-            setItem(whole - 1, value);
+    public boolean replaceItem(long key, @Nullable Object value) {
+        if (key > 0 && key <= array.length && metatable == null && !readOnly) {
+            setItem((int) key - 1, value);
             return true;
         }
         return false;
@@ -224,7 +211,7 @@ public final class LuaTable extends LuaObject {
      * if the table is read-only.
      */
     public boolean replace(LuaString key, @Nullable Object value) {
-        int node = readOnly ? NONE : findString(key);
+        int node = readOnly ? NONE : findName(key);
         if (node == NONE || nodes[2 * node + 1] == null) {
             return false;
         }
@@ -396,6 +383,22 @@ public final class LuaTable extends LuaObject {
             node = links[node];
         } while (node != NONE);
         return NONE;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private int findName(LuaString name) {
+        int home = name.hashCode() & (nodes.length / 2 - 1);
+        return nodes.length > 0 && nodes[2 * home] == name ? home : findAndAdopt(name);
+    }
+
+    /** Finds a string, and puts it in the place of the equal key. So the next search for it compares no bytes. */
+    @SuppressWarnings("ReferenceEquality")
+    private int findAndAdopt(LuaString name) {
+        int node = findString(name);
+        if (node != NONE && nodes[2 * node] != name) {
+            nodes[2 * node] = name;
+        }
+        return node;
     }
 
     private int findNumber(double key) {
