@@ -33,7 +33,9 @@ final class Sandbox {
 
     Sandbox(Budget budget) {
         lua = new LuaState(
-                budget, STACK_BYTES, task -> Thread.ofPlatform().daemon().start(task));
+                budget,
+                STACK_BYTES,
+                task -> Thread.ofPlatform().daemon().stackSize(2 << 20).start(task));
         globals = Libraries.install(lua, new RandomNumbers(REDIS_START));
         globals.set("cjson", JsonLibrary.create(new JsonSettings()));
         globals.set("cmsgpack", MessagePackLibrary.create());

@@ -64,6 +64,7 @@ public final class CommandFixture implements AutoCloseable {
     private long nowMs = START_MS;
     private long nextClientId = 1;
     private boolean grouping;
+    private long clockReadings;
     private WriteLog log = WriteLog.NONE;
 
     /** Creates a server with all commands. */
@@ -100,6 +101,11 @@ public final class CommandFixture implements AutoCloseable {
         return grouping;
     }
 
+    /** Returns how often the server has read its clock of nanoseconds. */
+    public long clockReadings() {
+        return clockReadings;
+    }
+
     /** Sets the journal that the dispatcher uses from now on. */
     public void log(WriteLog to) {
         log = to;
@@ -133,6 +139,7 @@ public final class CommandFixture implements AutoCloseable {
         return new ServerState.World() {
             @Override
             public long nanoTime() {
+                clockReadings++;
                 return (nowMs - START_MS) * 1_000_000;
             }
 

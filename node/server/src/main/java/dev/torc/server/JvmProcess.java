@@ -15,6 +15,9 @@ import java.util.HexFormat;
  * /proc on Linux, and from the JVM elsewhere.
  */
 abstract class JvmProcess implements ServerProcess {
+    /** A coroutine counts the stack that its calls use, and stops well before this size. */
+    private static final int COROUTINE_THREAD_STACK_BYTES = 2 << 20;
+
     private static final long TICK_MICROS = 10_000; // USER_HZ is 100 on every Linux that matters
     private static final Path SELF = Path.of("/proc/self/stat");
     private static final int USER_TIME = 13;
@@ -146,7 +149,11 @@ abstract class JvmProcess implements ServerProcess {
 
     @Override
     public void startThread(Runnable task) {
-        Thread.ofPlatform().daemon().name("torc-coroutine").start(task);
+        Thread.ofPlatform()
+                .daemon()
+                .name("torc-coroutine")
+                .stackSize(COROUTINE_THREAD_STACK_BYTES)
+                .start(task);
     }
 
     @Override

@@ -44,7 +44,10 @@ class ExpressionCompiler {
 
     /** Returns the length of {@link Frame#numbers}. */
     final int numberSlots() {
-        return numbers.keySet().stream().mapToInt(variable -> variable.slot() + 1).max().orElse(0);
+        return numbers.keySet().stream()
+                .mapToInt(variable -> variable.slot() + 1)
+                .max()
+                .orElse(0);
     }
 
     /** Makes a new variable {@link Variables.Unboxed}, unless inner functions use it. */
@@ -76,7 +79,9 @@ class ExpressionCompiler {
 
     final Node compile(Expression expression) {
         Node node = plain(expression);
-        boolean isPlain = node instanceof Logic.Constant || node instanceof Logic.NumberConstant || node instanceof Variables.Counter;
+        boolean isPlain = node instanceof Logic.Constant
+                || node instanceof Logic.NumberConstant
+                || node instanceof Variables.Counter;
         // Calls poll by themselves, and arithmetic in its operands. The compiler must see these nodes as they are.
         if (isPlain || node instanceof Arithmetic || node instanceof Calls || ++sincePoll < EXPRESSIONS_A_POLL) {
             return node;

@@ -112,7 +112,9 @@ final class FunctionCompiler extends ExpressionCompiler {
                 if (!isOwn(variable)) {
                     yield new Assignments.SetUpvalue(upvalue(variable), value);
                 }
-                yield variable.isCaptured() ? new Assignments.SetCaptured(variable.slot(), value) : set(variable, value);
+                yield variable.isCaptured()
+                        ? new Assignments.SetCaptured(variable.slot(), value)
+                        : set(variable, value);
             }
             default -> throw new IllegalArgumentException("no target: " + target);
         };

@@ -12,7 +12,7 @@ final class Prototype {
      */
     private static final int BYTES_A_CALL = 700;
 
-    private static final int BYTES_A_LEVEL = 280;
+    private static final int BYTES_A_LEVEL = 520;
 
     final int parameters;
     final int[] capturedParameters;

@@ -23,8 +23,8 @@ final class Variables {
     }
 
     /**
-     * A local variable that begins as a number, such as a sum. While it is one, it lies in
-     * {@link Frame#numbers}, and a new value needs no object. It may still get a value of any type.
+     * A local variable that begins as a number, such as a sum. While it is one, it lies in {@link Frame#numbers}, and a
+     * new value needs no object. It may still get a value of any type.
      */
     static final class Unboxed extends Node {
         final int slot;

@@ -24,6 +24,9 @@ public final class LuaState {
     /** Default limit for the stack that calls may use. Java's threads have 1 MB or more. */
     public static final int STACK_BYTES = 640 << 10;
 
+    /** Limit for the stack that the calls of one coroutine may use. */
+    private static final int COROUTINE_STACK_BYTES = 1200 << 10;
+
     /** Maximum number of nested calls from Java to Lua, as for metamethods, {@code pcall} and {@code gsub}. */
     private static final int MAX_JAVA_CALLS = 199;
 
@@ -63,8 +66,8 @@ public final class LuaState {
 
     /**
      * @param stackBytes approximate stack that a script may use; functions that it calls need the rest
-     * @param threads runs each task on a new thread with at least {@link #STACK_BYTES} of stack; each coroutine needs
-     *     one until the script ends
+     * @param threads runs each task on a new thread with at least 2 MB of stack; each coroutine needs one until the
+     *     script ends
      */
     public LuaState(Budget budget, int stackBytes, Executor threads) {
         this.budget = budget;
@@ -293,7 +296,7 @@ public final class LuaState {
 
     Use newStack() {
         Use before = new Use(stackLeft, javaCalls);
-        stackLeft = STACK_BYTES;
+        stackLeft = COROUTINE_STACK_BYTES;
         return before;
     }
 

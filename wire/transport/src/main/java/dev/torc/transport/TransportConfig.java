@@ -25,7 +25,7 @@ public record TransportConfig(
      * Stack size of a loop's thread, enough for scripts to nest calls as deep as in Redis. Only the used part of a
      * stack takes memory.
      */
-    public static final int STACK_BYTES = 64 << 20;
+    public static final int STACK_BYTES = 128 << 20;
 
     public TransportConfig {
         if (loops < 1) {

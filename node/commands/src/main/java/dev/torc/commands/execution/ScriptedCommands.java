@@ -8,10 +8,10 @@ import dev.torc.commands.call.ScriptClock;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.stats.KeySampler;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.commands.feature.stats.KeySampler;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +111,8 @@ final class ScriptedCommands implements InnerCommands {
         long hash = call.hashOfKey(spec);
         boolean isSmall = call.requestBytes() < KeySampler.LARGE_REQUEST;
         boolean isRepeat = isSmall && fastPath.isOpenFor(spec);
-        String refusal = isRepeat ? rules.admitAgain(client, spec, hash, nowMs) : rules.admit(client, spec, hash, nowMs);
+        String refusal =
+                isRepeat ? rules.admitAgain(client, spec, hash, nowMs) : rules.admit(client, spec, hash, nowMs);
         if (refusal != null) {
             reject(refusal, spec);
             return false;
