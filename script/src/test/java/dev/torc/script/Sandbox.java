@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs scripts as Redis runs them with EVAL, and shows their replies as text. */
 final class Sandbox {
-    static final int STACK_BYTES = 400 << 10;
+    static final int STACK_BYTES = 750 << 10;
 
     /** Where the random numbers of each redis-server begin. */
     private static final long REDIS_START = 0x1234ABCD330EL;
