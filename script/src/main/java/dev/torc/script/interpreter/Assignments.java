@@ -41,6 +41,28 @@ final class Assignments {
         }
     }
 
+    /** Like {@link SetLocal}, for a variable that is {@link Variables.Unboxed}. */
+    static final class SetUnboxed extends Step implements Target {
+        private final int slot;
+        private final Node value;
+
+        SetUnboxed(int slot, Node value) {
+            this.slot = slot;
+            this.value = value;
+        }
+
+        @Override
+        @Nullable Object run(Frame frame) {
+            frame.number(slot, value.number(frame));
+            return null;
+        }
+
+        @Override
+        public void store(Frame frame, @Nullable Object[] parts, int at, @Nullable Object newValue) {
+            frame.number(slot, frame.unbox(newValue));
+        }
+    }
+
     /** {@code local name = value}, for a local that inner functions use. */
     static final class DeclareCell extends Step implements Target {
         private final int slot;
@@ -149,13 +171,21 @@ final class Assignments {
         @Override
         @Nullable Object run(Frame frame) {
             Object holder = object.eval(frame);
+            if (key instanceof Variables.Counter counter) {
+                long index = frame.numbers[counter.slot];
+                Object newValue = value.eval(frame);
+                if (!(holder instanceof LuaTable table && table.replaceItem(index, newValue))) {
+                    set(frame, holder, LuaNumber.ofWhole(index), newValue);
+                }
+                return null;
+            }
             double number = key.number(frame);
             if (!Double.isNaN(number)) {
                 Object newValue = value.eval(frame);
-                if (holder instanceof LuaTable table && table.replace(number, newValue)) {
-                    return null;
+                int index = (int) number;
+                if (!(index == number && holder instanceof LuaTable table && table.replaceItem(index, newValue))) {
+                    set(frame, holder, LuaNumber.of(number), newValue);
                 }
-                set(frame, holder, LuaNumber.of(number), newValue);
                 return null;
             }
             Object name = frame.behindNaN(number);

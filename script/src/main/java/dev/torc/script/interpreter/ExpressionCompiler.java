@@ -11,17 +11,24 @@ import dev.torc.script.value.LuaString;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles the expressions of one function to nodes. */
 class ExpressionCompiler {
+    static final Node ONE = new Logic.NumberConstant(LuaNumber.of(1));
+
     private static final int EXPRESSIONS_A_POLL = 16;
 
     final String chunk;
     final FunctionBody function;
     /** Number of slots for the function's variables and for operands, see {@link Logic.ReadLate}. */
     private int slots;
+
+    /** The variables in {@link Frame#numbers}, and the nodes that read them. */
+    private final Map<Variable, Node> numbers = new HashMap<>();
 
     private int sincePoll;
 
@@ -33,6 +40,29 @@ class ExpressionCompiler {
 
     final int slots() {
         return slots;
+    }
+
+    /** Returns the length of {@link Frame#numbers}. */
+    final int numberSlots() {
+        return numbers.keySet().stream()
+                .mapToInt(variable -> variable.slot() + 1)
+                .max()
+                .orElse(0);
+    }
+
+    /** Makes a new variable {@link Variables.Unboxed}, unless inner functions use it. */
+    final void expectNumbers(Variable variable) {
+        if (!variable.isCaptured()) {
+            keepInNumbers(variable, new Variables.Unboxed(variable.slot()));
+        }
+    }
+
+    final void keepInNumbers(Variable variable, Node reader) {
+        numbers.put(variable, reader);
+    }
+
+    final boolean isUnboxed(Variable variable) {
+        return numbers.get(variable) instanceof Variables.Unboxed;
     }
 
     final Site site(int line) {
@@ -49,9 +79,11 @@ class ExpressionCompiler {
 
     final Node compile(Expression expression) {
         Node node = plain(expression);
-        boolean isConstant = node instanceof Logic.Constant || node instanceof Logic.NumberConstant;
-        // Calls poll by themselves. The compiler must see constants and calls as they are.
-        if (isConstant || node instanceof Calls || ++sincePoll < EXPRESSIONS_A_POLL) {
+        boolean isPlain = node instanceof Logic.Constant
+                || node instanceof Logic.NumberConstant
+                || node instanceof Variables.Counter;
+        // Calls poll by themselves, and arithmetic in its operands. The compiler must see these nodes as they are.
+        if (isPlain || node instanceof Arithmetic || node instanceof Calls || ++sincePoll < EXPRESSIONS_A_POLL) {
             return node;
         }
         sincePoll = 0;
@@ -113,6 +145,9 @@ class ExpressionCompiler {
         if (!isOwn(variable)) {
             return new Variables.Upvalue(upvalue(variable));
         }
+        if (numbers.get(variable) instanceof Node reader) {
+            return reader;
+        }
         return variable.isCaptured() ? new Variables.Captured(variable.slot()) : new Variables.Local(variable.slot());
     }
 
@@ -154,8 +189,7 @@ class ExpressionCompiler {
             default ->
                 node instanceof Logic.NumberConstant constant
                         ? new Logic.NumberConstant(-constant.value())
-                        : new Negation(
-                                new Arithmetic.Operation(Operator.NEGATE, site(unary.line()), operand, operand), node);
+                        : new Arithmetic(Operator.NEGATE, node, ONE, site(unary.line()), operand, operand);
         };
     }
 
@@ -217,8 +251,7 @@ class ExpressionCompiler {
                         yield new Logic.NumberConstant(result);
                     }
                 }
-                yield Arithmetic.of(
-                        new Arithmetic.Operation(binary.operator(), site, binary.left(), binary.right()), left, right);
+                yield new Arithmetic(binary.operator(), left, right, site, binary.left(), binary.right());
             }
         };
     }
@@ -241,32 +274,5 @@ class ExpressionCompiler {
         }
         operands.add(rest);
         return new Concat(compileAll(operands), operands, site(first.line()));
-    }
-
-    /** {@code -operand} */
-    private static final class Negation extends Node {
-        private final Arithmetic.Operation operation;
-        private final Node operand;
-
-        Negation(Arithmetic.Operation operation, Node operand) {
-            this.operation = operation;
-            this.operand = operand;
-        }
-
-        @Override
-        @Nullable Object eval(Frame frame) {
-            double result = number(frame);
-            return Double.isNaN(result) ? frame.behindNaN(result) : LuaNumber.of(result);
-        }
-
-        @Override
-        double number(Frame frame) {
-            double number = operand.number(frame);
-            if (Double.isNaN(number)) {
-                Object value = frame.behindNaN(number);
-                return operation.general(frame, value, value);
-            }
-            return -number;
-        }
     }
 }

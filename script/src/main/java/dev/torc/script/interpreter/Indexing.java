@@ -25,10 +25,10 @@ final class Indexing {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             Object holder = object.eval(frame);
             if (holder instanceof LuaTable table) {
-                Object value = table.get(key);
+                Object value = table.field(key);
                 if (value != null || table.metatable() == null) {
                     return value;
                 }
@@ -52,8 +52,18 @@ final class Indexing {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             Object holder = object.eval(frame);
+            if (key instanceof Variables.Counter counter && holder instanceof LuaTable table) {
+                Object item = table.item(frame.numbers[counter.slot]);
+                if (item != null) {
+                    return item;
+                }
+            }
+            return find(frame, holder);
+        }
+
+        private @Nullable Object find(Frame frame, @Nullable Object holder) {
             double number = key.number(frame);
             if (holder instanceof LuaTable table && !Double.isNaN(number)) {
                 Object value = table.get(number);
@@ -61,7 +71,7 @@ final class Indexing {
                         ? value
                         : Metamethods.index(frame.lua, holder, LuaNumber.of(number), site, objectName);
             }
-            Object any = Double.isNaN(number) ? frame.behindNaN(number) : LuaNumber.of(number);
+            Object any = frame.box(number);
             if (holder instanceof LuaTable table) {
                 Object value = table.get(any);
                 if (value != null || table.metatable() == null) {
@@ -85,7 +95,7 @@ final class Indexing {
         }
 
         @Override
-        @Nullable Object eval(Frame frame) {
+        @Nullable Object compute(Frame frame) {
             Object value = operand.eval(frame);
             return value instanceof LuaTable table
                     ? LuaNumber.of(table.length())

@@ -28,9 +28,13 @@ public final class LuaTable extends LuaObject {
     private static final @Nullable Object[] NOTHING = new Object[0];
     private static final int[] NO_LINKS = {};
     private static final int NONE = -1;
+    private static final int HOLES = -1;
 
     private final @Nullable LuaState memory;
     private @Nullable Object[] array = NOTHING;
+
+    /** The array part has so many values at its beginning, and none behind them. Or it may have {@link #HOLES}. */
+    private int filled;
     /** The key and the value of each node. Empty if the hash part has no nodes. */
     private @Nullable Object[] nodes = NOTHING;
     /** For each node, the next node of its chain, or {@link #NONE}. */
@@ -110,6 +114,12 @@ public final class LuaTable extends LuaObject {
         return node == NONE ? null : nodes[2 * node + 1];
     }
 
+    /** Returns the value of a name that stands in a script, and that is likely to be looked up again. */
+    public @Nullable Object field(LuaString name) {
+        int node = findName(name);
+        return node == NONE ? null : nodes[2 * node + 1];
+    }
+
     public @Nullable Object get(double key) {
         int whole = (int) key;
         if (whole == key && whole - 1 >= 0 && whole - 1 < array.length) {
@@ -123,13 +133,18 @@ public final class LuaTable extends LuaObject {
         return key - 1 >= 0 && key - 1 < array.length ? array[key - 1] : get((double) key);
     }
 
+    /** Returns the value of a key if it is in the array part, otherwise null. */
+    public @Nullable Object item(long key) {
+        return key > 0 && key <= array.length ? array[(int) key - 1] : null;
+    }
+
     public void set(String key, @Nullable Object value) {
         set(LuaString.of(key), value);
     }
 
     public void set(int key, @Nullable Object value) {
         if (key - 1 >= 0 && key - 1 < array.length && !readOnly) {
-            array[key - 1] = value;
+            setItem(key - 1, value);
         } else {
             set((Object) LuaNumber.of(key), value);
         }
@@ -147,7 +162,7 @@ public final class LuaTable extends LuaObject {
         if (key instanceof Double number) {
             int whole = (int) (double) number;
             if (whole == number && whole - 1 >= 0 && whole - 1 < array.length) {
-                array[whole - 1] = value;
+                setItem(whole - 1, value);
                 return;
             }
         }
@@ -165,6 +180,15 @@ public final class LuaTable extends LuaObject {
         insert(key, value);
     }
 
+    private void setItem(int index, @Nullable Object value) {
+        array[index] = value;
+        if (value == null) {
+            filled = index >= filled ? filled : index == filled - 1 ? index : HOLES;
+        } else if (index >= filled) {
+            filled = index == filled ? index + 1 : HOLES;
+        }
+    }
+
     /** Sets a key to a function in Java, as libraries do. */
     public void define(String name, LuaFunction.Body body) {
         set(name, LuaFunction.of(body));
@@ -174,10 +198,9 @@ public final class LuaTable extends LuaObject {
      * Sets the value of a number in the array part. Returns false without a change if the key is elsewhere, or if the
      * table has a metatable or is read-only.
      */
-    public boolean replace(double key, @Nullable Object value) {
-        int whole = (int) key;
-        if (whole == key && whole - 1 >= 0 && whole - 1 < array.length && metatable == null && !readOnly) {
-            array[whole - 1] = value;
+    public boolean replaceItem(long key, @Nullable Object value) {
+        if (key > 0 && key <= array.length && metatable == null && !readOnly) {
+            setItem((int) key - 1, value);
             return true;
         }
         return false;
@@ -188,7 +211,7 @@ public final class LuaTable extends LuaObject {
      * if the table is read-only.
      */
     public boolean replace(LuaString key, @Nullable Object value) {
-        int node = readOnly ? NONE : findString(key);
+        int node = readOnly ? NONE : findName(key);
         if (node == NONE || nodes[2 * node + 1] == null) {
             return false;
         }
@@ -203,6 +226,9 @@ public final class LuaTable extends LuaObject {
     public int length() {
         int size = array.length;
         if (size > 0 && array[size - 1] == null) {
+            if (filled != HOLES) {
+                return filled;
+            }
             int low = 0;
             int high = size;
             while (high - low > 1) {
@@ -347,15 +373,32 @@ public final class LuaTable extends LuaObject {
         if (size == 0) {
             return NONE;
         }
-        int node = key.hashCode() & (size - 1);
+        int hash = key.hashCode();
+        int node = hash & (size - 1);
         do {
             Object there = nodes[2 * node];
-            if (there == key || there instanceof LuaString string && string.equals(key)) {
+            if (there == key || there instanceof LuaString string && string.hashCode() == hash && string.equals(key)) {
                 return node;
             }
             node = links[node];
         } while (node != NONE);
         return NONE;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private int findName(LuaString name) {
+        int home = name.hashCode() & (nodes.length / 2 - 1);
+        return nodes.length > 0 && nodes[2 * home] == name ? home : findAndAdopt(name);
+    }
+
+    /** Finds a string, and puts it in the place of the equal key. So the next search for it compares no bytes. */
+    @SuppressWarnings("ReferenceEquality")
+    private int findAndAdopt(LuaString name) {
+        int node = findString(name);
+        if (node != NONE && nodes[2 * node] != name) {
+            nodes[2 * node] = name;
+        }
+        return node;
     }
 
     private int findNumber(double key) {
@@ -439,13 +482,7 @@ public final class LuaTable extends LuaObject {
     /** Computes new sizes for both parts, with room for the key {@code extra}, and inserts all keys again. */
     private void rehash(Object extra) {
         int[] counts = new int[MAX_BITS + 1];
-        int inArray = 0;
-        for (int i = 0; i < array.length; i++) {
-            if (array[i] != null) {
-                counts[ceilLog2(i + 1)]++;
-                inArray++;
-            }
-        }
+        int inArray = countItems(counts);
         int total = inArray + 1;
         int candidates = inArray + countIndex(extra, counts);
         for (int node = 0; node < links.length; node++) {
@@ -472,6 +509,24 @@ public final class LuaTable extends LuaObject {
         resize(size, total - kept);
     }
 
+    /** Counts the keys of the array part by their next power of two. Returns their number. */
+    private int countItems(int[] counts) {
+        if (filled != HOLES) {
+            for (int bits = 0, below = 0; below < filled; below = 1 << bits++) {
+                counts[bits] = Math.min(filled, 1 << bits) - below;
+            }
+            return filled;
+        }
+        int items = 0;
+        for (int i = 0; i < array.length; i++) {
+            if (array[i] != null) {
+                counts[ceilLog2(i + 1)]++;
+                items++;
+            }
+        }
+        return items;
+    }
+
     private static int countIndex(Object key, int[] counts) {
         if (key instanceof Double number) {
             int whole = (int) (double) number;
@@ -496,6 +551,7 @@ public final class LuaTable extends LuaObject {
         newNodes(hashSize);
         if (arraySize != oldArray.length) {
             array = Arrays.copyOf(oldArray, arraySize);
+            filled = Math.min(filled, arraySize);
         }
         for (int i = arraySize; i < oldArray.length; i++) {
             if (oldArray[i] != null) {

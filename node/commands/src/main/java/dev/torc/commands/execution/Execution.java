@@ -8,8 +8,8 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TextTooLongException;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.ValueOffloadedException;
-import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.WriteKind;
@@ -172,6 +172,22 @@ final class Execution {
         nestedErrors += errors() - errorsBefore;
     }
 
+    /** Does what {@link #runLocked} does, for a command that {@link #runShort} could run. */
+    void runShortLocked(CommandSpec spec, CommandHandler handler, long hash) {
+        call.placeKey(spec.firstKey(), hash);
+        long errorsBefore = errors();
+        long mark = reply.mark();
+        long shieldedBefore = shieldedDeletes(spec);
+        call.locked(false);
+        try {
+            invoke(handler);
+        } catch (RuntimeException e) {
+            fail(spec, e, mark);
+        }
+        endShort(spec, mark, shieldedBefore, errorsBefore);
+        nestedErrors += errors() - errorsBefore;
+    }
+
     /** Notes that the last error belongs to a command inside the running one. */
     void errorWasNested() {
         nestedErrors++;
@@ -256,6 +272,10 @@ final class Execution {
         } catch (RuntimeException e) {
             fail(spec, e, mark);
         }
+        endShort(spec, mark, shieldedBefore, errorsBefore);
+    }
+
+    private void endShort(CommandSpec spec, long mark, long shieldedBefore, long errorsBefore) {
         if (end(spec, mark, shieldedBefore)) {
             stats.ranInBatch(spec, errors() != errorsBefore);
             timedAlone = false;
