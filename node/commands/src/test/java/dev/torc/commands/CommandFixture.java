@@ -20,9 +20,11 @@ import dev.torc.store.Keyspace;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -169,6 +171,19 @@ public final class CommandFixture implements AutoCloseable {
         }
     }
 
+    /** Runs commands as one batch, until the client has to wait. Returns all their replies. */
+    public String runBatch(Client by, List<String[]> batch) {
+        StringBuilder replies = new StringBuilder();
+        dispatcher.beginBatch();
+        for (int i = 0; i < batch.size() && !by.isStopped(); i++) {
+            try (Prepared prepared = prepare(by, batch.get(i))) {
+                replies.append(text(prepared.executeInBatch(i == batch.size() - 1)));
+            }
+        }
+        stats.endBatch(0);
+        return replies.toString();
+    }
+
     /** Returns the reply to a client whose command has waited; "" while it waits. */
     public String heard(Client by) {
         Output output = outputs.computeIfAbsent(by, c -> new Output(new ArenaPool()));
@@ -248,18 +263,27 @@ public final class CommandFixture implements AutoCloseable {
         }
 
         private Output execute() {
+            CommandSpec spec = begin();
+            dispatcher.run(by, spec, hashOfKey(spec), nowMs);
+            stats.endBatch(0);
+            return output;
+        }
+
+        private Output executeInBatch(boolean isLast) {
+            CommandSpec spec = begin();
+            dispatcher.runInBatch(by, spec, hashOfKey(spec), (int) call.requestBytes(), isLast, nowMs);
+            return output;
+        }
+
+        private @Nullable CommandSpec begin() {
             output.attach(loopChunk, LOOP_CHUNK);
             reply.begin(output, by.protocol());
             call.arguments(addresses, lengths, 0, addresses.length);
-            CommandSpec spec = dispatcher.resolve();
-            long hash = 0;
-            if (spec != null && dispatcher.hasOneKey(spec)) {
-                int key = spec.firstKey();
-                hash = keyspace.hasher().hash(addresses[key], lengths[key]);
-            }
-            dispatcher.run(by, spec, hash, nowMs);
-            stats.endBatch(0);
-            return output;
+            return dispatcher.resolve();
+        }
+
+        private long hashOfKey(@Nullable CommandSpec spec) {
+            return spec != null && dispatcher.hasOneKey(spec) ? call.hash(spec.firstKey()) : 0;
         }
 
         @Override
