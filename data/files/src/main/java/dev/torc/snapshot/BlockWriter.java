@@ -38,7 +38,7 @@ final class BlockWriter {
             PageHeap pages, BlockQueue blocks, Snapshot.Options options, @Nullable OffloadedStringReader ssdReader) {
         this.blocks = blocks;
         this.ssdReader = ssdReader;
-        this.rdb = new RdbWriter(options.compress());
+        this.rdb = RdbWriter.forFile(options.compress());
         this.asEntries = options.asEntries();
         this.packed = new PackedValue(pages);
     }

@@ -6,7 +6,7 @@ import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
-import dev.torc.snapshot.rdb.Lzf;
+import dev.torc.snapshot.rdb.FastLzf;
 import dev.torc.store.Change;
 import java.io.IOException;
 import java.util.Map;
@@ -17,7 +17,7 @@ public final class EntryFileWriter implements AutoCloseable {
     private final SnapshotSink sink;
     private final NativeBuffer head = NativeBuffer.automatic(EntryFile.HEAD_BYTES);
     private final Checksum checksum = new Checksum();
-    private final @Nullable Lzf lzf;
+    private final @Nullable FastLzf lzf;
     private final Scratch effects;
     private final Scratch other;
     private long filled;
@@ -34,7 +34,7 @@ public final class EntryFileWriter implements AutoCloseable {
         this.sink = sink;
         this.effects = new Scratch(pages);
         this.other = new Scratch(pages);
-        this.lzf = compress ? new Lzf() : null;
+        this.lzf = compress ? new FastLzf() : null;
         StringBuilder lines = new StringBuilder();
         facts.forEach(
                 (name, value) -> lines.append(name).append('=').append(value).append('\n'));

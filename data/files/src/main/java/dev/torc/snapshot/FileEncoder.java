@@ -47,7 +47,7 @@ final class FileEncoder implements Encoder {
         this.pages = pages;
         this.compressed = new Scratch(pages);
         this.options = options;
-        this.rdb = new RdbWriter(options.compress());
+        this.rdb = RdbWriter.forFile(options.compress());
     }
 
     @Override

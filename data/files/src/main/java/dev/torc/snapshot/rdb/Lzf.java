@@ -14,13 +14,16 @@ import dev.torc.memory.Memory;
  *
  * The compressor decides like Redis (which three bytes it looks up, where a match ends, when it gives up), so that DUMP
  * returns the same bytes. A table holds the position at which each hash of three bytes was last seen. Positions grow
- * from call to call, so the table need not be cleared for each string. Only one thread at a time may use it.
+ * from call to call, so the table need not be cleared for each string. Files are written by {@link FastLzf}.
  */
-public final class Lzf {
+public final class Lzf implements Compressor {
+    static final int LITERALS_MAX = 32;
+    static final int DISTANCE_MAX = 1 << 13;
+    static final int MATCH_MIN = 3;
+    static final int MATCH_MAX = 264;
+    static final int REFERENCE_BYTES_MAX = 3;
+
     private static final int HASH_BITS = 16;
-    private static final int LITERALS_MAX = 32;
-    private static final int DISTANCE_MAX = 1 << 13;
-    private static final int MATCH_MAX = 264;
 
     /** Most references are at most this long. */
     private static final int SHORT_RUN = 16;
@@ -30,11 +33,7 @@ public final class Lzf {
     /** Position of the current input's first byte. Smaller positions belong to earlier inputs. */
     private int origin = 1;
 
-    /**
-     * Compresses {@code length} bytes into at most {@code room} bytes. Nothing is written beyond them.
-     *
-     * @return the compressed length, or 0 if it does not fit
-     */
+    @Override
     public int compress(long from, int length, long to, int room) {
         if (length < 3 || room < 1) {
             return 0;
@@ -105,7 +104,7 @@ public final class Lzf {
         return out;
     }
 
-    private static int putReference(long to, int at, int length, int distance) {
+    static int putReference(long to, int at, int length, int distance) {
         int out = at;
         if (length < 7) {
             Memory.putByte(to + out++, distance >>> 8 | length << 5);

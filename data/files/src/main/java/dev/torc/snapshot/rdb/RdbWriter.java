@@ -38,15 +38,24 @@ public final class RdbWriter {
 
     private static final int SAVED_MIN = 4;
 
-    private final @Nullable Lzf lzf;
+    private final @Nullable Compressor lzf;
     private final CollectionWriter collections;
     private final MemoryRange target = new MemoryRange();
     private long at;
 
-    /** @param compress {@code rdbcompression} */
+    /** @param compress {@code rdbcompression}; strings are compressed to the same bytes as by Redis */
     public RdbWriter(boolean compress) {
+        this(compress ? new Lzf() : null);
+    }
+
+    private RdbWriter(@Nullable Compressor lzf) {
         this.collections = new CollectionWriter(this);
-        this.lzf = compress ? new Lzf() : null;
+        this.lzf = lzf;
+    }
+
+    /** Returns a writer that compresses faster, to other bytes than Redis. */
+    public static RdbWriter forFile(boolean compress) {
+        return new RdbWriter(compress ? new FastLzf() : null);
     }
 
     /** Returns the maximum size of an entry in bytes. */
