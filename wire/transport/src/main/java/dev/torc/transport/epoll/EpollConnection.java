@@ -254,7 +254,7 @@ final class EpollConnection implements Connection {
         int budget = SEND_BUDGET_BYTES;
         int length;
         while (budget > 0 && (length = h.outputLength()) > 0) {
-            int wanted = Math.min(length, Libc.IO_BYTES_MAX);
+            int wanted = Math.min(length, budget);
             int n = loop.libc().send(fd, h.outputAddress(), wanted);
             if (n > 0) {
                 h.sent(n);

@@ -62,7 +62,7 @@ final class Libc {
     static final int IPPROTO_IPV6 = 41;
     static final int IPV6_V6ONLY = 26;
 
-    /** Most bytes that one call moves: about 50 µs of copying. */
+    /** Most bytes that one critical call moves: about 50 µs of copying. */
     static final int IO_BYTES_MAX = 256 << 10;
 
     /** Size of {@code struct epoll_event}, which is packed on x86-64 only. */
@@ -140,8 +140,11 @@ final class Libc {
         return call(RECV, fd, address, Math.min(capacity, IO_BYTES_MAX), MSG_PEEK, 0);
     }
 
+    /** Sends any number of bytes. One long call costs the kernel less than several short ones, so it is not cut. */
     int send(int fd, long address, int length) {
-        return frequentCall(SEND, fd, address, Math.min(length, IO_BYTES_MAX), MSG_NOSIGNAL);
+        return length <= IO_BYTES_MAX
+                ? frequentCall(SEND, fd, address, length, MSG_NOSIGNAL)
+                : call(SEND, fd, address, length, MSG_NOSIGNAL, 0);
     }
 
     /** Throws away a TCP socket's received bytes without copying them. */

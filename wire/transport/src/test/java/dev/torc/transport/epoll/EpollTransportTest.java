@@ -14,6 +14,7 @@ import dev.torc.transport.TransportKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -65,6 +66,38 @@ class EpollTransportTest {
                 assertThat(most).as("bytes allocated in 5000 turns").isZero();
             }
         }
+    }
+
+    @Test
+    void aLongReplyGoesInOneCallATurn() throws Exception {
+        AtomicInteger longest = new AtomicInteger();
+        MemorySegment reply = Arena.global().allocate(4 << 20);
+        try (EpollTransport transport = new EpollTransport(TransportKind.config(1, _ -> new Echo() {
+                    @Override
+                    public long outputAddress() {
+                        return reply.address();
+                    }
+
+                    @Override
+                    public int outputLength() {
+                        return super.outputLength() > 0 ? (int) reply.byteSize() : 0;
+                    }
+
+                    @Override
+                    public void sent(int bytes) {
+                        longest.accumulateAndGet(bytes, Math::max);
+                    }
+                }))) {
+            transport.start();
+            try (SocketChannel channel = connect(transport.listen(loopback(0)))) {
+                channel.write(ByteBuffer.allocate(1));
+                ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
+                for (long read = 0; read < 1 << 30 && longest.get() <= Libc.IO_BYTES_MAX; ) {
+                    read += channel.read(buffer.clear());
+                }
+            }
+        }
+        assertThat(longest.get()).isBetween(Libc.IO_BYTES_MAX + 1, 1 << 20);
     }
 
     private static void pingPong(SocketChannel channel, ByteBuffer buffer, int times) throws IOException {
@@ -201,7 +234,7 @@ class EpollTransportTest {
     }
 
     /** Sends back what comes; one connection at a time. */
-    private static final class Echo implements ConnectionHandler {
+    private static class Echo implements ConnectionHandler {
         static final int BYTES = 4096;
         private static final long BUFFER = Arena.global().allocate(BYTES).address();
 
