@@ -122,6 +122,17 @@ public final class Heap {
         return allocateElsewhere(size, kind);
     }
 
+    /** Whether {@link #adopt} can take a chunk of exactly this size at an address, which may be any. */
+    public boolean isOffered(long address, long size) {
+        return Offers.isOpen(pages, address, size);
+    }
+
+    /** Takes over a chunk that {@link #isOffered}, with its content. Returns its address. */
+    public long adopt(long address, int kind) {
+        account(runs.adopt(address, kind), kind);
+        return address;
+    }
+
     /**
      * Takes back a chunk.
      *

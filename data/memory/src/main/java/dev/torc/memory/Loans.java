@@ -29,10 +29,7 @@ public final class Loans {
     }
 
     private static boolean isRun(long chunk) {
-        return chunk > PageHeap.BASE
-                && chunk < PageHeap.readableEnd()
-                && chunk % PageHeap.PAGE_SIZE == 0
-                && Page.state(Page.of(chunk)) == Page.RUN;
+        return Page.begins(chunk, Page.RUN);
     }
 
     /** Begins a loan of a chunk whose {@link #bytes} are not 0. */

@@ -15,7 +15,7 @@ package dev.torc.memory;
  *   24                       live chunks                                      open {@link Loans}, long
  *   28                       below this many live
  *                            chunks it changes list
- *   32                                               bytes in use
+ *   32                                               bytes in use             size as offered, long
  *   36                       list                    pool, 0 or 1
  *   40                       index of its SlabClass
  *   44                       round in which a move
@@ -33,6 +33,8 @@ final class Page {
     static final int RUN = 4;
     /** The first page of a buffer that has guard words. */
     static final int GUARDED = 5;
+    /** The first page of a run that no heap has yet ({@link Offers}). */
+    static final int OFFERED = 6;
 
     private static final int KIND = 1;
     private static final int OWNER = 4;
@@ -53,6 +55,7 @@ final class Page {
 
     static final int RUN_BYTES = 16;
     static final int RUN_LOANS = 24;
+    static final int RUN_OFFERED_SIZE = 32;
 
     /** The descriptor of the page at BASE, which is never handed out. */
     static final long NONE = Reservation.PAGES;
@@ -72,6 +75,14 @@ final class Page {
     /** The address of the page that a descriptor describes. */
     static long address(long page) {
         return Reservation.BASE + ((page - Reservation.PAGES) << 10);
+    }
+
+    /** Whether a page in this state begins at an address, which may be any. */
+    static boolean begins(long address, int state) {
+        return address > PageHeap.BASE
+                && address < PageHeap.readableEnd()
+                && address % PageHeap.PAGE_SIZE == 0
+                && state(of(address)) == state;
     }
 
     static int number(long page) {

@@ -59,6 +59,9 @@ public final class PageHeap implements AutoCloseable {
     private long readyAtLastTrim;
     private boolean closed;
 
+    /** Pages that large values have taken since the last {@link #trimSettled}. */
+    private long runPagesTaken;
+
     /** The sizes of the buffers that have guard words, by address. */
     private final Map<Long, Long> guarded = new HashMap<>();
 
@@ -175,6 +178,7 @@ public final class PageHeap implements AutoCloseable {
             }
             heldPages += pages - uncounted;
             uncountedPages += uncounted;
+            runPagesTaken += type == Regions.PLAIN ? pages : 0;
             low = regions.readyPages() < reserve() / 2;
         }
         if (CheckedMode.ON) {
@@ -230,6 +234,13 @@ public final class PageHeap implements AutoCloseable {
                 left -= n;
                 start = 0;
             }
+        }
+    }
+
+    /** Whether a page that is handed out came from this heap. */
+    boolean owns(long address) {
+        synchronized (lock) {
+            return regions.owns(Region.of(address));
         }
     }
 
@@ -340,15 +351,19 @@ public final class PageHeap implements AutoCloseable {
 
     /**
      * As {@link #trim}, but while ready pages become more from call to call it gives back wholly free regions only:
-     * breaking up huge pages waits until compaction has emptied what it can. To be called at regular times.
+     * breaking up huge pages waits until compaction has emptied what it can. As many pages stay as large values have
+     * taken since the last call, because the next ones would fault them in again. To be called at regular times.
      */
     public int trimSettled(int maxPages) {
         boolean settled;
+        long spare;
         synchronized (lock) {
             settled = regions.readyPages() <= readyAtLastTrim;
             readyAtLastTrim = regions.readyPages();
+            spare = regions.idlePages() - runPagesTaken;
+            runPagesTaken = 0;
         }
-        return trim(maxPages, settled);
+        return trim(Math.clamp(spare, 0, maxPages), settled);
     }
 
     private int trim(int maxPages, boolean parts) {

@@ -57,6 +57,10 @@ final class Regions {
         return huge;
     }
 
+    boolean owns(int region) {
+        return Region.owner(region) == owner;
+    }
+
     // ---- taking and putting back
 
     /** Takes adjoining pages; their address, or 0 when the range has no room for them. */
@@ -151,7 +155,7 @@ final class Regions {
 
     /** Puts back the pages of a mask; false, and nothing is changed, when they are not handed out by this heap. */
     boolean putBack(int region, int bits) {
-        if (Region.owner(region) != owner || (Region.free(region) & bits) != 0) {
+        if (!owns(region) || (Region.free(region) & bits) != 0) {
             return false;
         }
         detach(region);

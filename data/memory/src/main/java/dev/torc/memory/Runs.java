@@ -30,12 +30,23 @@ final class Runs {
 
     long allocate(long size, int kind) {
         long address = pages.allocateRun(size);
-        long page = Page.of(address);
-        Page.initialise(page, Page.RUN, kind, owner);
-        Memory.putLong(page + Page.RUN_BYTES, roundUp(size));
-        list.addLast(page);
-        bytes += roundUp(size);
+        add(Page.of(address), roundUp(size), kind);
         return address;
+    }
+
+    /** Takes over a run that is {@linkplain Offers on offer}; returns its bytes. */
+    long adopt(long address, int kind) {
+        long page = Page.of(address);
+        add(page, capacity(page), kind);
+        Loans.begin(address);
+        return capacity(page);
+    }
+
+    private void add(long page, long capacity, int kind) {
+        Page.initialise(page, Page.RUN, kind, owner);
+        Memory.putLong(page + Page.RUN_BYTES, capacity);
+        list.addLast(page);
+        bytes += capacity;
     }
 
     /** Frees a run by its descriptor; returns its bytes. */

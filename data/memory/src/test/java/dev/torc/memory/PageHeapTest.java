@@ -105,6 +105,17 @@ class PageHeapTest {
     }
 
     @Test
+    void pagesThatLargeValuesKeepUsingAreNotGivenBack() {
+        try (PageHeap pages = new PageHeap(1L << 30)) {
+            for (int round = 0; round < 3; round++) {
+                pages.free(pages.allocateRun(8 * MIB), PageHeap.pages(8 * MIB));
+                assertThat(pages.trimSettled(256)).isZero();
+            }
+            assertThat(pages.trimSettled(256)).isPositive();
+        }
+    }
+
+    @Test
     void trimGivesMemoryBackToTheSystem() {
         assumeTrue(Resident.isKnown());
         try (PageHeap pages = new PageHeap(1L << 30)) {

@@ -2,7 +2,9 @@ package dev.torc.store;
 
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Heap;
+import dev.torc.memory.Loans;
 import dev.torc.memory.Memory;
+import dev.torc.memory.Offers;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.eviction.Evictor;
@@ -387,7 +389,8 @@ public final class Partition extends PartitionLock {
      * Stores a value and replaces what the key had.
      *
      * @param value address of the value's bytes; a collection must be packed ({@link PackedValue}); they must not lie
-     *     in this key's own record
+     *     in this key's own record. A string is not copied if it lies in a chunk that is {@linkplain Offers on offer},
+     *     at {@link Record#valueOffset}
      * @param expireAtMs Unix milliseconds or {@link Record#NEVER}
      * @return the record
      */
@@ -436,14 +439,27 @@ public final class Partition extends PartitionLock {
             reporter.set(db, key, record, value, valueLength);
             return record;
         }
-        long record = place(db, key, type, encoding, valueLength, expireAtMs, extension, nowMs);
+        long offered = valueLength >= Loans.BYTES_MIN && type == Record.STRING
+                ? offered(key, value, valueLength, extension)
+                : 0;
+        long record = place(db, key, type, encoding, valueLength, expireAtMs, extension, offered, nowMs);
         try {
             // Report before the value is copied: the journal's atomic operation would have to wait for those writes.
             reporter.set(db, key, record, value, valueLength);
         } finally {
-            Memory.copy(value, Record.valueAddress(record, Record.layout(record)), valueLength);
+            if (offered == 0) {
+                Memory.copy(value, Record.valueAddress(record, Record.layout(record)), valueLength);
+            }
         }
         return record;
+    }
+
+    /** Returns the chunk that a large value lies in, if it is on offer and can be the value's record; otherwise 0. */
+    private long offered(Key key, long value, int valueLength, long extension) {
+        long offset = Record.valueOffset(key.length(), valueLength);
+        long size = offset + valueLength;
+        boolean hasRoom = size + Extension.length(extension) <= Heap.roundUp(size);
+        return hasRoom && heap.isOffered(value - offset, size) ? value - offset : 0;
     }
 
     /**
@@ -491,6 +507,20 @@ public final class Partition extends PartitionLock {
      * value's bytes.
      */
     long place(int db, Key key, int type, int encoding, int valueLength, long expireAtMs, long extension, long nowMs) {
+        return place(db, key, type, encoding, valueLength, expireAtMs, extension, 0, nowMs);
+    }
+
+    /** @param offered the chunk that becomes the record, or 0 */
+    private long place(
+            int db,
+            Key key,
+            int type,
+            int encoding,
+            int valueLength,
+            long expireAtMs,
+            long extension,
+            long offered,
+            long nowMs) {
         tags.add(key, extension);
         long slot = locate(db, key);
         Index index = databases.indexForWriting(db);
@@ -498,7 +528,7 @@ public final class Partition extends PartitionLock {
         boolean hasExpiry = expireAtMs != Record.NEVER;
         long record;
         if (slot == 0) {
-            record = heap.allocate(size, Heap.RECORDS);
+            record = offered == 0 ? heap.allocate(size, Heap.RECORDS) : heap.adopt(offered, Heap.RECORDS);
             Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
             int state = evictor.onInsert(db, key.hash(), Heap.roundUp(size), nowMs, hasExpiry);
             try {
@@ -519,7 +549,8 @@ public final class Partition extends PartitionLock {
             if (Record.isExpired(old, nowMs)) {
                 stats.expired++;
             }
-            if (!index.isOwed(value)
+            if (offered == 0
+                    && !index.isOwed(value)
                     && !LargeCollections.isLarge(old)
                     && !Record.isOnSsd(old)
                     && !Record.isLent(old)
@@ -527,7 +558,7 @@ public final class Partition extends PartitionLock {
                 record = old;
                 Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
             } else {
-                record = heap.allocate(size, Heap.RECORDS);
+                record = offered == 0 ? heap.allocate(size, Heap.RECORDS) : heap.adopt(offered, Heap.RECORDS);
                 Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
                 collections.discard(old);
                 index.replaceRecord(slot, record);

@@ -368,6 +368,11 @@ public final class Record {
         return size + expiryBytes(expiryField(size, expireAtMs) << 6);
     }
 
+    /** Returns where a value of at least {@value #ROOMY} bytes begins in its record, whatever its expiry time. */
+    public static long valueOffset(int keyLength, int valueLength) {
+        return sizeFor(keyLength, valueLength, NEVER) - valueLength;
+    }
+
     /**
      * Writes a record's header and key. The caller writes the value's bytes.
      *

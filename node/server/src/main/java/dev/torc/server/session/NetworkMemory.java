@@ -5,6 +5,7 @@ import dev.torc.memory.Guards;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Loans;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.memory.Offers;
 import dev.torc.memory.PageHeap;
 import dev.torc.protocol.reply.BufferPool;
 import java.util.concurrent.atomic.AtomicLong;
@@ -139,6 +140,23 @@ public final class NetworkMemory implements BufferPool {
     public void release(long address) {
         budget.count(-size(address));
         heap.free(CheckedMode.ON ? address - Guards.BYTES : address, KIND);
+    }
+
+    /** Returns a large chunk that the store may take over ({@link Offers}), or 0 if the budget has no room. */
+    long offer(long size) {
+        if (!budget.take(Heap.roundUp(size))) {
+            return 0;
+        }
+        try {
+            return Offers.begin(pages, size);
+        } catch (MemoryExhaustedException e) {
+            budget.count(-Heap.roundUp(size));
+            return 0;
+        }
+    }
+
+    void endOffer(long chunk) {
+        budget.count(-Offers.end(pages, chunk));
     }
 
     /** A borrowed chunk counts like a copy, because it stays in memory even if its key is deleted. */

@@ -25,6 +25,7 @@ import dev.torc.transport.ConnectionHandler;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One client's connection: turns the bytes that come into commands and their replies into bytes that go. Knows no
@@ -32,7 +33,7 @@ import java.util.concurrent.RejectedExecutionException;
  *
  * <p><b>Input.</b> Bytes are read into the loop's buffer and parsed where they lie. Only what is left over, a request
  * half in or requests beyond the turn's budget, moves into a buffer of the session's own, and further bytes are then
- * read behind it.
+ * read behind it. A large value is read into memory that the store can keep ({@link IncomingValue}).
  *
  * <p><b>Turns.</b> In one turn a session runs at most {@value #TURN_COMMANDS} commands, fewer if their replies are
  * large; with more at hand it asks for another turn, after its neighbours'.
@@ -74,6 +75,12 @@ class Session implements ConnectionHandler, ClientConnection {
     /** Bytes in the own buffer that are not executed. */
     private int waiting;
 
+    /** The large value of the first request in the own buffer, or null. */
+    private @Nullable IncomingValue value;
+
+    /** Where in its request {@link #value} belongs. */
+    private int valuePosition;
+
     /** Bytes of the current read while it is being executed. */
     private int executing;
 
@@ -101,7 +108,7 @@ class Session implements ConnectionHandler, ClientConnection {
     /** How many turns' replies wait until this replica's primary has counted their misses. */
     private int turnsForPrimary;
 
-    /** Whether the last request that a read left over was longer than an ordinary read. */
+    /** Whether the last request that a read left over was longer than an ordinary read, and fits a large one. */
     private boolean sendsLargeValues;
 
     boolean moreToRun;
@@ -135,7 +142,10 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long readAddress() {
-        return own == 0 ? context.readBuffer.address() : own + waiting;
+        if (own == 0) {
+            return context.readBuffer.address();
+        }
+        return value != null && !value.isComplete() ? value.readAddress() : own + waiting;
     }
 
     @Override
@@ -143,10 +153,10 @@ class Session implements ConnectionHandler, ClientConnection {
         if (own == 0) {
             return sendsLargeValues ? LoopContext.LARGE_READ_BYTES : LoopContext.READ_BYTES;
         }
-        if (waiting == ownCapacity) {
+        if (waiting == ownCapacity && !setValueApart(own, waiting)) {
             growOwn();
         }
-        return ownCapacity - waiting;
+        return value != null && !value.isComplete() ? value.readCapacity() : ownCapacity - waiting;
     }
 
     /**
@@ -160,6 +170,36 @@ class Session implements ConnectionHandler, ClientConnection {
             room = Math.ceilDiv(room, trust);
         }
         return room;
+    }
+
+    /**
+     * Moves an incomplete request to a new own buffer, and its large value to a chunk of its own. Returns false if it
+     * has no such value, or too little of it has come to believe its length.
+     */
+    private boolean setValueApart(long request, int bytes) {
+        if (value != null || moreToRun || !IncomingValue.isArriving(partial, bytes) || roomFor(bytes) < needed) {
+            return false;
+        }
+        long rest = context.memory.acquire(IncomingValue.REQUEST_BYTES);
+        if (rest == 0) {
+            return false;
+        }
+        IncomingValue apart = IncomingValue.begin(context.memory, partial, request, bytes);
+        if (apart == null) {
+            context.memory.release(rest);
+            return false;
+        }
+        Memory.copy(request, rest, partial.position());
+        partial.leaveOut(rest);
+        releaseOwn();
+        own = rest;
+        ownCapacity = context.memory.capacity(rest);
+        value = apart;
+        valuePosition = partial.position();
+        understood = valuePosition;
+        waiting = valuePosition;
+        needed = valuePosition + 2L; // the line end behind the value
+        return true;
     }
 
     private void growOwn() {
@@ -193,7 +233,7 @@ class Session implements ConnectionHandler, ClientConnection {
             understood = partial.position();
             keep(context.readBuffer.address() + done, bytes - done);
         } else {
-            waiting += bytes;
+            waiting += value != null && !value.isComplete() ? value.received(bytes, own + waiting) : bytes;
             long unread = argumentBytes();
             if (unread > context.network.queryBufferLimit.longValue()) {
                 breakOffAtLimit(
@@ -229,7 +269,13 @@ class Session implements ConnectionHandler, ClientConnection {
 
     /** Returns the bytes of the incomplete argument, which is what Redis calls its query buffer. */
     private long argumentBytes() {
-        return Math.min(waiting, needed) - partial.position();
+        return Math.min(waiting, needed) - partial.position() + unparsedValueBytes();
+    }
+
+    /** Returns the bytes of {@link #value} unless the parser has passed it. Any thread may call it. */
+    private int unparsedValueBytes() {
+        IncomingValue apart = value;
+        return apart != null && understood <= valuePosition ? apart.receivedBytes() : 0;
     }
 
     @Override
@@ -252,6 +298,7 @@ class Session implements ConnectionHandler, ClientConnection {
         if (waiting == 0) {
             releaseOwn();
         } else if (done > 0) {
+            releaseValue();
             Memory.copy(own + done, own, waiting);
         }
     }
@@ -261,7 +308,10 @@ class Session implements ConnectionHandler, ClientConnection {
         if (length == 0 || broken || client.closeAfterReply()) {
             return;
         }
-        sendsLargeValues = !moreToRun && needed > LoopContext.READ_BYTES;
+        sendsLargeValues = !moreToRun && needed > LoopContext.READ_BYTES && needed <= LoopContext.LARGE_READ_BYTES;
+        if (setValueApart(from, length)) {
+            return;
+        }
         long capacity = Math.max(length, roomFor(length));
         own = context.memory.acquire((int) Math.max(capacity, OWN_BUFFER_MIN));
         if (own == 0) {
@@ -279,6 +329,14 @@ class Session implements ConnectionHandler, ClientConnection {
             own = 0;
             ownCapacity = 0;
             waiting = 0;
+            releaseValue();
+        }
+    }
+
+    private void releaseValue() {
+        if (value != null) {
+            value.close();
+            value = null;
         }
     }
 
@@ -395,6 +453,9 @@ class Session implements ConnectionHandler, ClientConnection {
                     known ? limits : limits.unauthenticated(),
                     known ? Batch.COMMANDS_MAX : 1);
             int n = requests.commands();
+            if (value != null && done == 0 && n > 0) {
+                value.putInto(requests);
+            }
             int executed = n == 0 ? 0 : context.batch.run(client, requests, nowMs, arrivedNs);
             checkOutputLimit();
             if (broken) {
@@ -654,7 +715,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long queryBytes() {
-        return Math.max(0, (long) waiting + executing - understood);
+        return Math.max(0, (long) waiting + executing - understood + unparsedValueBytes());
     }
 
     @Override
@@ -669,7 +730,8 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long queryCapacity() {
-        return ownCapacity;
+        IncomingValue apart = value;
+        return ownCapacity + (apart == null ? 0 : apart.capacity());
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.torc.protocol.request;
 
+import dev.torc.memory.Memory;
+import dev.torc.protocol.text.Numbers;
+
 /**
  * Remembers how far an incomplete request has been read. Reading goes on there when more bytes arrive, so the work is
  * linear in the bytes, however small the pieces. Each session owns one for its whole life.
@@ -34,6 +37,53 @@ public final class PartialRequest {
      */
     public int position() {
         return position;
+    }
+
+    /** Returns the length of the argument that is arriving, or -1 if a line is. */
+    public int arrivingLength() {
+        return bulkLength;
+    }
+
+    /** Returns the number of the argument that is arriving. The command's name is 0. */
+    public int arrivingArgument() {
+        return arguments - remaining;
+    }
+
+    /** Returns the length of an argument that has arrived. */
+    public int lengthOf(long request, int argument) {
+        return announced(lineOf(request, argument));
+    }
+
+    /**
+     * Rewrites the request so that the arriving argument is empty, for a caller that receives its bytes elsewhere. The
+     * input goes on at the new {@link #position}, with what follows these bytes.
+     */
+    public void leaveOut(long request) {
+        long line = lineOf(request, arrivingArgument());
+        Memory.putInt(line, '$' | '0' << 8 | '\r' << 16 | '\n' << 24);
+        position = (int) (line + Integer.BYTES - request);
+        bulkLength = 0;
+    }
+
+    /** Returns the address of the line before an argument. The parser has checked all lines up to it. */
+    private static long lineOf(long request, int argument) {
+        long line = lineEnd(request) + 2;
+        for (int i = 0; i < argument; i++) {
+            line = lineEnd(line) + 2 + announced(line) + 2;
+        }
+        return line;
+    }
+
+    private static int announced(long line) {
+        return (int) Numbers.parseLong(line + 1, (int) (lineEnd(line) - line - 1));
+    }
+
+    private static long lineEnd(long line) {
+        long at = line;
+        while (Memory.getByte(at) != '\r') {
+            at++;
+        }
+        return at;
     }
 
     /** Forgets the incomplete request. The next input must begin with a request. */

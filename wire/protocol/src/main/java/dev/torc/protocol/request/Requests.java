@@ -30,6 +30,9 @@ public final class Requests {
 
     private int arguments;
 
+    /** Bytes of the first command that lie apart from the input. */
+    private int filledIn;
+
     private int consumed;
     private long needed;
     private @Nullable String error;
@@ -63,9 +66,9 @@ public final class Requests {
         return end[command];
     }
 
-    /** Returns how many bytes of the input a command has, with the empty requests before it. */
+    /** Returns how many bytes a command has, with the empty requests before it. */
     public int bytes(int command) {
-        return end[command] - (command == 0 ? 0 : end[command - 1]);
+        return end[command] - (command == 0 ? -filledIn : end[command - 1]);
     }
 
     /** Returns the addresses of all arguments of all commands. */
@@ -76,6 +79,13 @@ public final class Requests {
     /** Returns the lengths in bytes of all arguments of all commands. */
     public int[] lengths() {
         return lengths;
+    }
+
+    /** Gives the first command the argument that was {@linkplain PartialRequest#leaveOut left out} of its input. */
+    public void fillIn(int argument, long address, int length) {
+        addresses[argument] = address;
+        lengths[argument] = length;
+        filledIn = length;
     }
 
     // ---- what the input ended in
@@ -118,6 +128,7 @@ public final class Requests {
         }
         commands = 0;
         arguments = 0;
+        filledIn = 0;
         consumed = 0;
         needed = 0;
         error = null;

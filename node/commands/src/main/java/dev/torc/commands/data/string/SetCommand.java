@@ -12,12 +12,7 @@ import dev.torc.store.hashing.Key;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * SET with its options, and the commands that it replaces: SETNX, SETEX, PSETEX and GETSET.
- *
- * <p>Even a large value is copied, from the request into its record. The socket cannot fill the record directly,
- * because the record's header depends on options that come behind the value.
- */
+/** SET with its options, and the commands that it replaces: SETNX, SETEX, PSETEX and GETSET. */
 final class SetCommand {
     private SetCommand() {}
 
