@@ -53,8 +53,8 @@ class IncomingValueTest {
     void allMemoryComesBack() throws IOException {
         client.close();
         other.ask("FLUSHALL");
-        await().until(() ->
-                clientBytes() < BYTES / 16 && server.server().state().keyspace().pages().heldBytes() < 3 * BYTES);
+        await().until(() -> clientBytes() < BYTES / 16
+                && server.server().state().keyspace().pages().heldBytes() < 3 * BYTES);
         assertThat(offered(server)).isZero();
         other.close();
     }

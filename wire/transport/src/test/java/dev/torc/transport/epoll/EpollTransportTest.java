@@ -73,21 +73,21 @@ class EpollTransportTest {
         AtomicInteger longest = new AtomicInteger();
         MemorySegment reply = Arena.global().allocate(4 << 20);
         try (EpollTransport transport = new EpollTransport(TransportKind.config(1, _ -> new Echo() {
-                    @Override
-                    public long outputAddress() {
-                        return reply.address();
-                    }
+            @Override
+            public long outputAddress() {
+                return reply.address();
+            }
 
-                    @Override
-                    public int outputLength() {
-                        return super.outputLength() > 0 ? (int) reply.byteSize() : 0;
-                    }
+            @Override
+            public int outputLength() {
+                return super.outputLength() > 0 ? (int) reply.byteSize() : 0;
+            }
 
-                    @Override
-                    public void sent(int bytes) {
-                        longest.accumulateAndGet(bytes, Math::max);
-                    }
-                }))) {
+            @Override
+            public void sent(int bytes) {
+                longest.accumulateAndGet(bytes, Math::max);
+            }
+        }))) {
             transport.start();
             try (SocketChannel channel = connect(transport.listen(loopback(0)))) {
                 channel.write(ByteBuffer.allocate(1));
