@@ -34,12 +34,14 @@ public final class FastLzf implements Compressor {
     public int compress(long from, int length, long to, int room) {
         out = to;
         outEnd = to + room;
-        long end = from + length;
+        // As in Redis, no match includes the first byte or the last two. So simple strings get Redis's bytes.
+        long first = from + 1;
+        long end = from + length - 2;
         long literals = from;
-        long in = from + 1;
-        while ((in = find(from, in, end)) != end) {
+        long in = first + 1;
+        while ((in = find(first, in, end)) != end) {
             long matchEnd = matchEnd(in + Integer.BYTES, distance, end);
-            long earliest = Math.max(literals, from + distance);
+            long earliest = Math.max(literals, first + distance);
             while (in > earliest && Memory.getByte(in - 1) == Memory.getByte(in - 1 - distance)) {
                 in--;
             }
@@ -49,7 +51,7 @@ public final class FastLzf implements Compressor {
             in = matchEnd;
             literals = matchEnd;
         }
-        return putLiterals(literals, end) ? (int) (out - to) : 0;
+        return putLiterals(literals, from + length) ? (int) (out - to) : 0;
     }
 
     /**

@@ -58,7 +58,7 @@ class FastLzfTest {
     @Test
     void cutsARunOfAnyLengthIntoReferences() {
         for (int length = 0; length < 3 * Lzf.MATCH_MAX; length++) {
-            assertThat(compressed(fast, new byte[length], 12)).isGreaterThanOrEqualTo(Math.min(length, 1));
+            assertThat(compressed(fast, new byte[length], 15)).isGreaterThanOrEqualTo(Math.min(length, 1));
         }
     }
 
