@@ -39,7 +39,7 @@ public final class Priorities {
     private static final int COMPILER_SLICE_NS = 2 * SHORT_SLICE_NS;
 
     /** Threads that clients wait for. The one that follows a primary may start later, and inherits its rank then. */
-    private static final List<String> SERVING = 
+    private static final List<String> SERVING =
             List.of("torc-loop", "torc-tls", "torc-replicat", "torc-primary", "torc-cluster", "coordination");
 
     private static final int THIS_THREAD = 0;

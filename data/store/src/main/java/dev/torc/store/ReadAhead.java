@@ -20,8 +20,9 @@ import dev.torc.values.Nodes;
  *
  * <p>If a command names an element of a large set or hash, {@link LeavesAhead} goes on from the key's record.
  *
- * <p>Takes no lock, so it may read a bucket or record that another thread is changing or freeing. That is harmless: memory
- * stays readable after it was freed, and a look-up checks the {@link #hint} under the lock. Each thread needs its own object.
+ * <p>Takes no lock, so it may read a bucket or record that another thread is changing or freeing. That is harmless:
+ * memory stays readable after it was freed, and a look-up checks the {@link #hint} under the lock. Each thread needs
+ * its own object.
  */
 public final class ReadAhead {
     /**

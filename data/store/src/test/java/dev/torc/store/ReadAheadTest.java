@@ -77,8 +77,9 @@ class ReadAheadTest {
         Key key = hinted("key1");
         Partition partition = store.keyspace.partitionOf(key);
         switch (change) {
-            case "grow" -> IntStream.range(0, 500)
-                    .forEach(i -> store.set(0, StoreFixture.bytes("{key1}" + i), new byte[1], Record.NEVER, 1));
+            case "grow" ->
+                IntStream.range(0, 500)
+                        .forEach(i -> store.set(0, StoreFixture.bytes("{key1}" + i), new byte[1], Record.NEVER, 1));
             case "swap" -> store.keyspace.forEachPartition(each -> each.swap(0, 1));
             default -> store.keyspace.forEachPartition(each -> each.discard(0));
         }

@@ -86,8 +86,8 @@ public final class CommandRegistry {
             scripts[spec.index()] = entry.handler instanceof ScriptHandler script ? script : null;
             writes[spec.index()] = spec.isWrite() || isScript(spec) && !spec.isReadonly();
             stored[spec.index()] = entry.stores ? entry.need : null;
-            constantTime[spec.index()] =
-                    spec.isFast() || locking(spec) == Locking.KEY && spec.group().equals("string");
+            constantTime[spec.index()] = spec.isFast()
+                    || locking(spec) == Locking.KEY && spec.group().equals("string");
         }
     }
 

@@ -6,9 +6,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.CheckedMode;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the features' {@link AdmissionCheck}s. One per event loop. */

@@ -52,7 +52,8 @@ class FastPathTest {
     }
 
     private String batch(String... lines) {
-        return commands.runBatch(commands.client(), Stream.of(lines).map(FastPathTest::words).toList());
+        return commands.runBatch(
+                commands.client(), Stream.of(lines).map(FastPathTest::words).toList());
     }
 
     private static String[] words(String line) {
@@ -91,7 +92,8 @@ class FastPathTest {
         short[] owners = new short[Slots.COUNT];
         int slot = Slots.of("far".getBytes(StandardCharsets.US_ASCII));
         owners[slot] = 1;
-        List<Shard> shards = List.of(new Shard("1", 1, here, List.of(), true), new Shard("2", 1, there, List.of(), true));
+        List<Shard> shards =
+                List.of(new Shard("1", 1, here, List.of(), true), new Shard("2", 1, there, List.of(), true));
         commands.server().cluster(new FixedCluster(new ClusterView(1, here, shards, List.of(), owners)));
         assertThat(batch("get a", "get b", "get far", "get a"))
                 .isEqualTo("$-1\r\n$-1\r\n-MOVED " + slot + " 127.0.0.1:2\r\n$-1\r\n");
@@ -126,7 +128,8 @@ class FastPathTest {
             @Override
             public void endGroup() {}
         });
-        assertThat(batch("set a 1", "set a 2", "set a " + "v".repeat(100), "get a")).isEqualTo("+OK\r\n+OK\r\n");
+        assertThat(batch("set a 1", "set a 2", "set a " + "v".repeat(100), "get a"))
+                .isEqualTo("+OK\r\n+OK\r\n");
         assertThat(commands.client().postponed()).isTrue();
     }
 
@@ -157,7 +160,8 @@ class FastPathTest {
             return method.invoke(real, arguments);
         };
         Class<?>[] types = {Replication.class};
-        commands.server().replication((Replication) Proxy.newProxyInstance(getClass().getClassLoader(), types, counting));
+        commands.server()
+                .replication((Replication) Proxy.newProxyInstance(getClass().getClassLoader(), types, counting));
         batch("get a", "set a 1", "get b", "set b 1", "get c", "set c 1", "get d");
         assertThat(questions[0]).isEqualTo(2);
     }

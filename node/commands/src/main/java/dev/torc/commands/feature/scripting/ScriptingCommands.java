@@ -1,9 +1,9 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
-import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 
@@ -15,7 +15,8 @@ public final class ScriptingCommands {
     public static void register(CommandRegistry.Builder commands) {
         commands.check(server -> {
                     RunningScripts running = RunningScripts.of(server);
-                    return AdmissionCheck.allowingRepeats((client, spec, arguments, context) -> running.refusal(spec, arguments, context));
+                    return AdmissionCheck.allowingRepeats(
+                            (client, spec, arguments, context) -> running.refusal(spec, arguments, context));
                 })
                 .onScript("eval", Evaluation.BY_TEXT)
                 .onScript("eval_ro", Evaluation.BY_TEXT)

@@ -1,12 +1,10 @@
 package dev.torc.commands.feature.users;
 
-import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
-import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -19,7 +17,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +39,7 @@ public final class UserCommands {
      */
     public static void register(CommandRegistry.Builder commands, BiFunction<Client, Long, String> describe) {
         commands.check(server -> Users.of(server).gate())
-.check(server -> new RightsCheck(server, client -> describe.apply(client, server.wallMs())))
+                .check(server -> new RightsCheck(server, client -> describe.apply(client, server.wallMs())))
                 .check(ClusterChange.outsideOfMulti("acl|setuser", "acl|deluser"))
                 .on("acl|whoami", call -> call.reply().bulk(call.client().user()))
                 .on("acl|users", UserCommands::users)
