@@ -242,7 +242,7 @@ public final class Memory {
         }
         // The first word overlaps the next one: cheaper than the odd bytes one by one.
         long difference = peekLong(a) ^ peekLong(b);
-        for (long at = (length - 1 & 7) + 1; at != length && difference == 0; at += 8) {
+        for (long at = (length - 1L & 7) + 1; at != length && difference == 0; at += 8) {
             difference = peekLong(a + at) ^ peekLong(b + at);
         }
         return difference == 0;

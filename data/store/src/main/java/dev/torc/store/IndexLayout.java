@@ -24,6 +24,7 @@ final class IndexLayout {
     }
 
     /** Notes that a segment was freed or moved, or that a database has got another index. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only the holder of the partition's lock writes
     void changed() {
         version = version + (1L << DATABASE_BITS);
     }

@@ -54,7 +54,6 @@ final class Batch {
      * @return how many have run
      */
     int run(Client client, Requests requests, long nowMs, long arrivedNs) {
-        int n = requests.commands();
         long startNs = server.nanoTime();
         stats.beginBatch(startNs - arrivedNs);
         readAhead(client.db(), requests);
