@@ -40,6 +40,7 @@ final class RawAddresses {
             # A snapshot copies records while requests wait for their lock.
             snapshot.Copies
             # RESTORE's checksum, compression and decoders, which a start uses too. They check each length themselves.
+            snapshot.rdb.FastLzf
             snapshot.rdb.Crc64 snapshot.rdb.Lzf snapshot.rdb.RdbInput snapshot.rdb.RdbReader snapshot.rdb.RdbString
             snapshot.rdb.CollectionReader snapshot.rdb.PackedStrings snapshot.rdb.ScoreText snapshot.rdb.StreamReader
             """);
