@@ -33,8 +33,11 @@ public final class Call implements Arguments {
     /** Bytes of {@link #scratch}. */
     public static final int SCRATCH_BYTES = 48 << 10;
 
-    /** Requests with more arguments lie in memory in one piece. */
-    private static final int SCATTERED_MAX = 4;
+    /** About how many bytes of the protocol stand around an argument. */
+    private static final int FRAMING_BYTES = 8;
+
+    /** The size of a request with at most so many arguments is added up without a loop, and without its framing. */
+    private static final int FEW_ARGUMENTS = 4;
 
     private static final int QUEUED_ARGUMENTS = 64;
 
@@ -57,6 +60,10 @@ public final class Call implements Arguments {
     private int[] lengths = new int[0];
     private int first;
     private int count;
+
+    /** The result of {@link #bytesOfMany} for the current arguments, or 0. */
+    private long summedBytes;
+
     private @Nullable Client client;
     private final States<Call> states = new States<>(this);
     private @Nullable KeyWaiting waits;
@@ -94,6 +101,7 @@ public final class Call implements Arguments {
         this.first = first;
         this.count = count;
         this.keysOf = null;
+        this.summedBytes = 0;
         this.textLeft = TextTooLongException.TEXT_BYTES_MAX;
     }
 
@@ -324,10 +332,19 @@ public final class Call implements Arguments {
 
     /** Returns about how many bytes the request has. */
     public long requestBytes() {
-        if (count > SCATTERED_MAX) {
-            return address(count - 1) + length(count - 1) - address(0);
+        return count > FEW_ARGUMENTS
+                ? bytesOfMany()
+                : lengthIfThere(0) + lengthIfThere(1) + lengthIfThere(2) + lengthIfThere(3);
+    }
+
+    /** The addresses cannot tell the size, because a large value lies apart from its request. */
+    private long bytesOfMany() {
+        if (summedBytes == 0) {
+            for (int i = 0; i < count; i++) {
+                summedBytes += length(i) + (long) FRAMING_BYTES;
+            }
         }
-        return lengthIfThere(0) + lengthIfThere(1) + lengthIfThere(2) + lengthIfThere(3);
+        return summedBytes;
     }
 
     private long lengthIfThere(int i) {

@@ -155,6 +155,16 @@ class IncomingValueTest {
         assertGets(client, "GET queued", OTHER);
     }
 
+    /** The journal's room and the logs go by a request's size. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SET big V EX 1000", "HSET big a 1 b V"})
+    void aRequestIsAsLargeAsItsValueWhereverThatLies(String command) throws IOException {
+        other.ask("COMMANDLOG RESET LARGE-REQUEST");
+        client.send(request(command));
+        assertThat(client.reply()).doesNotStartWith("-");
+        assertThat(other.ask("COMMANDLOG LEN LARGE-REQUEST")).isEqualTo(":1");
+    }
+
     @Test
     void aValueThatFillsItsChunkIsCopiedToMakeRoomForTags() throws IOException {
         String value = VALUE.substring((int) Record.valueOffset("big".length(), BYTES / 2));
