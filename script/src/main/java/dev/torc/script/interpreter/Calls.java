@@ -85,7 +85,6 @@ abstract class Calls extends Node {
     /** A call with one to three arguments. */
     private static final class Few extends Calls {
         private final Node function;
-        private final Node[] args;
         private final Node first;
         private final @Nullable Node second;
         private final @Nullable Node third;
@@ -93,7 +92,6 @@ abstract class Calls extends Node {
         Few(Node function, Node[] args, Site site, Expression called) {
             super(site, called);
             this.function = function;
-            this.args = args;
             first = args[0];
             second = args.length > 1 ? args[1] : null;
             third = args.length > 2 ? args[2] : null;
@@ -109,7 +107,7 @@ abstract class Calls extends Node {
         @Nullable Object evalAll(Frame frame) {
             Object value = function.eval(frame);
             if (!(value instanceof LuaFunction callable)) {
-                return callOther(frame, value, evalAll(frame, args, 0, false));
+                return callOther(frame, value, arguments(frame));
             }
             Object a = first.eval(frame);
             Object b = second == null ? null : second.eval(frame);
@@ -127,7 +125,16 @@ abstract class Calls extends Node {
         @Override
         @Nullable Object evalLast(Frame frame) {
             Object value = function.eval(frame);
-            return callLast(frame, value, evalAll(frame, args, 0, false));
+            return callLast(frame, value, arguments(frame));
+        }
+
+        private @Nullable Object[] arguments(Frame frame) {
+            Object a = first.eval(frame);
+            if (second == null) {
+                return new Object[] {a};
+            }
+            Object b = second.eval(frame);
+            return third == null ? new Object[] {a, b} : new Object[] {a, b, third.eval(frame)};
         }
     }
 
