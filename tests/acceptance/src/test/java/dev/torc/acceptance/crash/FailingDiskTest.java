@@ -94,6 +94,8 @@ class FailingDiskTest {
         Disk disk = new Disk();
         try (EmbeddedServer server = new EmbeddedServer(directory, disk, 0, "appendonly yes", "appendfsync always");
                 RespConnection probe = server.connect()) {
+            // Only now is the journal's first file certainly written. If that failed, SET would be refused at once.
+            probe.expect("SET", "before", "1");
             disk.full(true);
             assertThat(probe.call("SET", "open", "1").kind()).isEqualTo(RespReply.CLOSED);
             try (RespConnection other = server.connect()) {
