@@ -3,30 +3,25 @@ package dev.torc.app;
 import dev.torc.app.process.LocalPorts;
 import dev.torc.app.process.ReplicatedServer;
 import dev.torc.commands.execution.CommandGroups;
-import dev.torc.coordination.Managers;
-import dev.torc.manager.ManagerProcess;
-import dev.torc.manager.ManagerSettings;
 import dev.torc.nodes.Work;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
-import dev.torc.topology.Timing;
-import dev.torc.topology.manager.Plan;
 import dev.torc.transport.ClientSockets;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The part of the {@link TrainingRun} that plays planned failovers under writes, in a cluster and in a pair of servers.
  * Without it, the first failover of a process would load its classes and link its lambdas while clients wait.
  *
- * <p>All servers run in this process. The time limit of the training run ends every wait.
+ * <p>All servers run in this process, but not the {@link TrainingManager}. The time limit of the training run ends
+ * every wait.
  */
 final class TrainingFailovers {
     private static final String HOST = "127.0.0.1";
@@ -53,15 +48,11 @@ final class TrainingFailovers {
     }
 
     private void playInCluster() throws IOException {
-        Managers managers = new Managers(
-                List.of(new Managers.Address(HOST, LocalPorts.anyFree(), LocalPorts.anyFree(), LocalPorts.anyFree())));
-        Plan plan = new Plan(1, 1, Plan.NobodyLeft.REVIEW, true);
-        String member = "cluster-managers " + managers.connectString();
-        try (ManagerProcess _ = ManagerProcess.start(new ManagerSettings(
-                        1, managers, folder.resolve("manager"), null, "torc", null, null, null, plan, Timing.DEFAULT));
-                Server one = start("node-1", member);
-                Server other = start("node-2", member)) {
+        try (TrainingManager manager = new TrainingManager(HOST, folder.resolve("manager"));
+                Server one = start("node-1", "cluster-managers " + manager.address());
+                Server other = start("node-2", "cluster-managers " + manager.address())) {
             while (!one.follows() && !other.follows()) {
+                manager.requireAlive();
                 pause();
             }
             Server primary = one.follows() ? other : one;
