@@ -81,7 +81,7 @@ final class ChangeReporter {
 
     /** Reports that a command wanted to read a key that does not exist. */
     void missed(int db, Key key) {
-        stats.addMisses(1);
+        partition.misses++;
         KeyListener to = observer;
         if (to != null) {
             to.missed(db, key.address(), key.length());
@@ -145,7 +145,7 @@ final class ChangeReporter {
 
     /** Counts a command's change and tells the key listeners. */
     private void count(int db, Key key) {
-        stats.addChanges(1);
+        partition.changes++;
         partition.noteChange(db, key);
         tell(db, key.hash(), key.address(), key.length(), Cause.COMMAND);
     }
@@ -239,7 +239,7 @@ final class ChangeReporter {
     /** Reports that a collection was changed: by a command, or because fields have expired. */
     void edit(int db, Key key, int type, int sizeBefore, Operations operations, Collection edited, Cause cause) {
         if (cause == Cause.COMMAND) {
-            stats.addChanges(edited.countedChanges());
+            partition.changes += edited.countedChanges();
             partition.noteChange(db, key);
         }
         if (edited.changesContents() || sizeBefore == Change.MISSING || edited.isEmpty()) {
@@ -343,7 +343,7 @@ final class ChangeReporter {
     void delete(int db, long hash, long record, Cause cause) {
         sampled.removed(db, hash, record, cause);
         if (cause == Cause.COMMAND) {
-            stats.addChanges(1);
+            partition.changes++;
         }
         ChangeSink sink = keyspace.sink();
         if (sink != null || listener != null || observer != null || deleteListener != null) {

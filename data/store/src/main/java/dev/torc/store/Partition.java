@@ -10,7 +10,6 @@ import dev.torc.store.Change.Cause;
 import dev.torc.store.eviction.Evictor;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.lock.LongWait;
-import dev.torc.store.lock.PartitionLock;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -48,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Expiry is exact: for {@link #find} an expired entry is absent. It also deletes the entry and reports that, unless
  * a {@link Keyspace.Hold} forbids it.
  */
-public final class Partition extends PartitionLock {
+public final class Partition extends PartitionCounters {
     /** How a look-up counts in the statistics and for eviction. */
     public enum Access {
         /** A command reads the key. Counts as hit or miss, and as a use. */
@@ -107,7 +106,7 @@ public final class Partition extends PartitionLock {
         this.layout = new IndexLayout(number);
         this.databases = new Databases(keyspace, heap, layout, firstHash);
         this.discarded = new DiscardedDatabases(heap, collections);
-        this.stats = new PartitionStats(keyspace.databases());
+        this.stats = new PartitionStats(this, keyspace.databases());
         this.evictor = new Evictor(heap, keyspace.databases(), firstHash, keyspace.partitionBits(), seed, nowMs);
         this.memory = new PartitionMemory(this, keyspace, heap, collections.nodes(), evictor);
         this.sampled = new SampledKeys(keyspace, this);
@@ -121,11 +120,6 @@ public final class Partition extends PartitionLock {
         this.tags = new PartitionTags(keyspace.invalidations(), firstHash);
         this.deadEntries = new DeadEntrySweeper(this, keyspace.invalidations().sweeps());
         this.fields = new FieldExpiry(this);
-    }
-
-    @Override
-    protected void waited() {
-        stats.addLockWait();
     }
 
     @Override
@@ -293,7 +287,7 @@ public final class Partition extends PartitionLock {
             }
         }
         if (access == Access.READ || access == Access.INSPECT) {
-            stats.addHits(1);
+            hits++;
             sampled.read(db, key.hash(), record, access == Access.READ, nowMs);
         }
         return record;
@@ -527,6 +521,7 @@ public final class Partition extends PartitionLock {
         long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
         boolean hasExpiry = expireAtMs != Record.NEVER;
         long record;
+        boolean isReused = false;
         if (slot == 0) {
             record = offered == 0 ? heap.allocate(size, Heap.RECORDS) : heap.adopt(offered, Heap.RECORDS);
             Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
@@ -556,6 +551,7 @@ public final class Partition extends PartitionLock {
                     && !Record.isLent(old)
                     && (Record.size(Record.layout(old)) == size || Heap.roundUp(size) == heap.capacity(old))) {
                 record = old;
+                isReused = true;
                 Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
             } else {
                 record = offered == 0 ? heap.allocate(size, Heap.RECORDS) : heap.adopt(offered, Heap.RECORDS);
@@ -576,7 +572,9 @@ public final class Partition extends PartitionLock {
         if (type == Record.EXPIRING_HASH) {
             fields.noteExpiry(db, key.hash(), 0); // they are still to be written: the crawler will see
         }
-        memory.publish();
+        if (!isReused) {
+            memory.publish();
+        }
         return record;
     }
 
@@ -769,7 +767,7 @@ public final class Partition extends PartitionLock {
         Index index = databases.remove(db);
         if (index != null) {
             stats.volatileKeys[db] = 0;
-            stats.addChanges(index.size());
+            changes += index.size();
             discarded.add(index, databases.size(), memory.snapshotBytes());
             if (databases.size() == 0) {
                 evictor.clear();

@@ -5,13 +5,7 @@ package dev.torc.store;
  * slightly out of date.
  */
 public final class PartitionStats {
-    private static final int HITS = 0;
-    private static final int MISSES = 1;
-    private static final int CHANGES = 2;
-    private static final int LOCK_WAITS = 3;
-
-    /** What nearly every command counts. */
-    private final ThreadCounters frequent = new ThreadCounters();
+    private final PartitionCounters frequent;
 
     long expired;
     long evicted;
@@ -23,7 +17,8 @@ public final class PartitionStats {
     final long[] volatileKeys;
 
     /** @param databases number of databases that entries are evicted from; one more is hidden */
-    PartitionStats(int databases) {
+    PartitionStats(PartitionCounters frequent, int databases) {
+        this.frequent = frequent;
         this.volatileKeys = new long[databases + 1];
     }
 
@@ -33,52 +28,40 @@ public final class PartitionStats {
      * @param counted whether it was a hit
      */
     public void forgetLookup(boolean counted) {
-        addHits(counted ? -1 : 0);
+        frequent.hits -= counted ? 1 : 0;
     }
 
     /** Makes a look-up's hit a miss, because the value was lost. */
     public void wasLost(boolean counted) {
-        addHits(counted ? -1 : 0);
-        addMisses(counted ? 1 : 0);
-    }
-
-    void addHits(long count) {
-        frequent.add(HITS, count);
+        frequent.hits -= counted ? 1 : 0;
+        frequent.misses += counted ? 1 : 0;
     }
 
     /** Takes back the miss of a command that will look again. */
     public void forgetMiss() {
-        addMisses(-1);
-    }
-
-    void addMisses(long count) {
-        frequent.add(MISSES, count);
+        frequent.misses--;
     }
 
     void addChanges(long count) {
-        frequent.add(CHANGES, count);
-    }
-
-    void addLockWait() {
-        frequent.add(LOCK_WAITS, 1);
+        frequent.changes += count;
     }
 
     /** Returns the number of changes by commands. Emptying a database counts each of its keys. Never reset. */
     public long changes() {
-        return frequent.sum(CHANGES);
+        return frequent.changes;
     }
 
     /** Returns how often a thread had to wait for the partition's lock. */
     public long lockWaits() {
-        return frequent.sum(LOCK_WAITS);
+        return frequent.lockWaits;
     }
 
     public long hits() {
-        return frequent.sum(HITS);
+        return frequent.hits;
     }
 
     public long misses() {
-        return frequent.sum(MISSES);
+        return frequent.misses;
     }
 
     public long expired() {
@@ -113,9 +96,9 @@ public final class PartitionStats {
 
     /** Resets the counters that CONFIG RESETSTAT clears. */
     public void reset() {
-        frequent.reset(HITS);
-        frequent.reset(MISSES);
-        frequent.reset(LOCK_WAITS);
+        frequent.hits = 0;
+        frequent.misses = 0;
+        frequent.lockWaits = 0;
         expired = 0;
         evicted = 0;
         expiredFields = 0;

@@ -29,9 +29,9 @@
  *   uses    records cuts
  *
  * keyspace: finds, stores and deletes keys; creates the other rooms' objects, which reach each other through it
- *   shared  Keyspace Partition Databases DiscardedDatabases PartitionStats
+ *   shared  Keyspace Partition Databases DiscardedDatabases PartitionCounters PartitionStats
  *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns
- *   own     FormatLevel KeyGuard PartitionCheck ThreadCounters
+ *   own     FormatLevel KeyGuard PartitionCheck
  *   uses    records index editors walks expiry maxmemory ssd tags cuts changes sampling
  *
  * editors: read values, and change them in place

@@ -20,14 +20,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Commands on a hot key change no number of the server's objects from all threads, because its cache line would travel
- * between the cores. The test compares before and after, so it does not see the lock, nor the record outside the heap.
+ * A number that all threads change makes its cache line travel between the cores. Commands on a hot key change only one
+ * such number, which lies beside the lock. The test compares before and after, so it does not see the lock, nor the
+ * record outside the heap.
  */
 @Large
 class SharedWritesTest {
     @ParameterizedTest
-    @CsvSource({"get,hot", "get,absent", "incr,hot"})
-    void threadsShareNoCounter(String command, String key) throws Exception {
+    @CsvSource({"get,hot,hits", "get,absent,misses", "incr,hot,changes"})
+    void threadsShareOnlyTheCounterBesideTheLock(String command, String key, String counter) throws Exception {
         try (CommandFixture commands = new CommandFixture()) {
             commands.keyspace().memory().maxmemory(1 << 30);
             commands.keyspace()
@@ -39,11 +40,10 @@ class SharedWritesTest {
             }
 
             Set<String> byAll = changedByANewThread(commands, command, key);
-            assertThat(byAll).isNotEmpty();
             for (int i = 0; i < 3; i++) {
                 byAll.retainAll(changedByANewThread(commands, command, key));
             }
-            assertThat(byAll).isEmpty();
+            assertThat(byAll).singleElement().asString().endsWith("." + counter);
         }
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The lock is reentrant only for a thread that has called {@link #keep}. A transaction needs that, as its commands
  * take locks themselves.
  */
-public abstract class PartitionLock {
+public abstract class PartitionLock extends LockPadding {
     private static final VarHandle HELD;
     private static final int SPINS = 200;
     private static final int YIELDS = 20;
@@ -43,7 +43,7 @@ public abstract class PartitionLock {
     private @Nullable Thread keeper;
 
     /** Number of additional locks that {@link #keeper} holds. */
-    private int again;
+    private long again;
 
     /** The thread that holds the lock. Only the {@link CheckedMode} sets it. */
     private @Nullable Thread holder;
