@@ -42,6 +42,7 @@ final class TextReading {
             entry("dev.torc.server.JvmProcess", KERNEL),
             entry("dev.torc.app.cluster.Supervisor", LOG),
             entry("dev.torc.relay.LocalBroker", LOG),
+            entry("dev.torc.app.TrainingManager", PIPE),
             entry("dev.torc.app.cluster.TryProcess", PIPE),
             entry("dev.torc.relay.BrokerProcess", PIPE),
             entry("dev.torc.sql.process.Worker", PIPE));
