@@ -5,6 +5,8 @@ package dev.torc.store;
  * so the changes of a key arrive in order. They describe effects, not causes: INCRBYFLOAT arrives as its result, EXPIRE
  * as a point in time, an expired key as a deletion. Applying all changes in order to an empty store
  * ({@link ChangeReplay#apply}) gives the same data.
+ *
+ * <p>An invalidation of tags that no entry has arrives under no partition's lock. {@link Keyspace#lockAll} waits for it.
  */
 public interface ChangeSink {
     /**

@@ -39,7 +39,7 @@ final class DeadEntrySweeper {
         }
         if (joined != round) {
             joined = round;
-            partition.tags().dead().beginSweep();
+            partition.tags().dead().beginSweep(round);
             db = 0;
             hash = partition.firstHash();
         }

@@ -3,6 +3,8 @@ package dev.torc.store;
 import dev.torc.store.hashing.TagHash;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The invalidated tags that entries of one partition may still have, with the numbers of their invalidations.
@@ -10,23 +12,105 @@ import java.util.List;
  * <p>New rows go into the youngest <em>layer</em>. A sweep closes the layers when it begins and frees them when it
  * ends. A snapshot closes them too, and keeps them to tell which entries were dead at its cut.
  *
+ * <p>An invalidation concerns all partitions of an {@link Area}, so they share its layer and the row is written once.
+ * A shared layer changes only while they are all locked. It takes rows during one round of sweeps, and later rounds
+ * sweep it. The last partition that lets go of it frees it.
+ *
  * <p>Guarded by the partition's lock.
  */
 final class DeadTags {
     private static final int PARTS = 32;
 
+    /** The dead tags of the partitions in one area of a {@link TagReach}. Guarded by all of their locks together. */
+    static final class Area {
+        private final TagMemory memory;
+        private final List<DeadTags> partitions = new ArrayList<>();
+
+        Area(TagMemory memory) {
+            this.memory = memory;
+        }
+
+        /** Returns the dead tags of a further partition. Called only while the keyspace is created. */
+        DeadTags join() {
+            partitions.add(new DeadTags(memory));
+            return partitions.getLast();
+        }
+
+        /**
+         * Adds a row for all partitions.
+         *
+         * @param round the current {@link TagSweeps#round}
+         */
+        void add(long tag, long number, int round) {
+            DeadTags first = partitions.getFirst();
+            if (partitions.size() == 1) {
+                first.add(tag, number);
+                return;
+            }
+            Layer layer = first.shared;
+            if (layer == null || layer.round != round) {
+                layer = new Layer(first, partitions.size(), round);
+                for (DeadTags each : partitions) {
+                    each.layers.add(layer);
+                }
+                first.shared = layer;
+            }
+            layer.add(tag, number);
+        }
+    }
+
     private static final class Layer {
+        /** The {@link #round} of a layer that is not shared. Every sweep that begins takes it. */
+        static final int NO_ROUND = -1;
+
         final TagTable[] parts;
+
+        /** The partition whose {@link DeadTags#rows} count this layer. */
+        final DeadTags owner;
+
+        final AtomicInteger users;
+        final int round;
         int rows;
         long newest;
-        boolean isInSweep;
         boolean hasFamilies;
 
         /** The number of an invalidation of all tags, or 0. */
         long ofAll;
 
-        Layer(TagMemory memory) {
-            this.parts = TagTable.parts(PARTS, memory);
+        Layer(DeadTags owner, int users, int round) {
+            this.parts = TagTable.parts(PARTS, owner.memory);
+            this.owner = owner;
+            this.users = new AtomicInteger(users);
+            this.round = round;
+        }
+
+        void add(long tag, long number) {
+            newest = Math.max(newest, number);
+            hasFamilies |= TagHash.isFamily(tag);
+            TagTable part = parts[TagTable.partOf(tag, PARTS)];
+            if (part.put(tag, Math.max(number, part.get(tag)))) {
+                countRow();
+            }
+        }
+
+        void addAll(long number) {
+            newest = Math.max(newest, number);
+            ofAll = Math.max(ofAll, number);
+            countRow();
+        }
+
+        @SuppressWarnings("NonAtomicVolatileUpdate") // only the holder of the owner's lock writes
+        private void countRow() {
+            rows++;
+            owner.rows++;
+        }
+
+        void letGo() {
+            if (users.decrementAndGet() == 0) {
+                for (TagTable part : parts) {
+                    part.clear();
+                }
+            }
         }
 
         long numberOf(long tag) {
@@ -42,55 +126,54 @@ final class DeadTags {
     private final TagMemory memory;
     private final List<Layer> layers = new ArrayList<>();
     private final List<Layer> atCut = new ArrayList<>();
-    private boolean isLastOpen;
-    private long newest;
+    private final List<Layer> inSweep = new ArrayList<>();
+
+    /** The open layer of this partition alone, or null. */
+    private @Nullable Layer own;
+
+    /** The open layer of the area, or null. Only its first partition knows it. */
+    private @Nullable Layer shared;
+
     private volatile int rows;
 
-    DeadTags(TagMemory memory) {
+    private DeadTags(TagMemory memory) {
         this.memory = memory;
     }
 
-    /** Returns the number of rows. Needs no lock. */
+    /** Returns the number of rows. Shared ones count in one partition only. Needs no lock. */
     int rows() {
         return rows;
     }
 
+    boolean isEmpty() {
+        return layers.isEmpty();
+    }
+
     /** Returns the highest number of all rows, or 0. */
     long newest() {
+        long newest = 0;
+        for (int i = 0; i < layers.size(); i++) {
+            newest = Math.max(newest, layers.get(i).newest);
+        }
         return newest;
     }
 
+    /** Adds a row for this partition alone. */
     void add(long tag, long number) {
-        Layer layer = layerFor(number);
-        layer.hasFamilies |= TagHash.isFamily(tag);
-        TagTable part = layer.parts[TagTable.partOf(tag, PARTS)];
-        if (part.put(tag, Math.max(number, part.get(tag)))) {
-            countRow(layer);
-        }
+        ownLayer().add(tag, number);
     }
 
     /** Adds a row that concerns every tag. */
     void addAll(long number) {
-        Layer layer = layerFor(number);
-        layer.ofAll = Math.max(layer.ofAll, number);
-        countRow(layer);
+        ownLayer().addAll(number);
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // only the holder of the lock writes
-    private void countRow(Layer layer) {
-        layer.rows++;
-        rows++;
-    }
-
-    private Layer layerFor(long number) {
-        if (!isLastOpen) {
-            layers.add(new Layer(memory));
-            isLastOpen = true;
+    private Layer ownLayer() {
+        if (own == null) {
+            own = new Layer(this, 1, Layer.NO_ROUND);
+            layers.add(own);
         }
-        Layer layer = layers.getLast();
-        layer.newest = Math.max(layer.newest, number);
-        newest = Math.max(newest, number);
-        return layer;
+        return own;
     }
 
     /** Returns the number of the last invalidation that concerns a tag, or 0. */
@@ -111,23 +194,34 @@ final class DeadTags {
         return number;
     }
 
-    void beginSweep() {
-        isLastOpen = false;
-        layers.forEach(layer -> layer.isInSweep = true);
+    /** Closes the layers that this round frees. A shared one of an earlier round gets no more rows anyway. */
+    void beginSweep(int round) {
+        own = null;
+        inSweep.clear();
+        layers.stream().filter(layer -> layer.round != round).forEach(inSweep::add);
     }
 
-    /** Drops the rows that were there at {@link #beginSweep}, because their entries are freed. */
+    /** Drops the rows that {@link #beginSweep} has closed, because their entries are freed. */
     void endSweep() {
-        layers.stream()
-                .filter(layer -> layer.isInSweep && !atCut.contains(layer))
-                .forEach(DeadTags::free);
-        layers.removeIf(layer -> layer.isInSweep);
-        rows = layers.stream().mapToInt(layer -> layer.rows).sum();
-        newest = layers.stream().mapToLong(layer -> layer.newest).max().orElse(0);
+        inSweep.stream().filter(layer -> !atCut.contains(layer)).forEach(Layer::letGo);
+        layers.removeAll(inSweep);
+        inSweep.clear();
+        rows = layers.stream().filter(layer -> layer.owner.equals(this)).mapToInt(layer -> layer.rows).sum();
     }
 
+    /** Drops all rows. Called for all partitions under all their locks. */
+    void clear() {
+        own = null;
+        shared = null;
+        inSweep.clear();
+        inSweep.addAll(layers);
+        endSweep();
+    }
+
+    /** Closes all layers. Called for all partitions under all their locks. */
     void beginCut() {
-        isLastOpen = false;
+        own = null;
+        shared = null;
         atCut.addAll(layers);
     }
 
@@ -137,13 +231,7 @@ final class DeadTags {
     }
 
     void endCut() {
-        atCut.stream().filter(layer -> !layers.contains(layer)).forEach(DeadTags::free);
+        atCut.stream().filter(layer -> !layers.contains(layer)).forEach(Layer::letGo);
         atCut.clear();
-    }
-
-    private static void free(Layer layer) {
-        for (TagTable part : layer.parts) {
-            part.clear();
-        }
     }
 }

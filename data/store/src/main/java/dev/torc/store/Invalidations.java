@@ -1,10 +1,12 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
+import dev.torc.store.Invalidators.Request;
 import dev.torc.store.KeyspaceMemory.KeyFilter;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.TagHash;
 import dev.torc.store.notes.Notes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * {@link RecentTags}   for leases and other regions         bounded by a share of the memory
  * </pre>
  *
- * <p>Most invalidated tags have no entry. They cost one look into the first table. The {@link Invalidator} says which
+ * <p>Most invalidated tags have no entry. They cost one look into the first table. {@link Invalidators} says which
  * partitions are locked, and {@link TagSweeps} when rows are freed. Any thread may call this class.
  */
 public final class Invalidations {
@@ -54,11 +56,12 @@ public final class Invalidations {
 
     private final Keyspace keyspace;
     private final ClockSkewLimit skewLimit;
-    private final TagMemory memory;
     private final UsedTags used;
     private final RecentTags recent;
     private final TagSweeps sweeps;
-    private final Invalidator invalidator;
+    private final OldestLease oldestLease;
+    private final DeadTags.Area[] deadByArea = new DeadTags.Area[TagReach.AREAS];
+    private final Invalidators invalidators;
     private final RemoteInvalidations remote;
     private final AtomicLong last = new AtomicLong();
     private final AtomicLong voidedLeases = new AtomicLong();
@@ -79,16 +82,22 @@ public final class Invalidations {
     Invalidations(Keyspace keyspace, ClockSkewLimit skewLimit) {
         this.skewLimit = skewLimit;
         this.keyspace = keyspace;
-        this.memory = new TagMemory(keyspace.pages(), keyspace.memory());
+        TagMemory memory = new TagMemory(keyspace.pages(), keyspace.memory());
         this.used = new UsedTags(memory);
-        this.recent = new RecentTags(memory, keyspace.memory());
+        this.oldestLease = new OldestLease(keyspace);
+        this.recent = new RecentTags(memory, keyspace.memory(), oldestLease, this::neededAbove);
         this.sweeps = new TagSweeps(keyspace, used);
-        this.invalidator = new Invalidator(keyspace, this);
-        this.remote = new RemoteInvalidations(this, invalidator);
+        this.invalidators = new Invalidators(keyspace, this);
+        this.remote = new RemoteInvalidations(this, invalidators);
+        Arrays.setAll(deadByArea, _ -> new DeadTags.Area(memory));
     }
 
-    TagMemory memory() {
-        return memory;
+    OldestLease oldestLease() {
+        return oldestLease;
+    }
+
+    DeadTags.Area deadIn(int area) {
+        return deadByArea[area];
     }
 
     UsedTags used() {
@@ -105,8 +114,8 @@ public final class Invalidations {
 
     public TagFigures figures() {
         return new TagFigures(
-                invalidator.invalidated(),
-                invalidator.hits(),
+                invalidators.sum(Invalidator::invalidated),
+ invalidators.sum(Invalidator::hits),
                 used.size(),
                 recent.size(),
                 recent.dropped(),
@@ -143,7 +152,7 @@ public final class Invalidations {
         }
     }
 
-    private boolean isWrong(long number) {
+    boolean isWrong(long number) {
         return number < 0 || number > last.get() && skewLimit.isExceededBy(number >>> COUNT_BITS);
     }
 
@@ -173,7 +182,7 @@ public final class Invalidations {
 
     /** Returns whether keys may have ended here that live at their origin, because they had wrong numbers there. */
     boolean mayEndMoreThanOrigin() {
-        return hadWrongEntry && invalidator.hits() > 0;
+        return hadWrongEntry && sweeps.hasHits();
     }
 
     /**
@@ -221,6 +230,11 @@ public final class Invalidations {
         return Math.max(last.get() + 1, nowMs << COUNT_BITS);
     }
 
+    /** Returns the {@link #next} number and makes it the last one. No two calls get the same. */
+    long draw(long nowMs) {
+        return last.accumulateAndGet(nowMs << COUNT_BITS, (before, least) -> Math.max(before + 1, least));
+    }
+
     // ---- invalidating
 
     /**
@@ -230,7 +244,7 @@ public final class Invalidations {
      * @param tags returns the {@link TagHash} for each index below {@code count}
      */
     public void invalidate(IntToLongFunction tags, int count, Cause cause, long nowMs) {
-        underFirstLock(() -> invalidator.run(tags, count, 0, TagReach.ALL, 0, cause, nowMs));
+        invalidators.run(new Request(tags, count, Request.NEW, TagReach.ALL, cause, nowMs), false);
     }
 
     /**
@@ -240,46 +254,55 @@ public final class Invalidations {
      * @param numbers for each tag, the number of its invalidation there; 0 if that is unknown
      */
     public void follow(long origin, long[] tags, long[] numbers, long nowMs) {
-        underFirstLock(() -> remote.apply(origin, tags, numbers, replicated != null, nowMs));
+        remote.apply(origin, tags, numbers, replicated != null, nowMs);
     }
 
     /** Invalidates tags with a given number. The caller holds the locks of all partitions. */
     void invalidateLocked(IntToLongFunction tags, int count, long number, Cause cause) {
-        invalidator.run(tags, count, number, TagReach.ALL, TagReach.ALL, cause, number >>> COUNT_BITS);
+        invalidators.run(new Request(tags, count, checked(number), TagReach.ALL, cause, number >>> COUNT_BITS), true);
     }
 
     /**
      * Repeats another server's {@code INVALIDATE} effect, and ends no other entries than that server did.
      *
-     * @param isLocked whether the caller holds the locks of the first partition and of the effect's areas
+     * @param isLocked whether the caller holds the locks of the effect's areas, and of at least one partition. An effect
+     *     that {@linkplain InvalidatedTags#isOfAll ends all entries} always needs all
      */
     void repeat(Change effect, boolean isLocked, long nowMs) {
         if (InvalidatedTags.isOfAll(effect)) {
-            invalidator.endAll(effect);
-            return;
+            invalidators.endAll(effect);
+        } else {
+            invalidators.run(requestOf(effect, nowMs), isLocked);
         }
-        Runnable run = () -> invalidator.run(
+    }
+
+    /** Does the rest of {@link #repeat} for a caller that has ended the entries itself, partition by partition. */
+    void repeatShared(Change effect, boolean isLocked, long nowMs) {
+        invalidators.report(requestOf(effect, nowMs), isLocked);
+    }
+
+    private Request requestOf(Change effect, long nowMs) {
+        return new Request(
                 i -> InvalidatedTags.tag(effect, i),
                 InvalidatedTags.count(effect),
                 Math.max(1, checked(effect.number())),
                 InvalidatedTags.reach(effect),
-                isLocked ? TagReach.ALL : 0,
                 effect.cause(),
                 nowMs);
-        if (isLocked) {
-            run.run();
-        } else {
-            underFirstLock(run);
-        }
     }
 
-    private void underFirstLock(Runnable work) {
-        keyspace.partition(0).lock();
-        try {
-            work.run();
-        } finally {
-            keyspace.partition(0).unlock();
-        }
+    /** Waits for the invalidations that hold no partition, and stops them until {@link #open}. All are locked. */
+    void close() {
+        invalidators.close();
+    }
+
+    void open() {
+        invalidators.open();
+    }
+
+    /** Returns as how many changes of the data the invalidations count. */
+    long changes() {
+        return invalidators.sum(Invalidator::batches);
     }
 
     /** Forgets all invalidations, because no entry is left. The caller holds the locks of all partitions. */
@@ -287,28 +310,25 @@ public final class Invalidations {
         clearedAt = last.get();
         recent.clear();
         for (int i = 0; i < keyspace.partitions(); i++) {
-            DeadTags dead = keyspace.partition(i).tags().dead();
-            dead.beginSweep();
-            dead.endSweep();
+            keyspace.partition(i).tags().dead().clear();
         }
     }
 
     /**
-     * Frees a slice of the rows that nobody needs, and begins a sweep if one is due. Does nothing while another thread
-     * has the first partition.
+     * Frees a slice of the rows that nobody needs, and begins a sweep if one is due. Sweeps are left alone while
+     * another thread has the first partition.
      *
      * @return whether there is more to do now
      */
     public boolean tidy(long nowMs) {
+        invalidators.tellCurve();
+        oldestLease.recount();
+        recent.tidy(ROWS_AT_ONCE, nowMs);
         Partition first = keyspace.partition(0);
         if (!first.tryLock()) {
             return false;
         }
         try {
-            if (recent.size() > 0) {
-                noteNeeds(nowMs);
-                recent.tidy(ROWS_AT_ONCE);
-            }
             return sweeps.run(ROWS_AT_ONCE, nowMs);
         } finally {
             first.unlock();
@@ -338,17 +358,19 @@ public final class Invalidations {
         return now != null && now.keys.has(key.address(), key.length()) ? TagHash.marked(tag) : tag;
     }
 
-    /** Tells the {@link RecentTags} which invalidations are needed now. The first partition is locked. */
-    void noteNeeds(long nowMs) {
+    /** Returns the number above which values on their way need all invalidations, also of tags without entries. */
+    private long neededAbove(long nowMs) {
         Replicated now = replicated;
         long all = now == null ? Long.MAX_VALUE : nowMs - now.lateMs.getAsLong() << COUNT_BITS;
         if (rememberedMs > 0) {
             all = Math.min(all, numberAt(nowMs - rememberedMs - CLOCKS_MS));
         }
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            all = Math.min(all, keyspace.partition(i).tags().loadsSince());
-        }
-        recent.keepAbove(all, nowMs - KEPT_MS << COUNT_BITS);
+        return Math.min(all, oldestLease.since());
+    }
+
+    /** Returns the number above which the {@link RecentTags} have all invalidations that this server has seen. */
+    long forgotten() {
+        return Math.max(recent.forgotten(), invalidators.highest(Invalidator::forgotten));
     }
 
     /** Returns whether a tag may have been invalidated since an open lease was granted. */
@@ -395,7 +417,7 @@ public final class Invalidations {
     public List<Notes.Note> notesOfCopy() {
         List<Notes.Note> all = Stream.concat(keyspace.notes().all().stream(), keyspace.passingNotes().stream())
                 .toList();
-        long lacked = Math.max(invalidator.lastShared(), keyspace.notes().numberOf(0, Notes.PAST_TAGS));
+        long lacked = Math.max(invalidators.highest(Invalidator::lastShared), keyspace.notes().numberOf(0, Notes.PAST_TAGS));
         if (replicated == null || lacked == 0) {
             return all;
         }

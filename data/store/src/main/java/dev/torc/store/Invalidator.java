@@ -2,23 +2,18 @@ package dev.torc.store;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.Invalidators.Request;
 import dev.torc.store.hashing.TagHash;
+import dev.torc.store.lock.PartitionLock;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntToLongFunction;
 
 /**
- * Carries out invalidations, in batches of some hundred tags. The lock of the first partition guards this object, and
- * so puts all invalidations in one order.
- *
- * <p><b>Why other partitions need no lock.</b> A partition reports a tag to the {@link UsedTags} before an entry gets
- * it. A batch looks its tags up, locks the areas that it finds, and looks again until it finds no further area. Then
- * every entry with one of the tags is in a locked partition. An entry that gets such a tag elsewhere does so after the
- * last look, and counts as written after the invalidation. The journal's effect names the areas, so a copy ends the
- * same entries, in whichever order the journal has the two.
+ * Carries out one thread's invalidations, a batch at a time. Its own lock guards it. {@link Invalidators} takes that
+ * lock and those of the partitions, and says why they suffice. The methods that return figures need no lock.
  */
-final class Invalidator {
+final class Invalidator extends PartitionLock {
     /** Most tags that are carried out under one hold of the locks, which then takes some tens of microseconds. */
-    private static final int BATCH = 256;
+    static final int BATCH = 256;
 
     private final Keyspace keyspace;
     private final Invalidations invalidations;
@@ -26,150 +21,156 @@ final class Invalidator {
     private final int[] reaches = new int[BATCH];
     private final Change change = new Change();
     private final NativeBuffer value = NativeBuffer.automatic(InvalidatedTags.bytesFor(BATCH));
+
+    /** Tags that the hit curve has yet to hear of. It gets many at once, because all threads share its lock. */
+    private final long[] forCurve = new long[BATCH];
+
+    private final AtomicLong batches = new AtomicLong();
     private final AtomicLong invalidated = new AtomicLong();
     private final AtomicLong hits = new AtomicLong();
+    private final AtomicLong lastShared = new AtomicLong();
+    private final AtomicLong forgotten = new AtomicLong();
+    private int forCurveCount;
     private int count;
-    private volatile long lastShared;
+    private long number;
 
     Invalidator(Keyspace keyspace, Invalidations invalidations) {
         this.keyspace = keyspace;
         this.invalidations = invalidations;
     }
 
-    /** Returns how many tags were invalidated. Needs no lock. */
+    /** Returns how many batches were carried out. Each counts as one change of the data. */
+    long batches() {
+        return batches.get();
+    }
+
+    /** Returns how many tags were invalidated. */
     long invalidated() {
         return invalidated.get();
     }
 
-    /** Returns how many of the invalidated tags may have had entries. Needs no lock. */
+    /** Returns how many of the invalidated tags may have had entries. */
     long hits() {
         return hits.get();
     }
 
     /** Returns the highest number of an invalidation that concerns replicated values. All regions learn these. */
     long lastShared() {
-        return lastShared;
+        return lastShared.get();
     }
 
-    /** Repeats an earlier version's effect that ends all tagged entries. All partitions are locked. */
-    void endAll(Change effect) {
-        long number = invalidations.checked(effect.number());
-        invalidations.raise(number);
-        hits.incrementAndGet();
-        invalidations.sweeps().hit();
-        for (int p = 0; p < keyspace.partitions(); p++) {
-            keyspace.partition(p).tags().dead().addAll(number);
-        }
-        keyspace.partition(0).reporter.invalidatedWithin(TagReach.ALL);
-        ChangeSink sink = keyspace.sink();
-        if (sink != null) {
-            sink.changed(effect);
-        }
+    /** Returns the highest number of an invalidation that got no row in the {@link RecentTags}. */
+    long forgotten() {
+        return forgotten.get();
     }
 
     /**
-     * Invalidates tags.
+     * Begins a batch: gives it its number, and finds the reach of each tag.
      *
-     * @param told the number that they have from elsewhere, or 0 for a new one
-     * @param within the reach to which the invalidation is limited
-     * @param held the areas whose locks the caller holds
+     * @param first the request's first tag in this batch
+     * @return the union of the reaches
      */
-    void run(IntToLongFunction all, int total, long told, int within, int held, Cause cause, long nowMs) {
-        long number = told == 0 ? 0 : invalidations.checked(told);
-        invalidations.noteNeeds(nowMs);
-        for (int first = 0; first < total; first += BATCH) {
-            count = Math.min(BATCH, total - first);
-            for (int i = 0; i < count; i++) {
-                tags[i] = all.applyAsLong(first + i);
-            }
-            runBatch(number, within, held, cause, nowMs);
+    int lookUp(Request request, int first) {
+        count = Math.min(BATCH, request.count() - first);
+        if (request.number() == Request.NEW) {
+            number = invalidations.draw(request.nowMs());
+        } else {
+            number = request.number();
+            invalidations.raise(number);
         }
-    }
-
-    private void runBatch(long given, int within, int held, Cause cause, long nowMs) {
-        int areas = 0;
-        while (true) {
-            int taken = areas & ~held;
-            lock(taken);
-            try {
-                long number = given != 0 ? given : invalidations.next(nowMs);
-                invalidations.raise(number);
-                int reach = lookUp(number, within);
-                if ((TagReach.areas(reach) & ~(areas | held)) == 0) {
-                    end(number, reach);
-                    report(number, reach, cause);
-                    return;
-                }
-                areas |= TagReach.areas(reach);
-            } finally {
-                unlock(taken);
-            }
-        }
-    }
-
-    /** Finds the reach of each tag, and returns their union. */
-    private int lookUp(long number, int within) {
         int union = 0;
         for (int i = 0; i < count; i++) {
+            tags[i] = request.tags().applyAsLong(first + i);
             // A value on its way reports its tags and then asks for recent ones. So one of the two sees the other.
-            invalidations.recent().add(tags[i], number, false);
-            int reach = invalidations.used().reach(tags[i]) & within;
+            remember(tags[i], number, false, request.nowMs());
+            int reach = invalidations.used().reach(tags[i]) & request.within();
             reaches[i] = TagReach.areas(reach) == 0 ? 0 : reach;
             union |= reaches[i];
         }
         return union;
     }
 
-    /** Ends the entries with the batch's tags. Their areas are locked. */
-    private void end(long number, int union) {
-        if (union == 0) {
-            return;
+    /** Puts an invalidation into the {@link RecentTags}, or notes that they lack it. */
+    void remember(long tag, long itsNumber, boolean hadEntries, long nowMs) {
+        if (!invalidations.recent().add(tag, itsNumber, hadEntries, nowMs)) {
+            raise(forgotten, itsNumber);
         }
-        invalidations.sweeps().hit();
+    }
+
+    /** Ends the entries with the batch's tags. Their areas are locked. */
+    void end() {
         int inArea = keyspace.partitions() / TagReach.AREAS;
+        int round = invalidations.sweeps().round();
         for (int i = 0; i < count; i++) {
             for (int areas = TagReach.areas(reaches[i]); areas != 0; areas &= areas - 1) {
                 int first = Integer.numberOfTrailingZeros(areas) * inArea;
+                invalidations.deadIn(Integer.numberOfTrailingZeros(areas)).add(tags[i], number, round);
                 for (int p = first; p < first + inArea; p++) {
-                    keyspace.partition(p).tags().dead().add(tags[i], number);
                     keyspace.partition(p).reporter.invalidated(tags[i]);
                 }
             }
-            if (reaches[i] != 0) {
-                invalidations.recent().add(tags[i], number, true);
-                hits.incrementAndGet();
-            }
         }
-        keyspace.partition(0).reporter.invalidatedWithin(union);
+        invalidations.sweeps().hit(); // after the round was read, so that a round which counts the hit frees the rows
     }
 
-    private void report(long number, int reach, Cause cause) {
-        invalidated.addAndGet(count);
-        if (tags[0] == TagHash.unmarked(tags[0])) {
-            lastShared = Math.max(lastShared, number);
+    /**
+     * Ends a batch: counts it, and tells the observer and the sink.
+     *
+     * @param union result of {@link #lookUp}. Its lowest area is locked
+     * @return the batch's number
+     */
+    long report(int union, Cause cause, long nowMs) {
+        if (union != 0) {
+            reportHits(union, nowMs);
         }
-        keyspace.curve().invalidated(tags, count);
-        keyspace.partition(0).stats().addChanges(1);
+        add(batches, 1);
+        add(invalidated, count);
+        if (tags[0] == TagHash.unmarked(tags[0])) {
+            raise(lastShared, number);
+        }
+        if (forCurveCount + count > forCurve.length) {
+            tellCurve();
+        }
+        System.arraycopy(tags, 0, forCurve, forCurveCount, count);
+        forCurveCount += count;
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
             change.begin(Change.Effect.INVALIDATE, cause, 0, 0).number(number);
-            sink.changed(InvalidatedTags.write(tags, count, reach, value.address(), change));
+            sink.changed(InvalidatedTags.write(tags, count, union, value.address(), change));
+        }
+        return number;
+    }
+
+    private void reportHits(int union, long nowMs) {
+        for (int i = 0; i < count; i++) {
+            if (reaches[i] != 0) {
+                remember(tags[i], number, true, nowMs);
+                add(hits, 1);
+            }
+        }
+        int first = Integer.numberOfTrailingZeros(union) * (keyspace.partitions() / TagReach.AREAS);
+        keyspace.partition(first).reporter.invalidatedWithin(union);
+    }
+
+    /** Counts an invalidation of all tags as a hit. */
+    void countEndOfAll() {
+        add(hits, 1);
+    }
+
+    /** Gives the hit curve the tags that it has not heard of. */
+    void tellCurve() {
+        if (forCurveCount > 0) {
+            keyspace.curve().invalidated(forCurve, forCurveCount);
+            forCurveCount = 0;
         }
     }
 
-    private void lock(int areas) {
-        for (int p = 1; areas != 0 && p < keyspace.partitions(); p++) {
-            if (TagReach.includes(areas, keyspace.partition(p))) {
-                keyspace.partition(p).lock();
-            }
-        }
+    /** Only the holder of the lock writes a figure, so it needs no atomic instruction. */
+    private static void add(AtomicLong figure, long more) {
+        figure.setRelease(figure.getPlain() + more);
     }
 
-    private void unlock(int areas) {
-        for (int p = 1; areas != 0 && p < keyspace.partitions(); p++) {
-            if (TagReach.includes(areas, keyspace.partition(p))) {
-                keyspace.partition(p).unlock();
-            }
-        }
+    private static void raise(AtomicLong figure, long to) {
+        figure.setRelease(Math.max(figure.getPlain(), to));
     }
 }

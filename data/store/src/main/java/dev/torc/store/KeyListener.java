@@ -49,7 +49,7 @@ public interface KeyListener {
 
     /**
      * Called when an invalidation may have ended keys within a {@link TagReach}, in any partition. Only the observer of
-     * the first partition receives this.
+     * one partition within the reach receives this.
      */
     default void invalidatedWithin(int reach) {}
 

@@ -241,13 +241,19 @@ public final class Keyspace {
         return partitionOf(key.hash());
     }
 
+    /**
+     * Locks all partitions, and stops the invalidations that need none. Until {@link #unlockAll} no other thread
+     * changes anything or calls the sink.
+     */
     public void lockAll() {
         for (Partition partition : partitions) {
             partition.lock();
         }
+        invalidations.close();
     }
 
     public void unlockAll() {
+        invalidations.open();
         for (int i = partitions.length - 1; i >= 0; i--) {
             partitions[i].unlock();
         }
@@ -389,7 +395,8 @@ public final class Keyspace {
     }
 
     /**
-     * Adds, changes or removes one of the {@link #notes}. The caller holds the locks of all partitions.
+     * Adds, changes or removes one of the {@link #notes}. The caller holds the locks of all partitions. For a note that
+     * begins with {@link Notes#HEARD} the first partition is enough.
      *
      * @param text text in Latin-1
      * @param number the text's number; 0 removes the text
@@ -569,7 +576,7 @@ public final class Keyspace {
 
     /** Returns the number of changes that commands have made. Needs no lock. */
     public long changes() {
-        return sum(partition -> partition.stats().changes());
+        return sum(partition -> partition.stats().changes()) + invalidations.changes();
     }
 
     /** Adds up a figure of all partitions. Takes no lock. */

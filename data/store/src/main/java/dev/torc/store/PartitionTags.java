@@ -29,7 +29,7 @@ public final class PartitionTags {
     PartitionTags(Invalidations invalidations, long firstHash) {
         this.firstHash = firstHash;
         this.invalidations = invalidations;
-        this.dead = new DeadTags(invalidations.memory());
+        this.dead = invalidations.deadIn((int) (firstHash >>> 60)).join();
     }
 
     DeadTags dead() {
@@ -98,7 +98,7 @@ public final class PartitionTags {
 
     /** Returns whether a record's entry is dead. */
     boolean isDead(long record) {
-        return dead.newest() != 0 && Record.isExtended(record) && ending(extensionOf(record)) != 0;
+        return !dead.isEmpty() && Record.isExtended(record) && ending(extensionOf(record)) != 0;
     }
 
     /** Returns the highest number of an invalidation that ends an entry with this extension, or 0 if it lives. */
@@ -154,6 +154,7 @@ public final class PartitionTags {
     public void loadsSince(long number) {
         if (loadsSince != number) {
             loadsSince = number;
+            invalidations.oldestLease().announce(number);
         }
     }
 

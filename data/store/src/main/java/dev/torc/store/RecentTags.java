@@ -1,7 +1,9 @@
 package dev.torc.store;
 
 import dev.torc.store.hashing.TagHash;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -11,7 +13,7 @@ import java.util.function.LongUnaryOperator;
  * <p>The rows take a bounded share of the memory. Beyond it the oldest ones are dropped early. Values that began before
  * them are then refused, but no stored entry ends.
  *
- * <p>Changed under the lock of the first partition. Any thread may read: each part is its own lock.
+ * <p>Thread-safe: each part is its own lock.
  */
 final class RecentTags {
     static final int PARTS = 1 << 8;
@@ -26,6 +28,10 @@ final class RecentTags {
     private static final int PART_ROWS_MIN = 16;
 
     private final KeyspaceMemory total;
+    private final OldestLease oldestLease;
+
+    /** Returns for a Unix time the number above which all invalidations are needed. */
+    private final LongUnaryOperator neededAbove;
 
     /** A row's value is twice the invalidation's number, plus 1 if the tag had entries. */
     private final TagTable[] parts;
@@ -33,28 +39,29 @@ final class RecentTags {
     /** For each part, the highest number that it dropped although somebody needed it. */
     private final long[] lost = new long[PARTS];
 
-    private final AtomicLong size = new AtomicLong();
+    private final LongAdder size = new LongAdder();
     private final AtomicLong dropped = new AtomicLong();
-    private final LongUnaryOperator needed = value -> isNeeded(value) ? value : 0;
-
-    private volatile long allAbove = Long.MAX_VALUE;
 
     /** The highest number of an invalidated family. Later values need not look for their families. */
-    private volatile long lastOfFamily;
+    private final AtomicLong lastOfFamily = new AtomicLong();
 
-    /** The highest number of an invalidation that has no row here any more, or never had one. */
+    /** The highest number of an invalidation that has no row here any more. */
     private final AtomicLong forgotten = new AtomicLong();
 
-    private long hitsAbove;
-    private int nextToTidy;
+    /** The Unix time at which rows were last looked through. */
+    private volatile long tidiedMs;
 
-    RecentTags(TagMemory memory, KeyspaceMemory total) {
+    private final AtomicInteger nextToTidy = new AtomicInteger();
+
+    RecentTags(TagMemory memory, KeyspaceMemory total, OldestLease oldestLease, LongUnaryOperator neededAbove) {
         this.parts = TagTable.parts(PARTS, memory);
         this.total = total;
+        this.oldestLease = oldestLease;
+        this.neededAbove = neededAbove;
     }
 
     long size() {
-        return size.get();
+        return size.sum();
     }
 
     /** Returns how many rows were dropped early for lack of memory. */
@@ -62,55 +69,60 @@ final class RecentTags {
         return dropped.get();
     }
 
+    /** @param allAbove result of {@link #neededAbove}. Tags that had entries are kept for a while in any case */
+    private static boolean isNeeded(long value, long allAbove, long nowMs) {
+        return value >>> 1 > allAbove
+                || (value & 1) != 0 && value >>> 1 > nowMs - Invalidations.KEPT_MS << Invalidations.COUNT_BITS;
+    }
+
     /**
-     * Says which invalidations are needed.
-     *
-     * @param all those with a higher number
-     * @param hits those with a higher number whose tag had entries
+     * Returns a function that gives 0 for the value of a row that nobody needs. Call it with the part locked: a lease
+     * that begins later needs no row that is there now.
      */
-    void keepAbove(long all, long hits) {
-        allAbove = all;
-        hitsAbove = Math.min(all, hits);
+    private LongUnaryOperator needed(long nowMs) {
+        long allAbove = neededAbove.applyAsLong(nowMs);
+        return value -> isNeeded(value, allAbove, nowMs) ? value : 0;
     }
 
-    private boolean isNeeded(long value) {
-        return value >>> 1 > ((value & 1) == 0 ? allAbove : hitsAbove);
-    }
-
-    /** Remembers an invalidation if it is needed. */
-    void add(long tag, long number, boolean hadEntries) {
+    /** Remembers an invalidation if it is needed, and returns whether it is. If not, nothing is written. */
+    boolean add(long tag, long number, boolean hadEntries, long nowMs) {
         long value = number << 1 | (hadEntries ? 1 : 0);
-        if (!isNeeded(value)) {
-            forget(value);
-            return;
+        if (!isNeeded(value, neededAbove.applyAsLong(nowMs), nowMs)) {
+            return false;
         }
-        if (TagHash.isFamily(tag) && number > lastOfFamily) {
-            lastOfFamily = number;
+        if (TagHash.isFamily(tag)) {
+            lastOfFamily.accumulateAndGet(number, Math::max);
         }
         int index = TagTable.partOf(tag, PARTS);
         TagTable part = parts[index];
         synchronized (part) {
-            int before = part.size();
             long known = part.get(tag);
             if (known == 0 && part.isFull()) {
-                makeRoom(index);
+                makeRoom(index, nowMs);
             }
-            part.put(tag, Math.max(value, known) | (value | known) & 1);
-            size.addAndGet(part.size() - before);
+            if (part.put(tag, Math.max(value, known) | (value | known) & 1)) {
+                size.increment();
+            }
         }
+        return true;
     }
 
-    private void makeRoom(int index) {
+    private void makeRoom(int index, long nowMs) {
         TagTable part = parts[index];
-        int kept = part.count(needed);
         int most = partRowsMax();
+        if (part.size() > most) {
+            oldestLease.recount(); // no row that is needed must leave for those of a lease that has ended
+        }
+        LongUnaryOperator needed = needed(nowMs);
+        int kept = part.count(needed);
         if (kept <= most) {
             rebuild(part, needed);
             return;
         }
         long upTo = lowestLeaving(part, most);
-        rebuild(part, value -> value >>> 1 > upTo && isNeeded(value) ? value : 0);
-        if (upTo > allAbove) {
+        rebuild(part, value -> value >>> 1 > upTo ? needed.applyAsLong(value) : 0);
+        if (upTo > neededAbove.applyAsLong(nowMs)) {
+            tidiedMs = nowMs;
             lost[index] = Math.max(lost[index], upTo);
             dropped.addAndGet(kept - part.size());
         }
@@ -118,18 +130,20 @@ final class RecentTags {
 
     /** @param kept returns 0 for the value of a row that leaves, and any other value as it is */
     private void rebuild(TagTable part, LongUnaryOperator kept) {
+        int before = part.size();
         part.rebuild(value -> kept.applyAsLong(value) != 0 ? value : forget(value));
+        size.add(part.size() - before);
     }
 
     /** Notes that a row with this value is not kept. Returns 0. */
     private long forget(long value) {
-        if (value >>> 1 > forgotten.getPlain()) {
-            forgotten.setRelease(value >>> 1);
+        if (value >>> 1 > forgotten.get()) {
+            forgotten.accumulateAndGet(value >>> 1, Math::max);
         }
         return 0;
     }
 
-    /** Returns the number above which the rows have all invalidations that this server has seen. */
+    /** Returns the highest number of a row that was dropped. */
     long forgotten() {
         return forgotten.get();
     }
@@ -181,7 +195,7 @@ final class RecentTags {
 
     /** Returns whether an invalidation with a higher number than this one is known to concern a tag. */
     boolean hasAfter(long tag, long number) {
-        return highest(tag) > number || number < lastOfFamily && highest(TagHash.familyOf(tag)) > number;
+        return highest(tag) > number || number < lastOfFamily.get() && highest(TagHash.familyOf(tag)) > number;
     }
 
     /** Returns the highest number in the rows that concern a hash, or 0. */
@@ -194,26 +208,32 @@ final class RecentTags {
 
     /** Returns whether an invalidation with a higher number than this one was dropped, and may be needed. */
     boolean mayHaveLost(long tag, long number) {
-        return mayHaveLostRow(tag, number) || number < lastOfFamily && mayHaveLostRow(TagHash.ALL_FAMILIES, number);
+        return mayHaveLostRow(tag, number) || number < lastOfFamily.get() && mayHaveLostRow(TagHash.ALL_FAMILIES, number);
     }
 
     private boolean mayHaveLostRow(long tag, long number) {
         int index = TagTable.partOf(tag, PARTS);
         synchronized (parts[index]) {
-            return lost[index] > Math.max(number, allAbove);
+            return lost[index] > number && lost[index] > neededAbove.applyAsLong(tidiedMs);
         }
     }
 
     /** Frees rows that are not needed any more. Visits about so many rows, and each part once at most. */
-    void tidy(int rows) {
+    void tidy(int rows, long nowMs) {
+        tidiedMs = nowMs;
+        if (size() == 0) {
+            return;
+        }
         int visited = 0;
-        for (int i = 0; i < PARTS && visited < rows && size.get() > 0; i++) {
-            TagTable part = parts[nextToTidy++ & PARTS - 1];
+        for (int i = 0; i < PARTS && visited < rows; i++) {
+            TagTable part = parts[nextToTidy.getAndIncrement() & PARTS - 1];
             synchronized (part) {
                 int before = part.size();
-                if (before > 0 && 2 * part.count(needed) <= before) {
-                    rebuild(part, needed);
-                    size.addAndGet(part.size() - before);
+                if (before > 0) {
+                    LongUnaryOperator needed = needed(nowMs);
+                    if (2 * part.count(needed) <= before) {
+                        rebuild(part, needed);
+                    }
                 }
                 visited += before;
             }
@@ -228,6 +248,5 @@ final class RecentTags {
                 lost[i] = 0;
             }
         }
-        size.set(0);
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
+import dev.torc.store.Invalidators.Request;
 import dev.torc.store.hashing.TagHash;
 import java.util.function.IntToLongFunction;
 
@@ -15,50 +16,56 @@ import java.util.function.IntToLongFunction;
  * </ul>
  *
  * <p>An invalidation that comes again keeps the number of its first arrival, as long as the {@link RecentTags} remember
- * it. So it ends only older entries that another shard has brought since. The lock of the first partition guards this
- * object.
+ * it. So it ends only older entries that another shard has brought since. If it comes twice at once, each arrival
+ * counts as the first, which errs towards a miss. Any thread.
  */
 final class RemoteInvalidations {
     private final Invalidations invalidations;
-    private final Invalidator invalidator;
+    private final Invalidators invalidators;
 
-    RemoteInvalidations(Invalidations invalidations, Invalidator invalidator) {
+    RemoteInvalidations(Invalidations invalidations, Invalidators invalidators) {
         this.invalidations = invalidations;
-        this.invalidator = invalidator;
+        this.invalidators = invalidators;
     }
 
     /** @param sparesReplicated whether this region has replicated keys */
     void apply(long origin, long[] tags, long[] numbers, boolean sparesReplicated, long nowMs) {
-        RecentTags recent = invalidations.recent();
-        if (sparesReplicated) {
-            invalidate(i -> tags[i], numbers, nowMs);
+        for (int first = 0; sparesReplicated && first < tags.length; first = endOfRun(numbers, first)) {
+            if (numbers[first] != 0) {
+                invalidate(i -> tags[i], first, endOfRun(numbers, first), numbers[first], nowMs);
+            }
         }
-        long now = invalidations.next(nowMs);
         long[] arrivals = new long[tags.length];
         for (int i = 0; i < tags.length; i++) {
-            long first = numbers[i] == 0 ? 0 : recent.numberOf(name(origin, tags[i], numbers[i]));
-            arrivals[i] = first == 0 ? now : first;
+            long known = numbers[i] == 0 ? 0 : invalidations.recent().numberOf(name(origin, tags[i], numbers[i]));
+            // A first arrival gets its number under the locks. An entry that gets a further tag meanwhile could
+            // otherwise reach that number, and survive.
+            arrivals[i] = known == 0 ? Request.NEW : known;
         }
-        invalidate(i -> sparesReplicated && numbers[i] != 0 ? TagHash.marked(tags[i]) : tags[i], arrivals, nowMs);
-        for (int i = 0; i < tags.length; i++) {
-            recent.add(name(origin, tags[i], numbers[i]), arrivals[i], true);
+        IntToLongFunction local = i -> sparesReplicated && numbers[i] != 0 ? TagHash.marked(tags[i]) : tags[i];
+        for (int first = 0; first < tags.length; first = endOfRun(arrivals, first)) {
+            int end = endOfRun(arrivals, first);
+            long arrival = invalidate(local, first, end, arrivals[first], nowMs);
+            for (int i = first; i < end; i++) {
+                invalidators.remember(name(origin, tags[i], numbers[i]), arrival, nowMs);
+            }
         }
     }
 
-    /** Applies each run of tags with one number as one invalidation. Passes over the number 0. */
-    private void invalidate(IntToLongFunction tags, long[] numbers, long nowMs) {
-        int next = 0;
-        while (next < numbers.length) {
-            int first = next;
-            long number = numbers[first];
-            while (next < numbers.length && numbers[next] == number) {
-                next++;
-            }
-            if (number != 0) {
-                invalidator.run(
-                        i -> tags.applyAsLong(first + i), next - first, number, TagReach.ALL, 0, Cause.REGION, nowMs);
-            }
+    /** Returns the index behind a run of equal numbers. */
+    private static int endOfRun(long[] numbers, int first) {
+        int end = first + 1;
+        while (end < numbers.length && numbers[end] == numbers[first]) {
+            end++;
         }
+        return end;
+    }
+
+    /** Applies a run of tags as one invalidation, and returns its number. */
+    private long invalidate(IntToLongFunction tags, int first, int end, long number, long nowMs) {
+        IntToLongFunction run = i -> tags.applyAsLong(first + i);
+        long checked = invalidations.checked(number);
+        return invalidators.run(new Request(run, end - first, checked, TagReach.ALL, Cause.REGION, nowMs), false);
     }
 
     /** Returns the hash under which one invalidation of one tag is remembered. It concerns no replicated value. */

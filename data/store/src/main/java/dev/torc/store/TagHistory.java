@@ -52,7 +52,7 @@ public record TagHistory(Keyspace keyspace) {
     public long floor() {
         return Math.max(
                 keyspace.notes().numberOf(0, Notes.PAST_TAGS),
-                keyspace.invalidations().recent().forgotten());
+                keyspace.invalidations().forgotten());
     }
 
     /** Applies an invalidation from another region's history. All partitions are locked. */

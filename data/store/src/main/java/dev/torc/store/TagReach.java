@@ -56,7 +56,7 @@ public final class TagReach {
     }
 
     /** Returns whether a partition lies in one of a reach's areas. */
-    static boolean includes(int reach, Partition partition) {
+    public static boolean includes(int reach, Partition partition) {
         return (reach >>> (partition.firstHash() >>> 60) & 1) != 0;
     }
 }

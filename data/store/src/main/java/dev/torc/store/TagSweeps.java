@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Decides when all partitions are swept. In one <em>round</em>, each {@link DeadEntrySweeper} frees its dead entries
@@ -26,7 +27,7 @@ public final class TagSweeps {
     private final AtomicInteger swept = new AtomicInteger();
 
     /** Counts invalidations that met entries. It begins at 1, so that 0 names no sweep. */
-    private final AtomicLong hits = new AtomicLong(1);
+    private final LongAdder hits = new LongAdder();
 
     /** The {@link #hits} that somebody waits to be swept. */
     private final AtomicLong wanted = new AtomicLong();
@@ -50,6 +51,7 @@ public final class TagSweeps {
     TagSweeps(Keyspace keyspace, UsedTags used) {
         this.keyspace = keyspace;
         this.used = used;
+        hits.increment();
     }
 
     /** Returns the number of the current round, or 0 before the first one. Needs no lock. */
@@ -57,9 +59,14 @@ public final class TagSweeps {
         return round.get();
     }
 
-    /** Counts an invalidation that met entries. */
+    /** Counts an invalidation that met entries. Their partition is locked. */
     void hit() {
-        hits.incrementAndGet();
+        hits.increment();
+    }
+
+    /** Returns whether any invalidation has met entries. Needs no lock. */
+    boolean hasHits() {
+        return hits.sum() > 1;
     }
 
     /** Counts a partition that has finished the current round. */
@@ -72,7 +79,7 @@ public final class TagSweeps {
 
     /** Asks that the entries that are dead now are freed soon. Returns a number for {@link #isSwept}. Needs no lock. */
     public long sweepSoon() {
-        return wanted.accumulateAndGet(hits.get(), Math::max);
+        return wanted.accumulateAndGet(hits.sum(), Math::max);
     }
 
     /** Returns whether all entries are freed that were dead when {@link #sweepSoon} returned this number. */
@@ -104,7 +111,7 @@ public final class TagSweeps {
         if (sweeping < wanted.get() || isDue(nowMs)) {
             beganMs = nowMs;
             nextPart = 0;
-            sweeping = hits.get();
+            sweeping = hits.sum();
             swept.set(0);
             round.incrementAndGet();
         }
@@ -112,7 +119,7 @@ public final class TagSweeps {
     }
 
     private boolean isDue(long nowMs) {
-        if (used.size() == 0 && sweeping >= hits.get()) {
+        if (used.size() == 0 && sweeping >= hits.sum()) {
             return false;
         }
         long keys = keyspace.size();

@@ -99,6 +99,7 @@ final class CacheUser implements AutoCloseable {
         }
         if (nowMs >= nextSecondMs) {
             nextSecondMs = nowMs + 1_000;
+            keyspace.invalidations().tidy(nowMs);
             keyspace.curve().everySecond(nowMs);
         }
     }
