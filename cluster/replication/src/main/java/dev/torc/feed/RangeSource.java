@@ -124,10 +124,15 @@ public final class RangeSource implements AutoCloseable {
         if (tier != null) {
             entry.ahead(tier.readAll(away(partition, range)));
         }
-        partition.lock();
+        boolean isFirst = !begun;
+        if (isFirst) {
+            keyspace.lockAll(); // the notes must be those of the slice's position, and marks change under another lock
+        } else {
+            partition.lock();
+        }
         try {
             swaps = keyspace.swaps();
-            if (!begun) {
+            if (isFirst) {
                 begun = true;
                 keyspace.invalidations().notesOfCopy().forEach(note -> write(to, note));
             }
@@ -145,7 +150,11 @@ public final class RangeSource implements AutoCloseable {
             owesSparedKeys = isWalked() && keyspace.notes().hasPatterns();
             return position.getAsLong();
         } finally {
-            partition.unlock();
+            if (isFirst) {
+                keyspace.unlockAll();
+            } else {
+                partition.unlock();
+            }
         }
     }
 

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Writers, an invalidator and sweeps run at once, although an invalidation locks only some partitions. */
+/** Writers, invalidators and sweeps run at once, although an invalidation locks only some partitions or none. */
 class InvalidationRaceTest {
     private static final int KEYS = 64;
     private static final int STEPS = 10_000;
+    private static final int THREADS = 2;
 
     /** How often each key's row has changed in the database, and how many of these changes are acknowledged. */
     private final AtomicIntegerArray changed = new AtomicIntegerArray(KEYS);
@@ -31,24 +33,64 @@ class InvalidationRaceTest {
     @Test
     void noLoadedValueIsReadAfterItsInvalidationWasAcknowledged() {
         try (PageHeap pages = new PageHeap(1L << 30)) {
-            Keyspace keyspace = new Keyspace(32, 1, pages, new SplittableRandom(1)::nextLong, 0);
-            CompletableFuture<?> reader = start(() -> readAndLoad(keyspace));
-            List<CompletableFuture<?>> all = new ArrayList<>(List.of(reader));
+            race(new Keyspace(32, 1, pages, new SplittableRandom(1)::nextLong, 0));
+        }
+    }
+
+    @Test
+    void aReplicaEndsTheSameEntriesInWhicheverOrderTheThreadsReachTheJournal() {
+        try (PageHeap pages = new PageHeap(1L << 30)) {
+            Keyspace primary = new Keyspace(64, 1, pages, new SplittableRandom(1)::nextLong, 0);
+            Keyspace replica = new Keyspace(16, 1, pages, new SplittableRandom(2)::nextLong, 0);
+            primary.sink(change -> {
+                synchronized (replica) {
+                    ChangeReplay.apply(replica, change, new Key(), 0);
+                }
+            });
+
+            race(primary);
+
+            assertThat(replica.invalidations().last())
+                    .isEqualTo(primary.invalidations().last());
+            assertThat(livingRows(replica)).isEqualTo(livingRows(primary));
+        }
+    }
+
+    private static List<Integer> livingRows(Keyspace keyspace) {
+        try (NativeBuffer name = NativeBuffer.confined(4)) {
+            return IntStream.range(0, KEYS)
+                    .filter(row -> {
+                        name.putInt(0, row);
+                        return keyspace.valueLength(0, new Key().set(name.address(), 4, keyspace.hasher()), 0) > 0;
+                    })
+                    .boxed()
+                    .toList();
+        }
+    }
+
+    private void race(Keyspace keyspace) {
+        CompletableFuture<?> readers = CompletableFuture.allOf(IntStream.range(0, THREADS)
+                .mapToObj(thread -> start(() -> readAndLoad(keyspace, thread)))
+                .toArray(CompletableFuture<?>[]::new));
+        List<CompletableFuture<?>> all = new ArrayList<>(List.of(readers));
+        all.add(start(() -> {
+            for (long nowMs = 0; !readers.isDone(); nowMs += 60_000) {
+                sweep(keyspace, nowMs);
+            }
+        }));
+        for (int thread = 0; thread < THREADS; thread++) {
+            SplittableRandom random = new SplittableRandom(THREADS + thread);
             all.add(start(() -> {
-                for (long nowMs = 0; !reader.isDone(); nowMs += 60_000) {
-                    sweep(keyspace, nowMs);
+                while (!readers.isDone()) {
+                    int row = random.nextInt(KEYS);
+                    int version = changed.incrementAndGet(row);
+                    keyspace.invalidations().invalidate(_ -> tagOf(row), 1, Change.Cause.COMMAND, 0);
+                    acknowledged.accumulateAndGet(row, version, Math::max);
                 }
             }));
-            SplittableRandom random = new SplittableRandom(2);
-            while (!reader.isDone()) {
-                int row = random.nextInt(KEYS);
-                int version = changed.incrementAndGet(row);
-                keyspace.invalidations().invalidate(_ -> tagOf(row), 1, Change.Cause.COMMAND, 0);
-                acknowledged.set(row, version);
-            }
-            all.forEach(CompletableFuture::join);
-            keyspace.check();
         }
+        all.forEach(CompletableFuture::join);
+        keyspace.check();
     }
 
     private static CompletableFuture<?> start(Runnable work) {
@@ -64,8 +106,9 @@ class InvalidationRaceTest {
         }
     }
 
-    private void readAndLoad(Keyspace keyspace) {
-        SplittableRandom random = new SplittableRandom(3);
+    /** Each thread has partitions of its own, so that a partition has one lease at a time. */
+    private void readAndLoad(Keyspace keyspace, int thread) {
+        SplittableRandom random = new SplittableRandom(thread);
         Key key = new Key();
         try (NativeBuffer bytes = NativeBuffer.confined(8 + Extension.BYTES_MAX)) {
             for (int step = 0; step < STEPS; step++) {
@@ -73,6 +116,9 @@ class InvalidationRaceTest {
                 bytes.putInt(0, row);
                 key.set(bytes.address(), 4, keyspace.hasher());
                 Partition partition = keyspace.partitionOf(key);
+                if (partition.number() % THREADS != thread) {
+                    continue;
+                }
                 long since = readAndLease(keyspace, key, row);
                 bytes.putInt(4, changed.get(row));
                 partition.lock();

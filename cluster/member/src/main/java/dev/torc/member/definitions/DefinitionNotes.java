@@ -37,6 +37,7 @@ final class DefinitionNotes {
     private List<Notes.Note> agreed = List.of();
 
     private boolean isWantedNew;
+    private boolean lacksRoom;
 
     DefinitionNotes(Keyspace keyspace, Logger log) {
         this.keyspace = keyspace;
@@ -82,9 +83,10 @@ final class DefinitionNotes {
     }
 
     /** Brings a primary's notes up to date, unless it may not write just now. */
-    @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
     void repeat(Edition edition) {
-        if (!isWantedNew && keyspace.notes().all() == agreed) {
+        List<Notes.Note> now = keyspace.notes().all();
+        if (!isWantedNew && agrees(now)) {
+            agreed = now;
             return;
         }
         keyspace.lockAll();
@@ -99,6 +101,16 @@ final class DefinitionNotes {
         }
     }
 
+    /** Returns whether there is nothing to do. Marks change all the time, but matter only if room was lacking. */
+    @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
+    private boolean agrees(List<Notes.Note> now) {
+        return now == agreed || !lacksRoom && sharedAmong(now).equals(sharedAmong(agreed));
+    }
+
+    private static List<Notes.Note> sharedAmong(List<Notes.Note> notes) {
+        return notes.stream().filter(note -> Notes.isShared(note.text())).toList();
+    }
+
     private void replace(Edition edition) {
         Set<Notes.Note> missing = new LinkedHashSet<>(wanted.values());
         for (Notes.Note note : keyspace.notes().all()) {
@@ -111,7 +123,8 @@ final class DefinitionNotes {
             }
         }
         missing.removeIf(note -> keyspace.note(0, note.text(), note.number()));
-        if (!missing.isEmpty() && isWantedNew) {
+        lacksRoom = !missing.isEmpty();
+        if (lacksRoom && isWantedNew) {
             log.error(
                     "Snapshots and backups of this shard lack {} (expected: at most 1,000 libraries, of 4 MB)",
                     Plural.of(missing.size(), "library or rule", "libraries or rules"));

@@ -364,6 +364,11 @@ final class Execution {
             case NONE -> invoke(handler);
             case KEY -> runOnKey(spec, handler, hash);
             case KEYS -> runOnKeys(spec, handler);
+            case FIRST -> {
+                locks.clear();
+                locks.add(0); // the lowest hash
+                runUnderLocks(spec, handler);
+            }
             case ALL -> {
                 locks.addAll();
                 runUnderLocks(spec, handler);

@@ -137,7 +137,7 @@ final class ScriptAdmission {
                 return false;
             }
         }
-        return !registry.locksAsItGoes(spec) && locking != Locking.ALL;
+        return !registry.locksAsItGoes(spec) && locking != Locking.ALL && locking != Locking.FIRST;
     }
 
     private @Nullable String refusalOfSlots(Client client, CommandSpec spec, long hash) {

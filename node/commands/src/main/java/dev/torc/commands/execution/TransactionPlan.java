@@ -125,7 +125,7 @@ final class TransactionPlan {
     /** Adds the partitions that the call's command needs. Returns false if it is no command on keys. */
     private boolean addLocks(CommandSpec spec, long request) {
         Locking locking = registry.locking(spec, call);
-        if (locking == Locking.ALL || registry.locksAsItGoes(spec)) {
+        if (locking == Locking.ALL || locking == Locking.FIRST || registry.locksAsItGoes(spec)) {
             locks.addAll();
         } else if (locking == Locking.KEY) {
             locks.add(KeptRequest.keyHash(request));

@@ -7,11 +7,15 @@ import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.store.marks.Marks;
 
 /**
- * REGION MARKS: reads or changes how far this shard has heard a source. All partitions are locked. The reply has a
+ * REGION MARKS: reads or changes how far this shard has heard a source. The first partition is locked. The reply has a
  * token, the shard's slots and its marks.
  *
  * <p>A relay or a database's follower reads the token, applies changes, and raises the marks with that token. If the
  * shard has lost data or got other slots in between, the token is void, and it begins again at the marks.
+ *
+ * <p>Marks need no other partition. The changes that they vouch for were acknowledged before they were sent, so the
+ * journal has them in that order. A flush, a new epoch of the journal and the arrival of slots void the token with all
+ * partitions locked, so none of them comes between its check and the write.
  */
 final class MarksCommand {
     private MarksCommand() {}

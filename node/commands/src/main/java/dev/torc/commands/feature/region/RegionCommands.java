@@ -44,7 +44,7 @@ public final class RegionCommands {
                 .on("region|shards", Locking.NONE, ShardsCommand::shards)
                 .on("region|match", Locking.NONE, MatchCommand::match)
                 .on("region|merge", RegionCommands::memoryToMerge, call -> of(call).merge(call))
-                .on("region|marks", Locking.ALL, MarksCommand::marks)
+                .on("region|marks", Locking.FIRST, MarksCommand::marks)
                 .on("region|past", Locking.ALL, PastCommand::run)
                 .onAllShards("region|forget", Locking.ALL, ForgetCommand::forget)
                 .onAllShards("region|invalidate", Locking.NONE, HeardTagsCommand::invalidate)

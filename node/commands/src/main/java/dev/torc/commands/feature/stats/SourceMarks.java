@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How far this server's data has heard each source of changes. The marks are {@link MarkNotes notes}, so they are as
- * old as the data after a restart, a failover or a slot move. Any thread may read. Who writes holds the locks of all
- * partitions.
+ * old as the data after a restart, a failover or a slot move. Any thread may read. Who writes holds the lock of the
+ * first partition.
  */
 public final class SourceMarks {
     public static final int SOURCES_MAX = 300;
@@ -108,7 +108,7 @@ public final class SourceMarks {
 
     /**
      * Returns a text that changes whenever this server may have lost an event that it took, or may have got data that
-     * has not seen one. The caller holds the locks of all partitions.
+     * has not seen one. The caller holds the lock of the first partition.
      */
     public String token() {
         if (generation == 0) {

@@ -54,11 +54,23 @@ class InvalidationReachTest {
     }
 
     @Test
-    void onlyTheFirstPartitionAndThoseWithTheTagAreLocked() {
+    void onlyThePartitionsWithTheTagAreLocked() {
         run("set foo v tags 1 t"); // slot 12182 lies in the twelfth of 16 partitions
 
-        assertThat(lockedBy("invalidate tag unused")).containsExactly(0);
-        assertThat(lockedBy("invalidate tag t")).containsExactly(0, 11);
+        assertThat(lockedBy("invalidate tag unused")).isEmpty();
+        assertThat(lockedBy("invalidate tag t")).containsExactly(11);
+    }
+
+    @Test
+    void marksLockOnlyTheFirstPartition() {
+        String token = run("region marks db:shop").split("\r\n", -1)[2];
+        List<Integer> locked = new ArrayList<>();
+        commands.keyspace()
+                .sink(_ -> CompletableFuture.runAsync(() -> findLocked(locked)).join());
+
+        commands.run("region", "marks", "db:shop", "raise", token, "log 1 0:17:1000");
+
+        assertThat(locked).containsExactly(0);
     }
 
     /** Returns what was pushed to a client since the last call. */
