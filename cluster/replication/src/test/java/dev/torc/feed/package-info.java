@@ -1,4 +1,4 @@
-/** Tests of slots that move while clients write. */
+/** Tests of the copies that a feed begins with. */
 @NullMarked
 package dev.torc.feed;
 

@@ -1,7 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.hashing.TagHash;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The tags that entries may have, each with its {@link TagReach}. A tag that is not here has no entry.
@@ -18,14 +18,14 @@ final class UsedTags {
     static final int PARTS = 1 << 10;
 
     private final TagTable[] parts;
-    private final AtomicLong size = new AtomicLong();
+    private final LongAdder size = new LongAdder();
 
     UsedTags(TagMemory memory) {
         this.parts = TagTable.parts(PARTS, memory);
     }
 
     long size() {
-        return size.get();
+        return size.sum();
     }
 
     /** Notes that an entry within this reach has the tag during a round. */
@@ -33,7 +33,7 @@ final class UsedTags {
         TagTable part = parts[TagTable.partOf(tag, PARTS)];
         synchronized (part) {
             if (part.put(tag, part.get(tag) | bits(reach, round))) {
-                size.incrementAndGet();
+                size.increment();
             }
         }
     }
@@ -59,7 +59,7 @@ final class UsedTags {
         synchronized (part) {
             int before = part.size();
             part.rebuild(both -> both & bits(TagReach.ALL, round));
-            size.addAndGet(part.size() - before);
+            size.add(part.size() - before);
             return before;
         }
     }

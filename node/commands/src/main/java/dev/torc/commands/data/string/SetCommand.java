@@ -42,10 +42,7 @@ final class SetCommand {
             record = needsValue ? call.find(key, access) : call.findKey(key, access);
             record = onlyNew ? ShieldedStores.filter(call, key, record) : record;
         }
-        // A loaded value is as old as its lease. Another region may have invalidated its tag since then.
-        long lastInvalidation = Options.has(options, Options.LEASE)
-                ? Leases.of(call.server()).lastInvalidation(call, key)
-                : call.keyspace().invalidations().last();
+        long lastInvalidation = Options.has(options, Options.TAGS) ? numberOfTags(call, key, options) : 0;
         boolean stores = mayStore(call, options, record);
         if (get) {
             StringCommands.replyValue(call, record);
@@ -93,6 +90,13 @@ final class SetCommand {
         Extension tags = new Extension();
         Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), tags);
         return tags;
+    }
+
+    /** A loaded value is as old as its lease. Another region may have invalidated its tag since then. */
+    private static long numberOfTags(Call call, Key key, long options) {
+        return Options.has(options, Options.LEASE)
+                ? Leases.of(call.server()).lastInvalidation(call, key)
+                : call.keyspace().invalidations().last();
     }
 
     /** @param kept the old extension, of which parts stay that the options do not replace; 0 if there is none */
