@@ -169,14 +169,18 @@ class ParallelInvalidationsTest {
     @Test
     void aRowThatComesDuringARoundOutlivesIt() {
         IntStream.range(0, 1_000).forEach(i -> set(i, i % 2 == 0 ? TAG : OTHER));
-        invalidate(TAG);
         beginRound();
-        IntStream.range(0, PARTITIONS / 2).forEach(p -> sweep(keyspace.partition(2 * p)));
+        invalidate(TAG);
+        forEachPartition(partition -> {
+            partition.lock();
+            assertThat(partition.sweepDead(1)).as("the sweep is not over").isTrue();
+            partition.unlock();
+        });
 
         invalidate(OTHER);
         forEachPartition(this::sweep);
 
-        assertThat(deadRows()).isEqualTo(TagReach.AREAS);
+        assertThat(deadRows()).isEqualTo(2 * TagReach.AREAS);
         assertThat(IntStream.range(0, 1_000).filter(this::lives)).isEmpty();
     }
 
