@@ -90,6 +90,11 @@ public final class Inbox implements AutoCloseable {
         return start < end || in.available() > 0;
     }
 
+    /** Returns how many bytes behind the last message have come. With TLS, it is at most one record. */
+    public long waitingBytes() throws IOException {
+        return (long) end - start + in.available();
+    }
+
     public boolean asksToAcknowledge() {
         return (flags & Header.ACKNOWLEDGE) != 0;
     }

@@ -3,11 +3,16 @@ package dev.torc.journal;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
+import dev.torc.store.Change;
+import dev.torc.store.LaneReplay;
 import java.util.Arrays;
+import java.util.function.Predicate;
 
 /**
- * Memory for a part of a file, and a list of that part's effects for each lane of a {@link Replay}. One thread fills a
- * chunk. Then any threads may walk its lists.
+ * Memory for a part of a file or for a message, and a list of its effects for each of the {@link Lanes}. One more list
+ * has the effects without a key. A later effect has a higher node, in whichever list.
+ *
+ * <p>One thread fills a chunk. Then any threads may walk its lists.
  */
 public final class EffectChunk {
     /** The end of a list. */
@@ -23,6 +28,8 @@ public final class EffectChunk {
     private final Scratch memory;
     private final Scratch spare;
     private final Effects effects = new Effects();
+    private final Effects keyless = new Effects();
+    private final Predicate<Change> needsBarrier;
     private final long[] first;
     private final long[] last;
 
@@ -31,15 +38,17 @@ public final class EffectChunk {
 
     private long nodesSize;
     private long nodesEnd;
-    private boolean concernsAllKeys;
+    private boolean isBarrier;
+    private boolean endsEntries;
 
-    EffectChunk(PageHeap pages, short[] laneOfSlot, int lanes) {
+    EffectChunk(PageHeap pages, short[] laneOfSlot, int lanes, Predicate<Change> needsBarrier) {
+        this.needsBarrier = needsBarrier;
         this.pages = pages;
         this.laneOfSlot = laneOfSlot;
         this.memory = new Scratch(pages);
         this.spare = new Scratch(pages);
-        this.first = new long[lanes];
-        this.last = new long[lanes];
+        this.first = new long[lanes + 1];
+        this.last = new long[lanes + 1];
         clear();
     }
 
@@ -61,7 +70,7 @@ public final class EffectChunk {
             }
             Memory.putLong(nodes + nodesEnd, effects.address());
             Memory.putLong(nodes + nodesEnd + Long.BYTES, NONE);
-            int lane = laneOfSlot[effects.slot()];
+            int lane = effects.concernsAllKeys() ? addKeyless() : laneOfSlot[effects.slot()];
             if (first[lane] == NONE) {
                 first[lane] = nodesEnd;
             } else {
@@ -69,8 +78,15 @@ public final class EffectChunk {
             }
             last[lane] = nodesEnd;
             nodesEnd += NODE_BYTES;
-            concernsAllKeys |= effects.concernsAllKeys();
         }
+    }
+
+    /** Takes note of what the next effect needs, and returns the number of its list. */
+    private int addKeyless() {
+        Change change = keyless.checkedAt(effects.address());
+        isBarrier |= needsBarrier.test(change);
+        endsEntries |= LaneReplay.endsEntries(change);
+        return first.length - 1;
     }
 
     private void growNodes() {
@@ -82,9 +98,19 @@ public final class EffectChunk {
         nodesSize = size;
     }
 
-    /** Returns whether one of the effects has no key, so that lanes cannot apply them side by side. */
-    boolean concernsAllKeys() {
-        return concernsAllKeys;
+    /** Returns whether lanes cannot apply the effects side by side. */
+    boolean isBarrier() {
+        return isBarrier;
+    }
+
+    /** Returns whether one of the effects is an invalidation that may concern any lane. */
+    boolean endsEntries() {
+        return endsEntries;
+    }
+
+    /** Returns the first node of the effects without a key, or {@link #NONE}. */
+    long firstKeyless() {
+        return first[first.length - 1];
     }
 
     /** Returns the first node of a lane, or {@link #NONE}. */
@@ -102,13 +128,12 @@ public final class EffectChunk {
         return Memory.getLong(nodes + node);
     }
 
-    /** Joins all lists to that of lane 0, which then has the order of the file. */
-    void joinLanes() {
+    /** Joins all lists in the order of their effects, and returns the first node. */
+    long joinLists() {
         for (long node = 0; node < nodesEnd; node += NODE_BYTES) {
             Memory.putLong(nodes + node + Long.BYTES, node + NODE_BYTES < nodesEnd ? node + NODE_BYTES : NONE);
         }
-        Arrays.fill(first, NONE);
-        first[0] = nodesEnd == 0 ? NONE : 0;
+        return nodesEnd == 0 ? NONE : 0;
     }
 
     /** Empties the chunk. It keeps memory of the usual size. */
@@ -120,7 +145,8 @@ public final class EffectChunk {
         }
         Arrays.fill(first, NONE);
         nodesEnd = 0;
-        concernsAllKeys = false;
+        isBarrier = false;
+        endsEntries = false;
     }
 
     void free() {

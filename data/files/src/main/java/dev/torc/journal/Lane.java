@@ -1,18 +1,18 @@
 package dev.torc.journal;
 
+import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
+import dev.torc.store.LaneReplay;
 import dev.torc.store.ReadAhead;
 import dev.torc.store.hashing.Key;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
-/**
- * Applies the effects of some partitions for a {@link Replay}, in the order of the file. One worker at a time runs it.
- */
+/** Applies the effects of some partitions for {@link Lanes}, in their order. One worker at a time runs it. */
 final class Lane {
     private final Keyspace keyspace;
     private final Replay.Applier applier;
-    private final long nowMs;
+    private final boolean isLocked;
+    private final int number;
+    private final LaneReplay partitions;
     private final Effects effects = new Effects();
     private final Key key = new Key();
     private final ReadAhead ahead;
@@ -21,33 +21,77 @@ final class Lane {
     private final long[] batch = new long[ReadAhead.KEYS_MAX];
 
     private final int[] slots = new int[ReadAhead.KEYS_MAX];
-    private CompletableFuture<?> done = CompletableFuture.completedFuture(true);
 
-    Lane(Keyspace keyspace, Replay.Applier applier, long nowMs) {
+    /** @param isLocked whether a thread that waits for the lanes holds the locks of all partitions */
+    Lane(Keyspace keyspace, Replay.Applier applier, boolean isLocked, int number, int lanes) {
         this.keyspace = keyspace;
         this.applier = applier;
-        this.nowMs = nowMs;
+        this.isLocked = isLocked;
+        this.number = number;
+        this.partitions = new LaneReplay(keyspace, number, lanes);
         this.ahead = new ReadAhead(keyspace);
     }
 
-    /** Has a worker apply a list of a chunk after all earlier lists, unless one of them fails. */
-    CompletableFuture<?> add(EffectChunk chunk, long firstNode, Executor executor) {
-        done = done.thenRunAsync(() -> apply(chunk, firstNode), executor);
-        return done;
+    boolean hasWorkIn(EffectChunk chunk) {
+        return chunk.first(number) != EffectChunk.NONE || chunk.endsEntries();
     }
 
-    private void apply(EffectChunk chunk, long firstNode) {
-        keyspace.pages().prepareBulk();
-        for (long node = firstNode; node != EffectChunk.NONE; ) {
-            node = applyBatch(chunk, node);
+    /** Applies the changes of the lane's keys, and its part of each invalidation between them. */
+    void applyOwn(EffectChunk chunk, long nowMs) {
+        begin();
+        long node = chunk.first(number);
+        if (chunk.endsEntries()) {
+            for (long keyless = chunk.firstKeyless(); keyless != EffectChunk.NONE; keyless = chunk.next(keyless)) {
+                if (LaneReplay.endsEntries(effects.checkedAt(chunk.effect(keyless)))) {
+                    node = applyBefore(keyless, chunk, node, nowMs);
+                    partitions.endEntries(effects.checkedAt(chunk.effect(keyless)), isLocked);
+                }
+            }
+        }
+        applyBefore(Long.MAX_VALUE, chunk, node, nowMs);
+    }
+
+    /** Applies the effects without a key, which all lanes have passed. */
+    void applyKeyless(EffectChunk chunk, long nowMs) {
+        begin();
+        for (long node = chunk.firstKeyless(); node != EffectChunk.NONE; node = chunk.next(node)) {
+            Change change = effects.checkedAt(chunk.effect(node));
+            if (change.effect() == Change.Effect.INVALIDATE) {
+                LaneReplay.repeatShared(keyspace, change, isLocked, nowMs);
+            } else {
+                applier.apply(change, key, nowMs);
+            }
         }
     }
 
+    /** Applies all effects, while no other lane runs. */
+    void applyAll(EffectChunk chunk, long nowMs) {
+        begin();
+        applyBefore(Long.MAX_VALUE, chunk, chunk.joinLists(), nowMs);
+    }
+
+    private void begin() {
+        if (isLocked) {
+            partitions.takeOverLocks();
+        } else {
+            keyspace.pages().prepareBulk();
+        }
+    }
+
+    /** Applies a list up to a node of any list, and returns its first node behind that one. */
+    private long applyBefore(long end, EffectChunk chunk, long firstNode, long nowMs) {
+        long node = firstNode;
+        while (node != EffectChunk.NONE && node < end) {
+            node = applyBatch(end, chunk, node, nowMs);
+        }
+        return node;
+    }
+
     /** Applies the next few effects, and returns the node behind them. */
-    private long applyBatch(EffectChunk chunk, long firstNode) {
+    private long applyBatch(long end, EffectChunk chunk, long firstNode, long nowMs) {
         int count = 0;
         long node = firstNode;
-        for (; count < batch.length && node != EffectChunk.NONE; node = chunk.next(node)) {
+        for (; count < batch.length && node != EffectChunk.NONE && node < end; node = chunk.next(node)) {
             batch[count++] = chunk.effect(node);
         }
         readAhead(count);

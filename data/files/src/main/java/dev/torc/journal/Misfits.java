@@ -92,6 +92,12 @@ public final class Misfits implements Replay.Applier {
         }
     }
 
+    /** Only after an inexact base does it matter which misfits came before an invalidation. */
+    @Override
+    public boolean needsBarriers() {
+        return !isExact;
+    }
+
     private void applyToKey(Change change, Key key, long nowMs) {
         boolean isUnsure = change.sizeBefore() == Change.UNKNOWN
                 && (change.effect() == Change.Effect.EDIT || change.effect() == Change.Effect.SET_RANGE);

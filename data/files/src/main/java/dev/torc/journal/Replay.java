@@ -5,7 +5,6 @@ import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.Key;
-import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,13 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Applies the effects of files to a keyspace with all threads of an executor. The calling thread only hands out work.
  *
  * <ol>
- *   <li>Any worker reads a {@link Part} of a file into an {@link EffectChunk}, checks it, and sorts its effects into
- *       <em>lanes</em>. A lane is a set of partitions.
- *   <li>Each lane applies its effects chunk after chunk, in the order of the file, in any worker. So the changes of a
- *       key stay in order, and two workers never need the same partition.
+ *   <li>Any worker reads a {@link Part} of a file into an {@link EffectChunk}, checks it, and sorts its effects.
+ *   <li>The {@link Lanes} apply the chunks in the order of the file.
  * </ol>
- *
- * <p>A chunk with a change of all keys (FLUSH, SWAP) waits for all earlier ones, and one thread applies it.
  *
  * <p>Between two calls, a group may be applied only in part. So nobody may read before {@link #finish}. After a failure
  * all methods but {@link #close} throw it again.
@@ -42,6 +37,29 @@ public final class Replay implements AutoCloseable {
     @FunctionalInterface
     public interface Applier {
         void apply(Change change, Key key, long nowMs);
+
+        /**
+         * Returns whether all lanes must stop for each change without a key. Otherwise most notes come late, and the
+         * lanes apply most invalidations themselves.
+         */
+        default boolean needsBarriers() {
+            return true;
+        }
+
+        /** Returns an applier that does the same, and {@linkplain #needsBarriers needs no barriers}. */
+        static Applier withoutBarriers(Applier applier) {
+            return new Applier() {
+                @Override
+                public void apply(Change change, Key key, long nowMs) {
+                    applier.apply(change, key, nowMs);
+                }
+
+                @Override
+                public boolean needsBarriers() {
+                    return false;
+                }
+            };
+        }
     }
 
     /** A part of a file. */
@@ -62,8 +80,8 @@ public final class Replay implements AutoCloseable {
     private final Keyspace keyspace;
     private final Executor executor;
     private final int workers;
-    private final short[] laneOfSlot = new short[Slots.COUNT];
-    private final Lane[] lanes;
+    private final Lanes lanes;
+    private final long nowMs;
     private final List<EffectChunk> chunks = new ArrayList<>();
     private final ArrayDeque<EffectChunk> free = new ArrayDeque<>();
     private final ArrayDeque<Work> reading = new ArrayDeque<>();
@@ -80,14 +98,13 @@ public final class Replay implements AutoCloseable {
         this.keyspace = keyspace;
         this.executor = executor;
         this.workers = Math.min(workers, WORKERS_MAX);
-        this.lanes = new Lane[Math.min(keyspace.partitions(), 2 * this.workers)];
-        for (int i = 0; i < lanes.length; i++) {
-            lanes[i] = new Lane(keyspace, applier, nowMs);
-        }
-        // A lane has every n-th partition. So all lanes are busy even if a shard has few slots.
-        for (int slot = 0; slot < Slots.COUNT; slot++) {
-            laneOfSlot[slot] = (short) (slot * keyspace.partitions() / Slots.COUNT % lanes.length);
-        }
+        this.lanes = Lanes.ofLoad(keyspace, applier, executor, this.workers);
+        this.nowMs = nowMs;
+    }
+
+    /** Returns how many parts one worker had to apply alone. */
+    long barriers() {
+        return lanes.barriers();
     }
 
     /** Returns the number of workers that the replay keeps busy. */
@@ -113,7 +130,7 @@ public final class Replay implements AutoCloseable {
         }
         rethrow();
         if (free.isEmpty()) {
-            chunks.add(new EffectChunk(keyspace.pages(), laneOfSlot, lanes.length));
+            chunks.add(lanes.newChunk());
             return chunks.getLast();
         }
         return free.pop();
@@ -185,23 +202,9 @@ public final class Replay implements AutoCloseable {
         if (!accept(work.part)) {
             chunk.clear();
         }
-        boolean isAlone = chunk.concernsAllKeys();
-        if (isAlone) {
-            finishApplying();
-            chunk.joinLanes();
-        }
-        List<CompletableFuture<?>> busy = new ArrayList<>();
-        for (int i = 0; i < lanes.length; i++) {
-            if (chunk.first(i) != EffectChunk.NONE) {
-                busy.add(lanes[i].add(chunk, chunk.first(i), executor));
-            }
-        }
+        CompletableFuture<?> applied = lanes.apply(List.of(chunk), nowMs);
         reading.remove();
-        applying.add(new Work(
-                chunk, work.part, work.bytes, CompletableFuture.allOf(busy.toArray(new CompletableFuture<?>[0]))));
-        if (isAlone) {
-            await(applying.element().done);
-        }
+        applying.add(new Work(chunk, work.part, work.bytes, applied));
     }
 
     private boolean accept(Part part) {

@@ -63,12 +63,24 @@ public final class ReplicaAppender {
      */
     public boolean hasRoom() {
         long word = Memory.getLong(checkedFrame());
-        boolean has = end + Frame.span(word) <= ring.limit()
-                && (!Frame.isLarge(word) || large.hasRoomFor(Frame.padded(Frame.length(word))));
+        return hasRoomFor(Frame.span(word), Frame.isLarge(word) ? Frame.padded(Frame.length(word)) : 0);
+    }
+
+    /** Like {@link #hasRoom}, for frames with this span, of which the large ones have so many bytes. */
+    boolean hasRoomFor(long span, long largeBytes) {
+        boolean has = end + span <= ring.limit() && (largeBytes == 0 || large.hasRoomFor(largeBytes));
         if (!has) {
             journal.appended(); // the journal's thread may be waiting
         }
         return has;
+    }
+
+    /** Appends frames that a {@link FrameCheck} has found to be the next ones. */
+    void appendChecked(long frames, long length) {
+        for (long at = frames; at < frames + length; at += Frame.padded(Frame.length(Memory.getLong(at)))) {
+            checked = at;
+            append();
+        }
     }
 
     /** Appends the frame that was checked last. */

@@ -3,6 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.marks.MarkNotes;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -31,6 +32,13 @@ public final class ChangeReplay {
     public static void apply(Keyspace keyspace, Change change, Key key, long nowMs) {
         if (change.effect() == Change.Effect.INVALIDATE && !InvalidatedTags.isOfAll(change)) {
             keyspace.invalidations().repeat(change, false, nowMs);
+        } else if (MarkNotes.isOne(change)) {
+            keyspace.partition(0).lock();
+            try {
+                applyLocked(keyspace, change, key, nowMs);
+            } finally {
+                keyspace.partition(0).unlock();
+            }
         } else if (concernsAllKeys(change)) {
             keyspace.lockAll();
             try {
@@ -51,7 +59,7 @@ public final class ChangeReplay {
         }
     }
 
-    /** Returns whether a change has no key, so that all partitions must be locked for it. */
+    /** Returns whether a change has no key. The locks of all partitions are always enough for it. */
     public static boolean concernsAllKeys(Change change) {
         return switch (change.effect()) {
             case FLUSH, SWAP, INVALIDATE, NOTE -> true;

@@ -6,7 +6,8 @@ package dev.torc.store;
  * as a point in time, an expired key as a deletion. Applying all changes in order to an empty store
  * ({@link ChangeReplay#apply}) gives the same data.
  *
- * <p>An invalidation of tags that no entry has arrives under no partition's lock. {@link Keyspace#lockAll} waits for it.
+ * <p>An invalidation of tags that no entry has arrives under no partition's lock. {@link Keyspace#lockAll} waits for
+ * it.
  */
 public interface ChangeSink {
     /**

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <p>New rows go into the youngest <em>layer</em>. A sweep closes the layers when it begins and frees them when it
  * ends. A snapshot closes them too, and keeps them to tell which entries were dead at its cut.
  *
- * <p>An invalidation concerns all partitions of an {@link Area}, so they share its layer and the row is written once.
- * A shared layer changes only while they are all locked. It takes rows during one round of sweeps, and later rounds
- * sweep it. The last partition that lets go of it frees it.
+ * <p>An invalidation concerns all partitions of an {@link Area}, so they share its layer and the row is written once. A
+ * shared layer changes only while they are all locked. It takes rows during one round of sweeps, and later rounds sweep
+ * it. The last partition that lets go of it frees it.
  *
  * <p>Guarded by the partition's lock.
  */
@@ -206,7 +206,10 @@ final class DeadTags {
         inSweep.stream().filter(layer -> !atCut.contains(layer)).forEach(Layer::letGo);
         layers.removeAll(inSweep);
         inSweep.clear();
-        rows = layers.stream().filter(layer -> layer.owner.equals(this)).mapToInt(layer -> layer.rows).sum();
+        rows = layers.stream()
+                .filter(layer -> layer.owner.equals(this))
+                .mapToInt(layer -> layer.rows)
+                .sum();
     }
 
     /** Drops all rows. Called for all partitions under all their locks. */

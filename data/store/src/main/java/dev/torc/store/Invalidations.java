@@ -115,7 +115,7 @@ public final class Invalidations {
     public TagFigures figures() {
         return new TagFigures(
                 invalidators.sum(Invalidator::invalidated),
- invalidators.sum(Invalidator::hits),
+                invalidators.sum(Invalidator::hits),
                 used.size(),
                 recent.size(),
                 recent.dropped(),
@@ -265,8 +265,8 @@ public final class Invalidations {
     /**
      * Repeats another server's {@code INVALIDATE} effect, and ends no other entries than that server did.
      *
-     * @param isLocked whether the caller holds the locks of the effect's areas, and of at least one partition. An effect
-     *     that {@linkplain InvalidatedTags#isOfAll ends all entries} always needs all
+     * @param isLocked whether the caller holds the locks of the effect's areas, and of at least one partition. An
+     *     effect that {@linkplain InvalidatedTags#isOfAll ends all entries} always needs all
      */
     void repeat(Change effect, boolean isLocked, long nowMs) {
         if (InvalidatedTags.isOfAll(effect)) {
@@ -417,7 +417,8 @@ public final class Invalidations {
     public List<Notes.Note> notesOfCopy() {
         List<Notes.Note> all = Stream.concat(keyspace.notes().all().stream(), keyspace.passingNotes().stream())
                 .toList();
-        long lacked = Math.max(invalidators.highest(Invalidator::lastShared), keyspace.notes().numberOf(0, Notes.PAST_TAGS));
+        long lacked = Math.max(
+                invalidators.highest(Invalidator::lastShared), keyspace.notes().numberOf(0, Notes.PAST_TAGS));
         if (replicated == null || lacked == 0) {
             return all;
         }

@@ -13,13 +13,13 @@ import java.util.function.ToLongFunction;
  * it. A batch takes a number, looks its tags up, locks the areas that it finds, and begins again until it finds no
  * further area. Then every entry with one of the tags is in a locked partition, and has a lower number. An entry that
  * gets such a tag elsewhere does so after the last look, and counts as written after the invalidation. That holds
- * inside a transaction or a script too: once it has given an entry the tag, the batch waits for its locks. The journal's
- * effect names the areas, so a copy ends the same entries, in whichever order the journal has the two.
+ * inside a transaction or a script too: once it has given an entry the tag, the batch waits for its locks. The
+ * journal's effect names the areas, so a copy ends the same entries, in whichever order the journal has the two.
  *
  * <p><b>Why invalidations need no order among themselves.</b> All that one leaves behind is a maximum of numbers, here
- * and in each reader of the journal. So the journal may have a lower number behind a higher one. An entry or a lease may
- * get a number while an invalidation with a lower one is under way. It has then begun after that invalidation was sent,
- * so its value is not an old one. The number is the only word that all invalidations write.
+ * and in each reader of the journal. So the journal may have a lower number behind a higher one. An entry or a lease
+ * may get a number while an invalidation with a lower one is under way. It has then begun after that invalidation was
+ * sent, so its value is not an old one. The number is the only word that all invalidations write.
  *
  * <p><b>Why loads need no lock.</b> A lease is announced to the {@link OldestLease} before its client hears of it. An
  * invalidation that misses the announcement was sent before the load began. Any other goes into the {@link RecentTags}
@@ -29,8 +29,8 @@ import java.util.function.ToLongFunction;
  * <p><b>Why all partitions still stop everything.</b> A snapshot's cut, a new epoch and a change of the sink need a
  * moment at which no invalidation is half done. So {@link Keyspace#lockAll} also {@linkplain #close closes} this object
  * and waits for each invalidator's lock. A batch that holds no partition reads the flag under that lock. It is waited
- * for, or it sees the flag and queues for a partition. Pauses and hand-overs wait for each event loop's turn to end, and
- * rely on no lock.
+ * for, or it sees the flag and queues for a partition. Pauses and hand-overs wait for each event loop's turn to end,
+ * and rely on no lock.
  *
  * <p><b>Order of locks:</b> partitions first, then one invalidator.
  */
@@ -181,7 +181,9 @@ final class Invalidators {
         }
     }
 
-    /** Waits for the batches that are under way, and keeps others out until {@link #open}. All partitions are locked. */
+    /**
+     * Waits for the batches that are under way, and keeps others out until {@link #open}. All partitions are locked.
+     */
     @SuppressWarnings("NonAtomicVolatileUpdate") // nobody else has all locks
     void close() {
         closings++;

@@ -208,7 +208,8 @@ final class RecentTags {
 
     /** Returns whether an invalidation with a higher number than this one was dropped, and may be needed. */
     boolean mayHaveLost(long tag, long number) {
-        return mayHaveLostRow(tag, number) || number < lastOfFamily.get() && mayHaveLostRow(TagHash.ALL_FAMILIES, number);
+        return mayHaveLostRow(tag, number)
+                || number < lastOfFamily.get() && mayHaveLostRow(TagHash.ALL_FAMILIES, number);
     }
 
     private boolean mayHaveLostRow(long tag, long number) {

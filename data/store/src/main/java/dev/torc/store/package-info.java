@@ -75,7 +75,7 @@
  *   uses    records keyspace editors maxmemory sampling
  *
  * replay: applies reported changes, on a replica or after a restart
- *   own     ChangeReplay HashTypes
+ *   own     ChangeReplay LaneReplay HashTypes
  *   uses    records keyspace editors maxmemory tags changes sampling
  *
  * sampling: feeds the hit curve

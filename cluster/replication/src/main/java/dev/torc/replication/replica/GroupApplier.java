@@ -6,7 +6,9 @@ import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Keyspace;
+import dev.torc.store.TagReach;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.marks.MarkNotes;
 
 /**
  * Applies all changes of a frame under the locks of all their keys, so that no reader sees a part of them. Not thread-
@@ -56,8 +58,10 @@ final class GroupApplier {
         effects.of(frame);
         while (effects.hasNext()) {
             Change change = effects.next();
-            if (change.effect() == Change.Effect.INVALIDATE && InvalidatedTags.reach(change) == 0) {
-                locks.add(0); // the first partition orders invalidations
+            if (change.effect() == Change.Effect.INVALIDATE && !InvalidatedTags.isOfAll(change)) {
+                addAreas(InvalidatedTags.reach(change));
+            } else if (MarkNotes.isOne(change)) {
+                locks.add(0); // the first partition orders marks
             } else if (ChangeReplay.concernsAllKeys(change)) {
                 return true;
             } else {
@@ -65,5 +69,17 @@ final class GroupApplier {
             }
         }
         return false;
+    }
+
+    private void addAreas(int reach) {
+        int bits = Integer.numberOfTrailingZeros(keyspace.partitions());
+        for (int p = 0; reach != 0 && p < keyspace.partitions(); p++) {
+            if (TagReach.includes(reach, keyspace.partition(p))) {
+                locks.add((long) p << Long.SIZE - bits); // the partition's first hash
+            }
+        }
+        if (locks.next(0) < 0) {
+            locks.add(0); // without any lock, a snapshot could begin between the change and its frame
+        }
     }
 }

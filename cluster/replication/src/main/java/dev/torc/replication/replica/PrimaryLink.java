@@ -161,7 +161,7 @@ public final class PrimaryLink {
         this.promises = promises;
         this.onApplied = onApplied;
         this.log = log;
-        this.data = new ReplicaData(server, log, isPartial);
+        this.data = new ReplicaData(server, log, isPartial, this::isStopped);
         this.heardNs = server.nanoTime();
         this.thread =
                 Thread.ofPlatform().name("torc-primary-" + primary).daemon().unstarted(this::run);
@@ -349,11 +349,13 @@ public final class PrimaryLink {
                 return;
             }
             primarysProcess.connected();
-            try (Inbox messages = Login.link(open, server, "FOLLOW", request().arguments())) {
+            try (Inbox messages = Login.link(open, server, "FOLLOW", request().arguments());
+                    CatchUp catchUp =
+                            new CatchUp(server.keyspace(), server.process().eventLoops(), primary)) {
                 inbox = messages;
                 acknowledgeTo(open.getOutputStream());
                 while (!isStopped()) {
-                    receive(messages);
+                    receive(messages, catchUp);
                 }
             } finally {
                 bytesBefore = receivedBytes();
@@ -389,17 +391,30 @@ public final class PrimaryLink {
                 : server.process().port();
     }
 
-    private void receive(Inbox messages) throws IOException, PositionGoneException {
+    private MessageType next(Inbox messages, CatchUp catchUp) throws IOException {
         isReading = true;
-        MessageType type = messages.next();
-        isReading = false;
+        try {
+            return messages.next();
+        } catch (IOException e) {
+            data.finishFrames(catchUp); // they may be the last that a dead primary has sent
+            throw e;
+        } finally {
+            isReading = false;
+        }
+    }
+
+    private void receive(Inbox messages, CatchUp catchUp) throws IOException, PositionGoneException {
+        MessageType type = next(messages, catchUp);
         if (messages.epoch() < epoch) {
             throw new LinkException("epoch " + messages.epoch() + " (expected: at least " + epoch
                     + "; it is not the primary any more)");
         }
+        if (type != MessageType.FRAMES) {
+            data.finishFrames(catchUp);
+        }
         switch (type) {
             case START -> begin(Start.read(messages.body(), messages.length()));
-            case FRAMES -> data.frames(messages, this::isStopped);
+            case FRAMES -> data.frames(messages, catchUp);
             case SLICE -> data.slice(messages);
             case COPIED -> {
                 data.copied(primary.toString());
@@ -408,6 +423,10 @@ public final class PrimaryLink {
             }
             case HEARTBEAT -> heartbeat(Heartbeat.read(messages.body(), messages.length()));
             case CHANGES, HOLD -> throw new LinkException(type + " (expected: what a primary sends to its replica)");
+        }
+        boolean waitsForSync = messages.asksToAcknowledge() && syncsAlways();
+        if (messages.asksForDisk() || waitsForSync) {
+            data.finishFrames(catchUp);
         }
         heardNs = server.nanoTime();
         if (!data.isPartial()) {
@@ -419,7 +438,7 @@ public final class PrimaryLink {
             diskWanted = applied();
             log.syncEarly(diskWanted);
         }
-        if (messages.asksToAcknowledge() && syncsAlways()) {
+        if (waitsForSync) {
             syncWanted = applied();
         }
         if (messages.asksForDisk() || messages.asksToAcknowledge() && !messages.hasMore()) {

@@ -2,6 +2,7 @@ package dev.torc.replication.replica;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.journal.EpochTable;
+import dev.torc.journal.FrameBatch;
 import dev.torc.journal.FrameCheck;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
@@ -52,6 +53,8 @@ final class ReplicaData {
     private final Keyspace keyspace;
     private final ReplicationJournal log;
     private final GroupApplier applier;
+    private final FrameBatch.OneByOne oneByOne = this::applyOneByOne;
+    private final BooleanSupplier isStopped;
     private final FrameCheck check;
     private final AtomicLong divergedWrites = new AtomicLong();
     private volatile State state;
@@ -68,8 +71,12 @@ final class ReplicaData {
     /** Whether the keyspace was told to expect many keys. */
     private boolean isBulk;
 
-    /** @param isPartial whether the keyspace has an unfinished copy that another link began */
-    ReplicaData(ServerState server, ReplicationJournal log, boolean isPartial) {
+    /**
+     * @param isPartial whether the keyspace has an unfinished copy that another link began
+     * @param isStopped asked while the journal has no room
+     */
+    ReplicaData(ServerState server, ReplicationJournal log, boolean isPartial, BooleanSupplier isStopped) {
+        this.isStopped = isStopped;
         this.server = server;
         this.keyspace = server.keyspace();
         this.log = log;
@@ -291,12 +298,8 @@ final class ReplicaData {
 
     // ---- changes
 
-    /**
-     * Applies the changes of a message with frames.
-     *
-     * @param isStopped asked while the journal has no room
-     */
-    void frames(Inbox message, BooleanSupplier isStopped) throws IOException {
+    /** Applies the changes of a message with frames. Some may wait for {@link #finishFrames}. */
+    void frames(Inbox message, CatchUp catchUp) throws IOException {
         long at = message.body();
         long end = at + message.length();
         long nowMs = server.wallMs();
@@ -311,6 +314,24 @@ final class ReplicaData {
             return;
         }
         ReplicaAppender to = required(appender, "frames");
+        catchUp.receive(message, to, nowMs, oneByOne);
+        applied = to.end();
+    }
+
+    /** Applies all changes that have been received. */
+    void finishFrames(CatchUp catchUp) throws IOException {
+        ReplicaAppender to = appender;
+        if (to != null && catchUp.hasFrames()) {
+            catchUp.finish(to, server.wallMs(), oneByOne);
+            applied = to.end();
+        }
+    }
+
+    private void applyOneByOne(long frames, long length) throws IOException {
+        ReplicaAppender to = required(appender, "frames");
+        long at = frames;
+        long end = frames + length;
+        long nowMs = server.wallMs();
         Runnable append = to::append;
         while (at < end) {
             long bytes = to.check(at, end - at);
@@ -323,6 +344,5 @@ final class ReplicaData {
             applier.apply(at, append, nowMs);
             at += bytes;
         }
-        applied = to.end();
     }
 }

@@ -78,6 +78,13 @@ public abstract class PartitionLock extends LockPadding {
         return taken;
     }
 
+    /** Makes the calling thread the holder. Another thread has taken the lock, and waits until this one is done. */
+    public final void takeOver() {
+        if (CheckedMode.ON) {
+            holder = Thread.currentThread();
+        }
+    }
+
     /** Asserts that the calling thread holds the lock. Only for the {@link CheckedMode}. */
     @SuppressWarnings("ReferenceEquality") // threads have no other equality
     public final void assertHeld() {

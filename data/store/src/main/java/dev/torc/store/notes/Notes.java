@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * owner. The store does not interpret the texts.
  *
  * <p>Anybody may read them. The keyspace changes them through its {@link NotesEditor}, with all partitions locked.
- * Those that begin with {@link #HEARD} change often and concern no key, so the first partition's lock alone guards them.
+ * Those that begin with {@link #HEARD} change often and concern no key, so the first partition's lock alone guards
+ * them.
  */
 public final class Notes {
     /** First word of texts that are libraries of functions. RDB files store these in Redis's form. */

@@ -1,0 +1,82 @@
+package dev.torc.replication.replica;
+
+import dev.torc.feed.Feed;
+import dev.torc.journal.FrameBatch;
+import dev.torc.journal.ReplicaAppender;
+import dev.torc.links.Inbox;
+import dev.torc.store.Keyspace;
+import java.io.IOException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides which messages a replica applies in parallel, and has the threads for that. A replica that keeps up gains
+ * nothing by them, so only one that is behind uses a {@link FrameBatch}. Only the link's thread calls this.
+ */
+final class CatchUp implements AutoCloseable {
+    /** More workers would only wait for the link's thread. */
+    private static final int WORKERS_MAX = 16;
+
+    /** A shorter message is applied before a worker is awake. */
+    private static final long MESSAGE_MIN = 16 << 10;
+
+    /** If so many more bytes have arrived, the network is faster than the replica. */
+    private static final long WAITING_MIN = 64 << 10;
+
+    private static final long IDLE_SECONDS = 60;
+
+    private final boolean isOn;
+    private final ThreadPoolExecutor threads;
+    private final FrameBatch batch;
+
+    CatchUp(Keyspace keyspace, int eventLoops, Target primary) {
+        int workers = Math.clamp(Math.min(eventLoops, Runtime.getRuntime().availableProcessors()), 1, WORKERS_MAX);
+        this.isOn = workers > 1;
+        this.threads = new ThreadPoolExecutor(
+                workers,
+                workers,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform()
+                        .name("torc-lane-" + primary + "-", 1)
+                        .daemon()
+                        .factory());
+        threads.allowCoreThreadTimeOut(true);
+        this.batch = new FrameBatch(keyspace, threads, workers);
+    }
+
+    /** Applies a message's frames behind all earlier ones, or keeps them until the next message or {@link #finish}. */
+    void receive(Inbox message, ReplicaAppender to, long nowMs, FrameBatch.OneByOne oneByOne) throws IOException {
+        boolean isWorthwhile = isOn && (!batch.isEmpty() || message.length() >= MESSAGE_MIN);
+        boolean hasMore = isWorthwhile && message.waitingBytes() >= WAITING_MIN;
+        boolean isBehind = hasMore || isWorthwhile && (!batch.isEmpty() || message.length() >= Feed.MESSAGE);
+        boolean isTaken = isBehind && batch.add(message.body(), message.length(), to);
+        if (!isTaken || !hasMore || batch.isFull()) {
+            finish(to, nowMs, oneByOne);
+        }
+        if (!isTaken) {
+            oneByOne.apply(message.body(), message.length());
+        }
+    }
+
+    /** Returns whether frames were kept. */
+    boolean hasFrames() {
+        return !batch.isEmpty();
+    }
+
+    /** Applies all frames that were kept. */
+    void finish(ReplicaAppender to, long nowMs, FrameBatch.OneByOne oneByOne) throws IOException {
+        if (hasFrames()) {
+            batch.apply(to, nowMs, oneByOne);
+        }
+    }
+
+    /** Drops the frames that were kept, and ends the threads. */
+    @Override
+    public void close() {
+        batch.close();
+        threads.close();
+    }
+}
