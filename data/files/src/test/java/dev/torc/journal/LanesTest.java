@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.storage.MemoryStorage;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
@@ -135,6 +136,7 @@ class LanesTest {
         copy.check();
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({"64, 0, true", "16, 1, true", "16, 0, false"})
     void aStartGetsTheDataOfOneThread(int partitions, int barriers, boolean isExact) throws IOException {
@@ -157,6 +159,7 @@ class LanesTest {
     }
 
     /** Threads seldom let a lane fall far behind. Here the newest task mostly runs first. */
+    @Large
     @Test
     void theOrderInWhichLanesRunDoesNotMatter() throws IOException {
         write(CHANGES, 2);
