@@ -31,11 +31,11 @@ class GroupApplierTest {
         JournalSettings settings = new JournalSettings(256 << 10, 1 << 20, 64 << 10, 0, 1, FsyncPolicy.ALWAYS);
         try (PageHeap pages = new PageHeap(1L << 30);
                 Journal journal = Journal.inMemory(settings, 0, EpochTable.EMPTY, () -> {}, _ -> {});
-                Appender appender = journal.appender();
                 JournalReader reader = journal.reader(0);
                 NativeBuffer name = NativeBuffer.copyOf("key");
                 NativeBuffer extension = NativeBuffer.confined(Extension.BYTES_MAX)) {
             Keyspace primary = new Keyspace(16, 1, pages, () -> 1, NOW_MS);
+            Appender appender = journal.appender();
             primary.sink(appender);
             long tag = TagHash.of(name.address(), 3);
             Extension tags = new Extension().beginTags(0);
@@ -50,6 +50,8 @@ class GroupApplierTest {
             primary.unlockAll();
             primary.invalidations().invalidate(_ -> TagHash.of(name.address(), 2), 1, Change.Cause.COMMAND, NOW_MS);
             primary.invalidations().invalidate(_ -> tag, 1, Change.Cause.COMMAND, NOW_MS);
+
+            appender.close();
 
             Keyspace replica = new Keyspace(PARTITIONS, 1, pages, () -> 2, NOW_MS);
             GroupApplier applier = new GroupApplier(replica);
