@@ -153,7 +153,7 @@ public final class FrameBatch implements AutoCloseable {
             address = chunk.memory().room(size);
             length = size;
             Memory.copy(frames, address, size);
-            isValid = CompletableFuture.supplyAsync(this::check, executor).exceptionally(_ -> false);
+            isValid = isValid.thenApplyAsync(_ -> check(), executor).exceptionally(_ -> false);
         }
 
         private boolean check() {

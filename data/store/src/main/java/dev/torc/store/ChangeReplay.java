@@ -3,7 +3,7 @@ package dev.torc.store;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Key;
-import dev.torc.store.marks.MarkNotes;
+import dev.torc.store.notes.Notes;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -32,7 +32,7 @@ public final class ChangeReplay {
     public static void apply(Keyspace keyspace, Change change, Key key, long nowMs) {
         if (change.effect() == Change.Effect.INVALIDATE && !InvalidatedTags.isOfAll(change)) {
             keyspace.invalidations().repeat(change, false, nowMs);
-        } else if (MarkNotes.isOne(change)) {
+        } else if (isMark(change)) {
             keyspace.partition(0).lock();
             try {
                 applyLocked(keyspace, change, key, nowMs);
@@ -57,6 +57,12 @@ public final class ChangeReplay {
             }
             keyspace.moveSurplus();
         }
+    }
+
+    private static boolean isMark(Change change) {
+        return change.effect() == Change.Effect.NOTE
+                && Memory.toLatin1(change.value(), Math.min(change.valueLength(), Notes.HEARD.length()))
+                        .equals(Notes.HEARD);
     }
 
     /** Returns whether a change has no key. The locks of all partitions are always enough for it. */

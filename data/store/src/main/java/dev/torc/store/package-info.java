@@ -63,6 +63,7 @@
  *   shared  Invalidations InvalidatedTags PartitionTags DeadTags DeadEntrySweeper TagSweeps
  *   own     Invalidator RemoteInvalidations TagHistory TagFigures TagReach
  *   own     UsedTags RecentTags TagTable TagMemory
+ *   own     LaneReplay
  *   uses    records index keyspace expiry maxmemory changes
  *
  * cuts: keep the data of one moment for a snapshot, by copy-on-write
@@ -75,7 +76,7 @@
  *   uses    records keyspace editors maxmemory sampling
  *
  * replay: applies reported changes, on a replica or after a restart
- *   own     ChangeReplay LaneReplay HashTypes
+ *   own     ChangeReplay HashTypes
  *   uses    records keyspace editors maxmemory tags changes sampling
  *
  * sampling: feeds the hit curve
