@@ -63,6 +63,7 @@
  *   shared  Invalidations InvalidatedTags PartitionTags DeadTags DeadEntrySweeper TagSweeps
  *   own     Invalidator RemoteInvalidations TagHistory TagFigures TagReach
  *   own     UsedTags RecentTags TagTable TagMemory
+ *   own     LaneReplay
  *   uses    records index keyspace expiry maxmemory changes
  *
  * cuts: keep the data of one moment for a snapshot, by copy-on-write
