@@ -44,6 +44,7 @@ public final class ReadAhead {
     private final long[] hashes = new long[KEYS_MAX];
     private final int[] tags = new int[KEYS_MAX];
     private final long[] stamps = new long[KEYS_MAX];
+    private final long[] entries = new long[KEYS_MAX];
     private final long[] segments = new long[KEYS_MAX];
     private final long[] segmentEnds = new long[KEYS_MAX];
 
@@ -155,17 +156,21 @@ public final class ReadAhead {
 
     /** Finds the home buckets of the added keys. Returns how many keys have one. */
     private int locateBuckets(int added) {
-        int n = 0;
+        // Many partitions do not fit the fastest cache. In a loop of their own, the ways to their directories overlap.
         for (int i = 0; i < added; i++) {
             long hash = hashes[i];
             Partition partition = keyspace.partitionOf(hash);
             stamps[i] = partition.layout.stamp(dbs[i]);
             Index index = partition.index(dbs[i]);
-            long entry = index == null ? 0 : index.entryOf(hash);
+            entries[i] = index == null ? 0 : index.entryOf(hash);
+        }
+        int n = 0;
+        for (int i = 0; i < added; i++) {
+            long entry = entries[i];
             int bucketsThere = Directory.buckets(entry);
             if (bucketsThere != 0) {
                 long segment = PageHeap.BASE + Directory.segmentOffset(entry);
-                tags[i] = Segment.tag(hash, Directory.depth(entry));
+                tags[i] = Segment.tag(hashes[i], Directory.depth(entry));
                 segments[i] = segment;
                 segmentEnds[i] = Segment.bucket(segment, bucketsThere);
                 buckets[i] = Segment.bucket(segment, Segment.home(tags[i], bucketsThere));
