@@ -165,6 +165,18 @@ public final class Heap {
     }
 
     /**
+     * Loads what {@link #capacity} will read into the processor's cache, and returns a number without meaning. It is
+     * short, so that the cache misses of many calls overlap.
+     *
+     * @param address a chunk or {@link PageHeap#BASE}
+     */
+    public static long peekCapacity(long address) {
+        long page = Page.of(address);
+        int state = Page.state(page);
+        return state == Page.BLOCK || state == Page.BLOCK_TAIL ? Memory.peekLong(address - Chunk.HEADER) : state;
+    }
+
+    /**
      * Bytes that the chunk counts in {@link #usedBytes}: its capacity, and in a pool its tag and rounding, up to 24
      * bytes.
      */

@@ -13,6 +13,18 @@ import org.jspecify.annotations.Nullable;
  * small that all of them together stay under 0.25 % of the limit. Room is made before a command runs
  * ({@link #makeRoom}), for what it is about to bring.
  *
+ * <h2>A full cache</h2>
+ *
+ * A cache is normally full, so a command that evicts must share as little with other threads as any other.
+ *
+ * <ul>
+ *   <li>It frees as much as it brings, and the total learns of both only with the partition's next step.
+ *   <li>It mostly evicts from its own key's partition. Victims must come from all partitions in proportion to their
+ *       bytes, so a partition is drawn by size. But if that is about as full as the command's own, the own one takes
+ *       its place: as many commands do the reverse. The more their sizes differ, the more often the draw stands, and
+ *       now and then it does in any case. So a partition that gets more new keys than others grows, as with hash tags.
+ * </ul>
+ *
  * <p>Any thread may ask; what evicts or changes a setting locks partitions as it goes.
  */
 public final class KeyspaceMemory {
@@ -30,6 +42,12 @@ public final class KeyspaceMemory {
     /** A command that brings more than this fraction of the limit, 2^-12, reserves its room. */
     private static final int RESERVED_SHIFT = 12;
 
+    /** How often a victim comes from the partition that was drawn, although the command's own is just as full. */
+    private static final double DRAWN_SHARE_MIN = 1.0 / 32;
+
+    /** Relative difference of two partitions' sizes from which on the one that was drawn always gives the victim. */
+    private static final double SIZES_APART = 0.25;
+
     /** Part of the limit from which on eviction is prepared. */
     private static final double NEARLY_FULL = 0.9;
 
@@ -40,6 +58,8 @@ public final class KeyspaceMemory {
     private final Partition[] partitions;
     private final AtomicLong used = new AtomicLong();
     private final AtomicLong reserved = new AtomicLong();
+    private final PartitionSizes sizes;
+    private final PartitionSizes nonOffloadable;
     private volatile long tagBytes;
     private volatile long tagBytesHeld;
     private volatile long maxmemory;
@@ -61,6 +81,8 @@ public final class KeyspaceMemory {
     KeyspaceMemory(Keyspace keyspace, Partition[] partitions) {
         this.keyspace = keyspace;
         this.partitions = partitions;
+        this.sizes = new PartitionSizes(partitions.length);
+        this.nonOffloadable = new PartitionSizes(partitions.length);
     }
 
     // ---- figures
@@ -75,11 +97,7 @@ public final class KeyspaceMemory {
      * limits.
      */
     public long usedBytesNow() {
-        return bytesOfPartitions() + tagBytes;
-    }
-
-    private long bytesOfPartitions() {
-        long bytes = 0;
+        long bytes = tagBytes;
         for (Partition partition : partitions) {
             bytes += partition.memory().usedBytes();
         }
@@ -101,8 +119,20 @@ public final class KeyspaceMemory {
         return publishStep;
     }
 
-    void addUsed(long bytes) {
-        used.addAndGet(bytes);
+    /** Adds a locked partition's change to the total. */
+    void publish(Partition partition, long bytesBefore, long bytes) {
+        if (bytes != bytesBefore) {
+            used.addAndGet(bytes - bytesBefore);
+            sizes.set(partition.number(), bytes);
+            publishNonOffloadable(partition);
+        }
+    }
+
+    private void publishNonOffloadable(Partition partition) {
+        if (keyspace.ssd() != null) {
+            nonOffloadable.set(
+                    partition.number(), partition.victims.nonOffloadable().bytes());
+        }
     }
 
     /**
@@ -232,7 +262,16 @@ public final class KeyspaceMemory {
      * @return whether there is room, or will be soon: false is out of memory
      */
     public boolean makeRoom(long bytes, long nowMs, LongSupplier random) {
-        return !isShortOf(bytes) || evict(bytes, bytes, extraEvictions(), nowMs, random);
+        return makeRoom(bytes, null, nowMs, random);
+    }
+
+    /**
+     * Makes room like the other method of this name.
+     *
+     * @param own the partition of the command's key, or null
+     */
+    public boolean makeRoom(long bytes, @Nullable Partition own, long nowMs, LongSupplier random) {
+        return !isShortOf(bytes) || evict(bytes, bytes, extraEvictions(), own, nowMs, random);
     }
 
     /**
@@ -243,6 +282,14 @@ public final class KeyspaceMemory {
         long limit = maxmemory;
         boolean isJump = used.get() - limit < limit / UNPUBLISHED_SHARE;
         return isJump ? 1 : EVICTIONS_EXTRA;
+    }
+
+    /**
+     * Whether {@link #evictSome} is urgent. A smaller excess comes and goes all the time in a full cache, and commands
+     * remove it without the locks of other partitions.
+     */
+    public boolean isFarOver() {
+        return isShortOf(-maxmemory / (2 * UNPUBLISHED_SHARE));
     }
 
     /** Whether a command that is about to bring so many bytes has to {@link #reserveRoom reserve} them. */
@@ -256,7 +303,7 @@ public final class KeyspaceMemory {
      */
     public boolean reserveRoom(long bytes, long nowMs, LongSupplier random) {
         reserved.addAndGet(bytes);
-        return evict(0, bytes, extraEvictions(), nowMs, random);
+        return evict(0, bytes, extraEvictions(), null, nowMs, random);
     }
 
     /** The bytes are stored, or will not be. */
@@ -274,14 +321,17 @@ public final class KeyspaceMemory {
             return false;
         }
         long before = used.get();
-        return evict(0, 0, entries, nowMs, random) && isShortOf(0) && (keyspace.mayDelete() || used.get() < before);
+        return evict(0, 0, entries, null, nowMs, random)
+                && isShortOf(0)
+                && (keyspace.mayDelete() || used.get() < before);
     }
 
     /**
      * Evicts while there is no room for {@code bytes}: until so many bytes are freed as are {@code owed} and so many
      * entries gone as {@code entriesMin}, if it takes that.
      */
-    private boolean evict(long bytes, long owed, int entriesMin, long nowMs, LongSupplier random) {
+    private boolean evict(
+            long bytes, long owed, int entriesMin, @Nullable Partition own, long nowMs, LongSupplier random) {
         if (!keyspace.mayDelete() && (keyspace.ssd() == null || nowMs < nothingToMoveUntilMs)) {
             return mayExceed(bytes);
         }
@@ -296,15 +346,22 @@ public final class KeyspaceMemory {
             }
             someAreOffloadable &= barren <= partitions.length;
             boolean onlyOffload = !keyspace.mayDelete() || someAreOffloadable && !isNonOffloadableShareFull();
-            Partition partition = weightedByBytes(random.getAsLong(), barren);
+            // When partitions at random had nothing to evict, all are tried in turn.
+            Partition partition = barren > 0 ? partitions[barren % partitions.length] : choose(own, random);
             partition.lock();
             try {
                 long before = partition.memory().usedBytes();
                 long bytesOfOne = partition.victims.evictOne(nowMs, onlyOffload);
-                partition.memory().publishNow();
                 if (owed > 0 && partition.memory().usedBytes() > before - bytesOfOne) {
                     entries = EVICTIONS_EXTRA; // the policy has built tables, which need room too
                 }
+                boolean isRoutine = entries == 1 && bytesOfOne > 0 && keyspace.mayDelete();
+                if (isRoutine) {
+                    partition.memory().publish();
+                } else {
+                    partition.memory().publishNow(); // the total decides when to stop
+                }
+                publishNonOffloadable(partition);
                 freed += bytesOfOne;
                 barren = bytesOfOne == 0 ? barren + 1 : 0;
             } finally {
@@ -316,11 +373,7 @@ public final class KeyspaceMemory {
 
     /** Whether the data that cannot be offloaded has filled its share of the memory. */
     private boolean isNonOffloadableShareFull() {
-        long bytes = 0;
-        for (Partition partition : partitions) {
-            bytes += partition.victims.nonOffloadable().bytes();
-        }
-        return bytes > maxmemory * SsdTier.NON_OFFLOADABLE_SHARE;
+        return nonOffloadable.total() > maxmemory * SsdTier.NON_OFFLOADABLE_SHARE;
     }
 
     /** Whether so many more bytes may be stored although nothing can be deleted now. */
@@ -328,20 +381,17 @@ public final class KeyspaceMemory {
         return !keyspace.isHeld(Keyspace.Hold.JOURNAL) || !isShortOf(bytes);
     }
 
-    /** A partition at random, the fuller the likelier; one after the other when random ones had nothing to evict. */
-    private Partition weightedByBytes(long random, int barren) {
-        if (barren > 0) {
-            return partitions[barren % partitions.length];
+    /** Chooses the partition of the next victim, as the class's comment says. */
+    private Partition choose(@Nullable Partition own, LongSupplier random) {
+        int drawn = sizes.draw(random.getAsLong());
+        if (own == null) {
+            return partitions[drawn];
         }
-        long total = bytesOfPartitions();
-        long at = total <= 0 ? 0 : Long.remainderUnsigned(random, total);
-        for (Partition partition : partitions) {
-            at -= partition.memory().usedBytes();
-            if (at < 0) {
-                return partition;
-            }
-        }
-        return partitions[partitions.length - 1];
+        long ownBytes = sizes.of(own.number());
+        long drawnBytes = sizes.of(drawn);
+        double difference = (double) Math.abs(ownBytes - drawnBytes) / Math.max(1, Math.max(ownBytes, drawnBytes));
+        double chance = (random.getAsLong() >>> 11) * 0x1p-53;
+        return chance < DRAWN_SHARE_MIN + difference / SIZES_APART ? partitions[drawn] : own;
     }
 
     /** Throws AssertionError if the total is not what the partitions hold, all of which are locked. */

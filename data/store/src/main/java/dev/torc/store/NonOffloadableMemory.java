@@ -7,7 +7,7 @@ import dev.torc.memory.Heap;
  * keys whose value is there already. It learns from the entries that eviction samples, so commands count nothing for
  * it.
  *
- * <p>Guarded by the partition's lock, except {@link #bytes}.
+ * <p>Guarded by the partition's lock.
  */
 final class NonOffloadableMemory {
     /** Number of samples after which the earlier ones count half. */
@@ -16,7 +16,7 @@ final class NonOffloadableMemory {
     private final Partition partition;
     private long samples;
     private long sampledBytes;
-    private volatile double share;
+    private double share;
 
     NonOffloadableMemory(Partition partition) {
         this.partition = partition;
@@ -34,14 +34,13 @@ final class NonOffloadableMemory {
     }
 
     /** Brings {@link #bytes} up to date with the samples. */
-    void publish() {
+    void update() {
         long used = partition.memory().usedBytes();
         long structures = used - partition.memory().usedBytes(Heap.RECORDS);
         double records = (double) sampledBytes / Math.max(1, samples) * partition.databases.size();
         share = Math.clamp((structures + records + partition.offloaded.recordBytes()) / Math.max(1, used), 0, 1);
     }
 
-    /** Returns the estimate. Any thread may ask. */
     long bytes() {
         return (long) (share * partition.memory().usedBytes());
     }

@@ -85,7 +85,7 @@ public final class PartitionMemory {
 
     void publishNow() {
         long used = usedBytes();
-        total.addUsed(used - publishedBytes);
+        total.publish(partition, publishedBytes, used);
         publishedBytes = used;
         updateBudget();
     }

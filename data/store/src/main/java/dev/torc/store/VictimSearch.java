@@ -22,10 +22,14 @@ final class VictimSearch {
     private final Evictor evictor;
     private final PartitionStats stats;
     private final NonOffloadableMemory nonOffloadable;
+    private final VictimsAhead ahead;
     private @Nullable SsdTier tier;
 
     /** Whether this round looks for strings that can be offloaded, or for all other entries. */
     private boolean wantsOffloadable;
+
+    /** Database of the last victim, and so probably of the next. */
+    private int lastDb;
 
     /** Slot of an entry whose value the SSD has lost, if this round has seen one. */
     private long lost;
@@ -39,6 +43,7 @@ final class VictimSearch {
         this.evictor = partition.evictor();
         this.stats = partition.stats();
         this.nonOffloadable = new NonOffloadableMemory(partition);
+        this.ahead = new VictimsAhead(evictor);
     }
 
     NonOffloadableMemory nonOffloadable() {
@@ -59,7 +64,7 @@ final class VictimSearch {
         wantsOffloadable = onlyOffload;
         int db = search(nowMs, onlyOffload);
         if (tier != null) {
-            nonOffloadable.publish();
+            nonOffloadable.update();
             if (victim() == 0 && !onlyOffload) {
                 wantsOffloadable = true;
                 db = search(nowMs, false);
@@ -69,6 +74,7 @@ final class VictimSearch {
         if (slot == 0) {
             return 0;
         }
+        lastDb = db;
         long value = Memory.getLong(slot);
         long record = Index.record(value);
         long hash = Record.hash(record, hasher);
@@ -100,6 +106,9 @@ final class VictimSearch {
     private int search(long nowMs, boolean onlyOffload) {
         lost = 0;
         evictor.begin(nowMs, databases.size(), tier != null);
+        if (databases.index(lastDb) instanceof Index likely) {
+            ahead.run(likely);
+        }
         int victimDb = -1;
         while (lost == 0 && evictor.wantsMore()) {
             long hash = evictor.nextHash();
@@ -149,7 +158,8 @@ final class VictimSearch {
                 long expireAtMs =
                         evictor.wantsExpiry() ? Record.expireAtMs(record, Record.layout(record)) : Record.NEVER;
                 int state = Index.state(value);
-                int aged = evictor.offer(slot, known, mask, state, heap.capacity(record), expireAtMs);
+                long bytes = evictor.wantsBytes() ? heap.capacity(record) : 0;
+                int aged = evictor.offer(slot, known, mask, state, bytes, expireAtMs);
                 if (aged != state) {
                     Index.setState(slot, value, aged);
                 }

@@ -313,6 +313,7 @@ final class KeyspaceModel implements AutoCloseable {
         int wanted = choice.below(2_000);
         long gone = evicted;
         boolean room = keyspace.memory().makeRoom(wanted, now, random::nextLong);
+        keyspace.forEachPartition(partition -> partition.memory().publishNow());
         assertThat(!room
                         || evicted - gone >= 1_000
                         || !ssds.isEmpty()

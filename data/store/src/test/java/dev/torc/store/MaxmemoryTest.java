@@ -77,6 +77,55 @@ class MaxmemoryTest {
     }
 
     @Test
+    void setsIntoAFullCacheSeldomWriteTheTotalOrEvictElsewhere() {
+        SplittableRandom random = new SplittableRandom(1);
+        long limit = 8 << 20;
+        try (StoreFixture store = new StoreFixture(1)) {
+            Keyspace keyspace = store.keyspace;
+            evictAllkeys(keyspace, limit);
+            names("old:", 0, 70_000).forEach(name -> setAsACommand(store, name, NOW_MS, random));
+            int totalWritten = 0;
+            long evictedElsewhere = 0;
+            for (String name : names("new:", 0, 20_000)) {
+                long total = keyspace.memory().usedBytes();
+                Partition own = keyspace.partitionOf(store.key(StoreFixture.bytes(name)));
+                long keysElsewhere = keyspace.size(0) - own.size(0);
+                setAsACommand(store, name, NOW_MS, random);
+                totalWritten += keyspace.memory().usedBytes() == total ? 0 : 1;
+                evictedElsewhere += keysElsewhere - (keyspace.size(0) - own.size(0));
+                assertThat(keyspace.memory().usedBytesNow()).isBetween(limit - limit / 200, limit + limit / 200);
+            }
+            assertThat(totalWritten).isLessThan(1_000);
+            assertThat(evictedElsewhere).isBetween(500L, 3_000L);
+            keyspace.check();
+        }
+    }
+
+    @Test
+    void newKeysWithOneHashTagDisplaceOldKeysOfOtherPartitions() {
+        SplittableRandom random = new SplittableRandom(1);
+        try (StoreFixture store = new StoreFixture(1)) {
+            store.keyspace.memory().maxmemory(2 << 20);
+            store.keyspace.memory().evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW_MS);
+            names("old:", 0, 20_000).forEach(name -> setAsACommand(store, name, NOW_MS, random));
+            List<String> tagged = names("{app}:", 0, 3_000);
+
+            tagged.forEach(name -> setAsACommand(store, name, NOW_MS + 5_000, random));
+
+            assertThat(missing(store, 0, tagged).size())
+                    .as("lost, of three times what their partition held")
+                    .isLessThan(tagged.size() / 5);
+        }
+    }
+
+    private static void setAsACommand(StoreFixture store, String name, long nowMs, SplittableRandom random) {
+        Partition own = store.keyspace.partitionOf(store.key(StoreFixture.bytes(name)));
+        assertThat(store.keyspace.memory().makeRoom(174, own, nowMs, random::nextLong))
+                .isTrue();
+        set(store, 0, name, nowMs);
+    }
+
+    @Test
     void nothingToEvictIsOutOfMemory() {
         try (StoreFixture store = new StoreFixture(1)) {
             store.set(0, StoreFixture.bytes("key"), new byte[5_000], Record.NEVER, NOW_MS);

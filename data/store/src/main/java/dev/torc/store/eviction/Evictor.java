@@ -30,6 +30,7 @@ import dev.torc.store.eviction.EvictionPolicy.Family;
  * cent of the hit ratio that an exact order of all entries would give. The choice of the partition matters more: the
  * fuller a partition is, the likelier it must be chosen. If each partition evicted only for its own new entries, their
  * sizes would drift apart as soon as values differ in size. That would cost up to nine per cent of the hit ratio.
+ * {@code KeyspaceMemory} chooses it.
  *
  * <p>A hit touches only the state that it is given and fields of this object. Only {@link #configure} allocates on the
  * Java heap. Guarded by the partition's lock.
@@ -43,7 +44,7 @@ public final class Evictor {
     private static final int FAMILY_MASK = EXPIRY_BIT - 1;
 
     /** Number of buckets read for one victim if they contain candidates. */
-    private static final int BUCKETS = 3;
+    public static final int BUCKETS = 3;
 
     /** Average number of candidates in a bucket. */
     private static final int BUCKET_ENTRIES = 6;
@@ -271,8 +272,22 @@ public final class Evictor {
         queueBucketsRead++;
         lookingForHead = true;
         headMask = -1L << (64 - partitionBits - ProbationQueue.HASH_BITS);
-        headHash = firstHash | tinyLfu.queue().headHash() >>> partitionBits;
+        headHash = oldestInProbation();
         return headHash;
+    }
+
+    private long oldestInProbation() {
+        return firstHash | tinyLfu.queue().headHash() >>> partitionBits;
+    }
+
+    /** Returns what {@link #nextHash} will probably return after {@code skipped} other calls. Changes nothing. */
+    public long likelyHash(int skipped) {
+        int draws = seeksHead() ? skipped : skipped + 1;
+        long x = random;
+        for (int i = 0; i < draws; i++) {
+            x = xorshift(x);
+        }
+        return draws == 0 ? oldestInProbation() : firstHash | x >>> partitionBits;
     }
 
     /** Returns the database for the next bucket. -1 means any: pick one at random, weighted by its number of keys. */
@@ -285,13 +300,18 @@ public final class Evictor {
         return policy == EvictionPolicy.VOLATILE_TTL;
     }
 
+    /** Returns whether {@link #offer} needs the size. */
+    public boolean wantsBytes() {
+        return family == Family.VALUE;
+    }
+
     /**
      * Considers an entry as a candidate.
      *
      * @param candidate number that {@link #victim} returns for this entry, not 0
      * @param hash the entry's hash, as far as the index knows it
      * @param hashMask mask of the known bits
-     * @param bytes size that evicting the entry would free
+     * @param bytes size that evicting the entry would free; ignored unless {@link #wantsBytes}
      * @param expireAtMs Unix milliseconds; ignored unless {@link #wantsExpiry}
      * @return the entry's current state; write it back if it differs
      */
@@ -383,11 +403,13 @@ public final class Evictor {
     }
 
     private long nextRandom() {
-        long x = random;
-        x ^= x << 13;
+        random = xorshift(random);
+        return random;
+    }
+
+    private static long xorshift(long previous) {
+        long x = previous ^ previous << 13;
         x ^= x >>> 7;
-        x ^= x << 17;
-        random = x;
-        return x;
+        return x ^ x << 17;
     }
 }

@@ -56,6 +56,23 @@ class EvictorTest {
         assertThat(victim(START + 7_000, new long[0], a, b, c)).isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ALLKEYS_LRU", "ALLKEYS_LFU", "ALLKEYS_TINYLFU"})
+    void foretellsTheBucketsOfARound(EvictionPolicy policy) {
+        use(policy);
+        evictor.prepare(100);
+        int state = insert(0, START, false);
+        evictor.begin(START, 100);
+        long[] foretold = {evictor.likelyHash(0), evictor.likelyHash(1), evictor.likelyHash(2)};
+
+        for (long hash : foretold) {
+            assertThat(evictor.wantsMore()).isTrue();
+            assertThat(evictor.nextHash()).isEqualTo(hash);
+            evictor.offer(1, hash, ALL_BITS, state, 100, -1);
+        }
+        assertThat(evictor.wantsMore()).isFalse();
+    }
+
     @Test
     void lrmTakesTheLongestUnchanged() {
         use(EvictionPolicy.ALLKEYS_LRM);

@@ -53,7 +53,7 @@ final class StoreCache implements Cache {
         } finally {
             partition.unlock();
         }
-        if (!keyspace.memory().makeRoom(size + digits, nowMs, random::nextLong)) {
+        if (!keyspace.memory().makeRoom(size + digits, partition, nowMs, random::nextLong)) {
             return false;
         }
         partition.lock();

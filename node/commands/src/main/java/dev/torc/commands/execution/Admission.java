@@ -31,6 +31,7 @@ import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Partition;
 import dev.torc.store.SsdTier;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +135,7 @@ final class Admission {
             if (spec == clusterSlots && HandOverNotices.of(server).holdsTopology(client)) {
                 return Verdict.POSTPONED;
             }
-            refusal = refusalNow(client, spec, nowMs);
+            refusal = refusalNow(client, spec, hash, nowMs);
             if (refusal != null && isHeldForCluster(client, spec, nowMs)) {
                 return Verdict.POSTPONED; // the hold began with the refusal's reason, just after the first look
             }
@@ -301,7 +302,7 @@ final class Admission {
             }
         }
         call.request(outer);
-        lacksMemory = refusal == null && keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes, nowMs);
+        lacksMemory = refusal == null && keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes, null, nowMs);
         if (lacksMemory && deniesOom) {
             refusal = Errors.OUT_OF_MEMORY.text();
         }
@@ -364,8 +365,8 @@ final class Admission {
     }
 
     /** Returns why the server's current state forbids the command, or null. */
-    private @Nullable String refusalNow(Client client, CommandSpec spec, long nowMs) {
-        lacksMemory = keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes(spec), nowMs);
+    private @Nullable String refusalNow(Client client, CommandSpec spec, long hash, long nowMs) {
+        lacksMemory = keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes(spec), partitionOf(spec, hash), nowMs);
         if (lacksMemory && neededBytes(spec) > 0) {
             return Errors.OUT_OF_MEMORY.text();
         }
@@ -531,19 +532,24 @@ final class Admission {
         return bytes;
     }
 
-    private boolean hasRoom(long bytes, long nowMs) {
+    /** Returns the partition of a command's only key, or null. */
+    private @Nullable Partition partitionOf(CommandSpec spec, long hash) {
+        return registry.locking(spec) == Locking.KEY ? keyspace.partitionOf(hash) : null;
+    }
+
+    private boolean hasRoom(long bytes, @Nullable Partition own, long nowMs) {
         if (!latencies.isOn() || !keyspace.memory().isShortOf(bytes)) {
-            return makeRoom(bytes, nowMs);
+            return makeRoom(bytes, own, nowMs);
         }
         long startNs = server.nanoTime();
-        boolean room = makeRoom(bytes, nowMs);
+        boolean room = makeRoom(bytes, own, nowMs);
         latencies.offer(LatencyMonitor.EVICTION_CYCLE, server.nanoTime() - startNs, nowMs);
         return room;
     }
 
-    private boolean makeRoom(long bytes, long nowMs) {
+    private boolean makeRoom(long bytes, @Nullable Partition own, long nowMs) {
         if (!keyspace.memory().isReservable(bytes)) {
-            return keyspace.memory().makeRoom(bytes, nowMs, server.random());
+            return keyspace.memory().makeRoom(bytes, own, nowMs, server.random());
         }
         reservedBytes = bytes;
         return keyspace.memory().reserveRoom(bytes, nowMs, server.random());
