@@ -34,6 +34,10 @@ final class AgeSweeper {
         }
     }
 
+    boolean isInRound() {
+        return inRound;
+    }
+
     /** Continues the round and visits at most {@code segments} segments. */
     void run(int segments, long nowMs) {
         if (!inRound) {

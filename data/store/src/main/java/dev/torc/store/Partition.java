@@ -815,6 +815,11 @@ public final class Partition extends PartitionCounters {
         sweeper.run(segments, nowMs);
     }
 
+    /** Returns whether keys expire before this time, or a round of {@link #sweepAges} is under way. */
+    public boolean needsUpkeepBefore(long atMs) {
+        return crawler.isDue(atMs) || sweeper.isInRound();
+    }
+
     /**
      * Frees entries whose tags were invalidated.
      *

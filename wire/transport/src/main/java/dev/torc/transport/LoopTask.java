@@ -12,4 +12,12 @@ public interface LoopTask {
      *     sleep more precisely
      */
     long run(long nowNs);
+
+    /**
+     * Returns how many nanoseconds late the next call may be if the loop sleeps all the time until then. Asked after
+     * each {@link #run}. Any other turn of the loop ends the rest. A transport need not rest.
+     */
+    default long restNs() {
+        return 0;
+    }
 }

@@ -183,6 +183,35 @@ class LoopsTest {
     }
 
     @Test
+    void housekeepingRestsUntilTheLoopHasOtherWork() throws Exception {
+        AtomicInteger calls = new AtomicInteger();
+        LoopTask resting = new LoopTask() {
+            @Override
+            public long run(long nowNs) {
+                calls.incrementAndGet();
+                return TimeUnit.MILLISECONDS.toNanos(1);
+            }
+
+            @Override
+            public long restNs() {
+                return TimeUnit.HOURS.toNanos(1);
+            }
+        };
+        try (LineServer server = new LineServer(kind, 1, _ -> resting);
+                Peer peer = server.connect()) {
+            assertThat(peer.ask("echo first")).isEqualTo("first");
+            Thread.sleep(200); // time for 200 calls that must not come
+            int before = calls.get();
+            if (kind == TransportKind.EPOLL) { // Netty's loops do not rest
+                assertThat(before).isLessThan(20);
+            }
+
+            assertThat(peer.ask("echo second")).isEqualTo("second");
+            Eventually.until(() -> calls.get() > before);
+        }
+    }
+
+    @Test
     void busyHousekeepingSharesTheLoop() throws Exception {
         AtomicInteger slices = new AtomicInteger();
         LoopTask endless = _ -> {

@@ -206,6 +206,11 @@ public final class Dispatcher {
         waits.tick();
     }
 
+    /** Whether a client of this loop waits for keys, so that {@link #endWaits} has to be called in time. */
+    public boolean hasWaits() {
+        return !waits.isEmpty();
+    }
+
     /** Forgets a client of this loop that has disconnected. */
     public void forget(Client client) {
         BlockedCommand command = BlockedCommand.of(client);

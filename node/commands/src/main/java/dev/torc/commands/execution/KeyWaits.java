@@ -109,6 +109,10 @@ public final class KeyWaits implements KeyWaiting {
         call.waitOn();
     }
 
+    boolean isEmpty() {
+        return byDeadline.isEmpty();
+    }
+
     /** Ends the waits whose time is over or that must not go on here. Called every few milliseconds. */
     void tick() {
         if (byDeadline.isEmpty()) {

@@ -13,6 +13,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.PartitionStats;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.thread.SliceSize;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Background work of an event loop, in short slices between its connections' turns: frees expired and flushed entries,
@@ -22,12 +23,20 @@ import dev.torc.transport.thread.SliceSize;
  * <p>Each kind of work has a slice of entries, not of time, so that a slice costs about {@value #SLICE_NS} nanoseconds.
  * While there is work, connections get at least as much time between two slices. Records for snapshots are copied in
  * one such slice a turn.
+ *
+ * <p>A loop looks for work every 10 ms. Waking up costs more than looking, so of many loops the idle ones rest for up
+ * to 100 ms, Redis's usual period. The first loop never rests: it has the work that belongs to no partition.
  */
 final class Housekeeping implements LoopTask {
     /** Target time of one slice. */
     static final long SLICE_NS = 200_000;
 
     private static final long TICK_NS = 10_000_000;
+
+    /** Number of loops that need no rest. More idle loops together wake up as often as these. */
+    private static final int RESTLESS_LOOPS = 8;
+
+    private static final long RESTING_TICK_MAX_MS = 100;
 
     private static final long SECOND_NS = 1_000_000_000;
     private static final int FREED_SEGMENTS = 2;
@@ -50,6 +59,8 @@ final class Housekeeping implements LoopTask {
     private final LoopStats loops;
     private final int first;
     private final int step;
+    private final long restNs;
+    private boolean mayRest;
     private int partition;
     private long nextSecondNs;
     private boolean started;
@@ -69,6 +80,12 @@ final class Housekeeping implements LoopTask {
         this.first = share;
         this.step = loops;
         this.partition = share;
+        this.restNs = share == 0 ? 0 : restNs(loops);
+    }
+
+    private static long restNs(int loops) {
+        long tickNs = TICK_NS * loops / RESTLESS_LOOPS;
+        return Math.clamp(tickNs, TICK_NS, TimeUnit.MILLISECONDS.toNanos(RESTING_TICK_MAX_MS)) - TICK_NS;
     }
 
     /** Creates the slice size for expiry, in entries. */
@@ -97,6 +114,11 @@ final class Housekeeping implements LoopTask {
         return more ? 0 : Math.max(nextSliceNs - nowNs, 0);
     }
 
+    @Override
+    public long restNs() {
+        return mayRest && !sessions.isNeededSoon() ? restNs : 0;
+    }
+
     /** Does a slice of all work but copying. Returns the time from its start to the next slice's. */
     private long tidy(long nowNs) {
         long nowMs = context.nowMs();
@@ -106,6 +128,7 @@ final class Housekeeping implements LoopTask {
         if (first == 0) {
             loops.sample(nowNs);
         }
+        mayRest = true;
         boolean more = evict(nowMs);
         more |= first == 0 && patterns.run(nowMs);
         more |= first == 0 && keyspace.invalidations().tidy(nowMs);
@@ -129,23 +152,32 @@ final class Housekeeping implements LoopTask {
             keyspace.curve().everySecond(nowMs);
             tagLosses.log(nowMs);
         }
+        mayRest &= !more;
         return more ? 2 * (context.server.nanoTime() - nowNs) : TICK_NS;
     }
 
-    /** Evicts a slice of what is over the limit. Commands evict only for what they store. */
+    /**
+     * Evicts a slice of what is over the limit. Commands evict only for what they store. A small excess gets one slice
+     * a tick from one loop, or all loops would compete with the commands for the partitions.
+     */
     private boolean evict(long nowMs) {
+        boolean isUrgent = keyspace.memory().isFarOver();
+        if (!isUrgent && first != 0) {
+            return false;
+        }
         long startNs = context.server.nanoTime();
         boolean more = keyspace.memory().evictSome((int) evictions.units(), nowMs, context.server.random());
         if (more) {
             evictions.took(context.server.nanoTime() - startNs);
         }
-        return more;
+        return more && isUrgent;
     }
 
     private boolean slice(int number, long nowMs) {
         boolean more = context.server.activeExpiry() && expire(number, nowMs);
         Partition p = keyspace.partition(number);
         if (!p.tryLock()) {
+            mayRest = false;
             return more;
         }
         try {
@@ -155,6 +187,7 @@ final class Housekeeping implements LoopTask {
             more |= compact(p, nowMs);
             more |= keyspace.memory().prepareEviction(p);
             p.sweepAges(AGED_SEGMENTS, nowMs);
+            mayRest &= !p.needsUpkeepBefore(nowMs + RESTING_TICK_MAX_MS);
         } finally {
             p.unlock();
         }

@@ -13,6 +13,7 @@ final class SessionUpkeep implements LoopTask {
 
     private final LoopContext context;
     private boolean started;
+    private boolean hurries;
     private long nextWatchNs;
 
     SessionUpkeep(LoopContext context) {
@@ -29,11 +30,16 @@ final class SessionUpkeep implements LoopTask {
         return TICK_NS;
     }
 
+    /** Whether a client depends on the next call being in time. */
+    boolean isNeededSoon() {
+        return hurries || context.dispatcher.hasWaits();
+    }
+
     /** Looks after clients that do nothing. Returns the time until the next look. */
     private long watch() {
         long nowMs = context.nowMs();
         long timeoutMs = context.network.timeout.longValue() * 1000;
-        boolean hurries = false;
+        hurries = false;
         for (Session session : context.sessions) {
             hurries |= session.hastenReply();
             session.checkOutputLimit();

@@ -97,6 +97,10 @@ final class EpollLoop extends AbstractLoop implements Runnable {
 
     private final Coalescer coalescer;
     private long taskDueNs = turnStartNs;
+
+    /** How long the next sleep may last beyond {@link #taskDueNs}. */
+    private long restNs;
+
     /** Time at which to poll the listeners again after file descriptors ran out. */
     private long acceptPausedUntilNs;
 
@@ -151,6 +155,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
 
     private void turn() {
         int ready = await();
+        restNs = 0;
         turnStartNs = System.nanoTime();
         coalescer.turn(ready, turnStartNs);
         boolean accepting = false;
@@ -215,7 +220,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     }
 
     private long sleepNs() {
-        long ns = Math.min(taskDueNs - turnStartNs, timers.leftNs(turnStartNs));
+        long ns = Math.min(taskDueNs + restNs - turnStartNs, timers.leftNs(turnStartNs));
         if (acceptPaused) {
             ns = Math.min(ns, acceptPausedUntilNs - turnStartNs);
         }
@@ -238,6 +243,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
         long delayNs = 0;
         try {
             delayNs = task.run(turnStartNs);
+            restNs = task.restNs();
         } catch (Throwable e) {
             LOG.error("Housekeeping on event loop {} failed", index, e);
             delayNs = AFTER_FAILURE_NS;
