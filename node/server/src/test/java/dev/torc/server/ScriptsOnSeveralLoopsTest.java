@@ -104,6 +104,27 @@ class ScriptsOnSeveralLoopsTest {
     }
 
     @Test
+    void functionsThatRunAtOnceServeTheirOwnClients() throws IOException {
+        askFirst("function load \"#!lua name=lib\\nlocal calls, STEPS = 0, {one = 1}"
+                + " local function add(key) return redis.call('incrby', key, STEPS.one) end"
+                + " redis.register_function('add', function(keys) for i = 1, 9 do add(keys[1]) end return add(keys[1]) end)"
+                + " redis.register_function('count', function() calls = calls + 1 return calls end)\"");
+        int rounds = 200;
+
+        for (int loop = 0; loop < LOOPS; loop++) {
+            clients.get(loop).send(("fcall add 1 key" + loop + "\r\nfcall count 1 key" + loop + "\r\n").repeat(rounds));
+        }
+
+        for (TestClient client : clients) {
+            for (int round = 1; round <= rounds; round++) {
+                assertThat(client.reply()).isEqualTo(":" + 10 * round);
+                assertThat(client.reply()).startsWith(":");
+            }
+        }
+        assertThat(askFirst("fcall count 0")).isEqualTo(":" + (LOOPS * rounds + 1));
+    }
+
+    @Test
     void addressesAndMemoryLookTheSameOnAllLoops() throws IOException {
         askFirst(eval("return #('x'):rep(3000000)"));
         String look = "local set, all = {}, {collectgarbage('count'), gcinfo(), tostring(getmetatable('')),"

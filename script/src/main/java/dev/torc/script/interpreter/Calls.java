@@ -192,7 +192,7 @@ abstract class Calls extends Node {
         private @Nullable Object find(Frame frame, @Nullable Object self) {
             Object holder = self instanceof LuaString ? frame.lua.stringMethods() : self;
             if (holder instanceof LuaTable table) {
-                Object value = table.field(name);
+                Object value = table.field(name, frame.lua);
                 if (value != null) {
                     return value;
                 }

@@ -78,6 +78,11 @@ public final class Chunk {
         return new Closure(prototype, globals, NO_CELLS);
     }
 
+    /** Returns the {@link FunctionBody#id} of a script's function, or -1 for a Java function. */
+    public static int idOf(LuaFunction function) {
+        return function instanceof Closure closure ? closure.prototype.id : -1;
+    }
+
     /** Returns how many bytes of the heap the code takes at most. */
     public long heapBytes() {
         return heapBytes;

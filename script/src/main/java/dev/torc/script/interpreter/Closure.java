@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Closure extends LuaFunction {
     private static final LuaString N = LuaString.of("n");
 
-    private final Prototype prototype;
+    final Prototype prototype;
     final LuaTable globals;
     final Cell[] upvalues;
 

@@ -28,7 +28,7 @@ final class Indexing {
         @Nullable Object compute(Frame frame) {
             Object holder = object.eval(frame);
             if (holder instanceof LuaTable table) {
-                Object value = table.field(key);
+                Object value = table.field(key, frame.lua);
                 if (value != null || table.metatable() == null) {
                     return value;
                 }

@@ -14,6 +14,7 @@ final class Prototype {
 
     private static final int BYTES_A_LEVEL = 520;
 
+    final int id;
     final int parameters;
     final int[] capturedParameters;
     final boolean hasVarargs;
@@ -28,6 +29,7 @@ final class Prototype {
     final Step body;
 
     Prototype(FunctionBody function, int slots, int numberSlots, Step body) {
+        id = function.id();
         parameters = function.parameters().size();
         capturedParameters = function.parameters().stream()
                 .filter(Variable::isCaptured)

@@ -94,7 +94,7 @@ final class Variables {
         @Override
         @Nullable Object compute(Frame frame) {
             LuaTable globals = frame.closure.globals;
-            Object value = globals.field(name);
+            Object value = globals.field(name, frame.lua);
             return value != null || globals.metatable() == null
                     ? value
                     : Metamethods.index(frame.lua, globals, name, site, null);

@@ -56,6 +56,8 @@ public final class LuaState {
     private int javaCalls;
     private @Nullable LuaTable stringMetatable;
     private @Nullable Object stringMethods;
+    private @Nullable Object host;
+    private boolean sharesTables;
     private @Nullable Coroutine current;
     private final List<Coroutine> alive = new ArrayList<>();
 
@@ -78,6 +80,24 @@ public final class LuaState {
     /** Replaces the budget, between two scripts. */
     public void limitBy(Budget next) {
         budget = next;
+    }
+
+    /** Sets the object for which this state runs scripts. The host's functions can serve several states by it. */
+    public void host(Object next) {
+        host = next;
+    }
+
+    public @Nullable Object host() {
+        return host;
+    }
+
+    /** Tells that other threads read the tables that this state has not made. Look-ups then write nothing into them. */
+    public void shareTables() {
+        sharesTables = true;
+    }
+
+    boolean sharesTables() {
+        return sharesTables;
     }
 
     /** Counts a step. Library functions with long loops must call this, too. */

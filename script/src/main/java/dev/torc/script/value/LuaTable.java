@@ -115,8 +115,8 @@ public final class LuaTable extends LuaObject {
     }
 
     /** Returns the value of a name that stands in a script, and that is likely to be looked up again. */
-    public @Nullable Object field(LuaString name) {
-        int node = findName(name);
+    public @Nullable Object field(LuaString name, LuaState reader) {
+        int node = findName(name, reader);
         return node == NONE ? null : nodes[2 * node + 1];
     }
 
@@ -211,7 +211,7 @@ public final class LuaTable extends LuaObject {
      * if the table is read-only.
      */
     public boolean replace(LuaString key, @Nullable Object value) {
-        int node = readOnly ? NONE : findName(key);
+        int node = readOnly ? NONE : findName(key, null);
         if (node == NONE || nodes[2 * node + 1] == null) {
             return false;
         }
@@ -386,16 +386,17 @@ public final class LuaTable extends LuaObject {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private int findName(LuaString name) {
+    private int findName(LuaString name, @Nullable LuaState reader) {
         int home = name.hashCode() & (nodes.length / 2 - 1);
-        return nodes.length > 0 && nodes[2 * home] == name ? home : findAndAdopt(name);
+        return nodes.length > 0 && nodes[2 * home] == name ? home : findAndAdopt(name, reader);
     }
 
     /** Finds a string, and puts it in the place of the equal key. So the next search for it compares no bytes. */
     @SuppressWarnings("ReferenceEquality")
-    private int findAndAdopt(LuaString name) {
+    private int findAndAdopt(LuaString name, @Nullable LuaState reader) {
         int node = findString(name);
-        if (node != NONE && nodes[2 * node] != name) {
+        boolean isShared = reader != null && reader != memory && reader.sharesTables();
+        if (node != NONE && nodes[2 * node] != name && !isShared) {
             nodes[2 * node] = name;
         }
         return node;

@@ -37,6 +37,9 @@ public interface InnerCommands {
      */
     boolean run(long[] addresses, int[] lengths, int count, Output reply, int protocol);
 
+    /** Returns whether the outer command has locked all partitions. */
+    boolean holdsAllLocks();
+
     /** Returns whether the script's last command, if there was one, is of those that cannot take long. */
     boolean wasShort();
 

@@ -13,6 +13,7 @@ import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -130,6 +131,11 @@ final class ScriptedCommands implements InnerCommands {
             fastPath.openFor(spec);
         }
         return true;
+    }
+
+    @Override
+    public boolean holdsAllLocks() {
+        return Objects.requireNonNull(execution.held()).hasAll();
     }
 
     @Override

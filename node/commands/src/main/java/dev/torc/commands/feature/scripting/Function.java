@@ -9,12 +9,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A function that a library has registered.
  *
- * @param lua the state of its library, in which the body runs
+ * @param lua the state of its library, in which the body runs unless it keeps to its keys
  * @param description null if there is none
+ * @param keepsToKeys whether its text shows that it uses only its declared keys, and no variable that changes
  */
 record Function(
         String name,
         LuaState lua,
         LuaFunction body,
         @Nullable String description,
-        Set<ScriptFlag> flags) {}
+        Set<ScriptFlag> flags,
+        boolean keepsToKeys) {
+
+    Function keepingToKeys() {
+        return new Function(name, lua, body, description, flags, true);
+    }
+}

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.AllLocksNeededException;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ScriptFlag;
@@ -12,7 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class FunctionCall implements ScriptHandler {
     @Override
     public boolean usesAnyKey(Call call) {
-        return true; // this also lets functions run one at a time, which share their variables
+        if (call.client().inExec()) {
+            return true; // a transaction could not begin again, as run may demand
+        }
+        Function function = find(call);
+        return function != null && !function.keepsToKeys();
     }
 
     @Override
@@ -28,6 +33,9 @@ final class FunctionCall implements ScriptHandler {
             throw new CommandException("ERR Function not found");
         }
         ScriptingCommands.requireKeys(call, "ERR Bad number of keys provided");
+        if (!function.keepsToKeys() && !call.inner().holdsAllLocks()) {
+            throw new AllLocksNeededException(); // its library has changed since the locks were chosen
+        }
         ScriptMachine.of(call).run(function);
     }
 

@@ -1,24 +1,31 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.script.syntax.Expression;
 import dev.torc.script.syntax.FunctionBody;
-import dev.torc.script.syntax.Operator;
 import dev.torc.script.syntax.Statement;
 import dev.torc.script.syntax.Variable;
 import dev.torc.script.value.LuaString;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a script only uses the keys that it is called with. Then only these are locked, otherwise all. The
- * answer is yes if each key in each {@code redis.call} is {@code KEYS[n]}, or a variable that always has this value,
- * and if {@code KEYS} and {@code redis} are not used in any other way. In doubt the answer is no. Valkey's
- * {@code server} counts as {@code redis}.
+ * Decides whether a script or function only uses the keys that it is called with. Then only these are locked, otherwise
+ * all. The answer is yes if each key in each {@code redis.call} comes from the list of keys, if that list is only read,
+ * and if {@code redis} is not used in any other way. In doubt the answer is no. Valkey's {@code server} counts as
+ * {@code redis}.
+ *
+ * <p>The list and its keys are followed through variables that are never assigned, through loops over the list, and
+ * into the parameters of helper functions. A parameter is a key if every call passes one.
+ *
+ * <p>A wrong yes would cost an error reply and no more: each command of a script is checked against the held locks.
  */
 final class KeyUse {
     private static final LuaString REDIS = LuaString.of("redis");
@@ -29,213 +36,230 @@ final class KeyUse {
     private static final Set<String> BACK_DOORS =
             Set.of("_G", "load", "loadstring", "getfenv", "setfenv", "getmetatable", "setmetatable");
 
-    private static final Set<String> READING_KEYS = Set.of("unpack", "ipairs", "pairs", "next");
+    /** Helpers may be visited many times. After so many steps in one text, all further answers are no. */
+    private static final int STEPS_MAX = 2_000_000;
 
-    private final CommandTable<?> commands;
+    /** What a value is known to be. */
+    private enum Role {
+        LIST,
+        KEY,
+        OTHER
+    }
 
-    KeyUse(CommandTable<?> commands) {
+    private final CommandRegistry commands;
+    private final FunctionBody text;
+    private final FixedVariables fixed;
+    private int stepsLeft = STEPS_MAX;
+
+    /** @param text a whole script or library */
+    KeyUse(CommandRegistry commands, FunctionBody text) {
         this.commands = commands;
+        this.text = text;
+        this.fixed = FixedVariables.of(text);
     }
 
-    boolean keepsToKeys(FunctionBody script) {
-        Walk walk = new Walk();
-        walk.block(script.block());
-        return walk.keeps;
+    boolean scriptKeepsToKeys() {
+        return new Walk().keepsFrom(text, List.of());
     }
 
-    private final class Walk {
-        /** Variables that always contain an element of {@code KEYS}. */
-        private final Set<Variable> keys = Collections.newSetFromMap(new IdentityHashMap<>());
+    /**
+     * Also demands that the function leaves its library's variables alone, because all locks are what guards those.
+     *
+     * @param id the {@link FunctionBody#id} of a registered function
+     */
+    boolean functionKeepsToKeys(int id) {
+        FunctionBody function = fixed.withId(id);
+        return function != null && fixed.isStateless(function) && new Walk().keepsFrom(function, List.of(Role.LIST));
+    }
 
-        boolean keeps = true;
+    /** Visits all code that one script or function can reach. */
+    private final class Walk extends SyntaxWalk {
+        private final Map<Variable, Role> roles = new HashMap<>();
+        private final List<FunctionBody> reached = new ArrayList<>();
+        private final Set<Integer> reachedIds = new HashSet<>();
 
-        void block(Statement.@Nullable Block block) {
-            if (block != null) {
-                block.statements().forEach(this::statement);
+        /** A variable that counted as a key has got another value, so its uses must be checked again. */
+        private boolean repeats = true;
+
+        private boolean keeps = true;
+
+        boolean keepsFrom(FunctionBody entry, List<Role> arguments) {
+            enter(entry, arguments);
+            while (repeats && keeps) {
+                repeats = false;
+                for (int i = 0; i < reached.size() && keeps; i++) {
+                    function(reached.get(i));
+                }
+            }
+            return keeps;
+        }
+
+        private void enter(FunctionBody function, List<Role> arguments) {
+            List<Variable> parameters = function.parameters();
+            for (int i = 0; i < Math.max(parameters.size(), arguments.size()); i++) {
+                Role role = i < arguments.size() ? arguments.get(i) : Role.OTHER;
+                if (i < parameters.size()) {
+                    give(parameters.get(i), role);
+                } else {
+                    keeps &= role != Role.LIST || !function.hasVarargs();
+                }
+            }
+            if (reachedIds.add(function.id())) {
+                reached.add(function);
             }
         }
 
-        private void statement(Statement statement) {
-            switch (statement) {
-                case Statement.Block block -> block(block);
-                case Statement.Declaration declaration -> {
-                    expressions(declaration.values());
-                    noteKeys(declaration.names(), declaration.values());
-                }
-                case Statement.LocalFunction function -> block(function.body().block());
-                case Statement.Assignment assignment -> {
-                    expressions(assignment.values());
-                    assignment.targets().forEach(this::target);
-                }
-                case Statement.CallStatement call -> expression(call.call());
-                case Statement.If choice -> {
-                    choice.branches().forEach(branch -> {
-                        expression(branch.condition());
-                        block(branch.body());
-                    });
-                    block(choice.otherwise());
-                }
-                case Statement.While loop -> {
-                    expression(loop.condition());
-                    block(loop.body());
-                }
-                case Statement.Repeat loop -> {
-                    block(loop.body());
-                    expression(loop.condition());
-                }
-                case Statement.NumericFor loop -> {
-                    expression(loop.start());
-                    expression(loop.limit());
-                    expression(loop.step());
-                    block(loop.body());
-                }
-                case Statement.GenericFor loop -> {
-                    expressions(loop.values());
-                    block(loop.body());
-                }
-                case Statement.Return end -> expressions(end.values());
-                case Statement.Break end -> {}
+        /** Notes that a variable gets a value. The list must not get into a variable that may hold anything else. */
+        private void give(Variable variable, Role role) {
+            Role before = variable.isAssigned() ? Role.OTHER : roles.putIfAbsent(variable, role);
+            if (before != null && before != role) {
+                keeps &= before != Role.LIST && role != Role.LIST;
+                repeats |= before == Role.KEY;
+                roles.put(variable, Role.OTHER);
             }
         }
 
-        private void noteKeys(List<Variable> names, List<Expression> values) {
-            for (int i = 0; i < Math.min(names.size(), values.size()); i++) {
-                if (!names.get(i).isAssigned() && isKey(values.get(i))) {
-                    keys.add(names.get(i));
-                }
+        /** Visits a value that goes into a variable, and returns its role. */
+        private Role pass(@Nullable Expression value) {
+            Role role = roleOf(value);
+            if (role != Role.LIST) {
+                expression(value);
+            }
+            return role;
+        }
+
+        private Role roleOf(@Nullable Expression value) {
+            return switch (value) {
+                case Expression.Global global when global.name().equals(KEYS) -> Role.LIST;
+                case Expression.Local local -> roles.getOrDefault(local.variable(), Role.OTHER);
+                case Expression.Index index when isList(index.object()) -> Role.KEY;
+                case Expression.Call call when isList(tableOf(call, "unpack")) -> Role.KEY;
+                case null, default -> Role.OTHER;
+            };
+        }
+
+        private boolean isList(@Nullable Expression value) {
+            return (value instanceof Expression.Global || value instanceof Expression.Local)
+                    && roleOf(value) == Role.LIST;
+        }
+
+        @Override
+        void declare(Variable variable, @Nullable Expression value) {
+            if (fixed.helper(variable) == null) { // a helper is visited when it is used
+                give(variable, pass(value));
             }
         }
 
-        private void target(Expression target) {
-            if (target instanceof Expression.Index index && isGlobal(index.object(), KEYS)) {
-                keeps = false;
+        @Override
+        void loopOver(Expression table, List<Variable> names) {
+            if (names.size() > 1) {
+                give(names.get(1), isList(table) ? Role.KEY : Role.OTHER);
             }
-            expression(target);
+            readTable(table);
         }
 
-        private void expressions(List<Expression> all) {
-            all.forEach(this::expression);
-        }
-
-        private void expression(@Nullable Expression expression) {
-            switch (expression) {
-                case null -> {}
-                case Expression.Constant constant -> {}
-                case Expression.Varargs varargs -> {}
-                case Expression.Local local -> {}
-                case Expression.Function function -> block(function.body().block());
-                case Expression.Global global ->
-                    keeps &= !isRedis(global)
-                            && !global.name().equals(KEYS)
-                            && !BACK_DOORS.contains(global.name().toString());
-                case Expression.Index index -> {
-                    if (isRedis(index.object())) {
-                        keeps &= index.key() instanceof Expression.Constant name
-                                && name.value() instanceof LuaString
-                                && !isCall(index);
-                    } else if (!isGlobal(index.object(), KEYS)) {
-                        expression(index.object());
-                    }
-                    expression(index.key());
-                }
-                case Expression.Call call -> call(call);
-                case Expression.MethodCall call -> {
-                    expression(call.object());
-                    expressions(call.arguments());
-                }
-                case Expression.Binary binary -> {
-                    Expression rest = binary;
-                    for (; rest instanceof Expression.Binary link; rest = link.left()) { // too long for recursion
-                        expression(link.right());
-                    }
-                    expression(rest);
-                }
-                case Expression.Unary unary -> {
-                    if (unary.operator() != Operator.LENGTH || !isGlobal(unary.operand(), KEYS)) {
-                        expression(unary.operand());
-                    }
-                }
-                case Expression.Parentheses parentheses -> expression(parentheses.inner());
-                case Expression.Table table ->
-                    table.fields().forEach(field -> {
-                        expression(field.key());
-                        expression(field.value());
-                    });
+        @Override
+        void readTable(Expression table) {
+            if (!isList(table)) {
+                expression(table);
             }
         }
 
-        private void call(Expression.Call call) {
-            boolean readsKeys = call.function() instanceof Expression.Global function
-                    && READING_KEYS.contains(function.name().toString());
-            for (Expression argument : call.arguments()) {
-                if (!readsKeys || !isGlobal(argument, KEYS)) {
-                    expression(argument);
-                }
+        @Override
+        void statement(Statement statement) {
+            if (goesOn()) {
+                super.statement(statement);
             }
-            if (isCall(call.function())) {
+        }
+
+        @Override
+        void expression(@Nullable Expression expression) {
+            if (!goesOn()) {
+                return;
+            }
+            keeps &= !isList(expression);
+            FunctionBody helper = helperIn(expression);
+            if (helper != null) {
+                enter(helper, List.of()); // whoever gets it may pass anything
+            } else if (expression instanceof Expression.Global global) {
+                keeps &= !isRedis(global) && !BACK_DOORS.contains(global.name().toString());
+            } else if (expression instanceof Expression.Index index && isRedis(index.object())) {
+                keeps &= constantText(index.key()) != null && !isCall(index);
+            } else {
+                super.expression(expression);
+            }
+        }
+
+        private boolean goesOn() {
+            keeps = keeps && stepsLeft-- > 0;
+            return keeps;
+        }
+
+        @Override
+        void call(Expression.Call call) {
+            FunctionBody helper = helperIn(call.function());
+            if (helper != null) {
+                enter(helper, call.arguments().stream().map(this::pass).toList());
+            } else if (isCall(call.function())) {
+                expressions(call.arguments());
                 keeps &= namesItsKeys(call.arguments());
             } else {
-                expression(call.function());
+                super.call(call);
             }
         }
 
-        /** Returns whether all keys of a command are elements of {@code KEYS}. */
+        private @Nullable FunctionBody helperIn(@Nullable Expression expression) {
+            return expression instanceof Expression.Local local ? fixed.helper(local.variable()) : null;
+        }
+
+        /** Returns whether all keys of a command come from the list. */
         private boolean namesItsKeys(List<Expression> words) {
-            if (words.isEmpty()
-                    || !(words.getFirst() instanceof Expression.Constant name)
-                    || !(name.value() instanceof LuaString text)) {
+            String name = words.isEmpty() ? null : constantText(words.getFirst());
+            if (name == null) {
                 return false;
             }
-            CommandSpec spec = commands.lookup(text.toString());
+            CommandSpec spec = commands.table().lookup(name);
             if (spec == null) {
                 return true; // this command fails whatever is locked
             }
-            if (spec.hasSubcommands() || spec.hasMovableKeys() || spec.mayTouchUnnamedKeys() || spec.firstKey() == 0) {
+            if (spec.hasSubcommands() || commands.locking(spec) == Locking.ALL || commands.locksAsItGoes(spec)) {
+                return false;
+            }
+            if (spec.hasMovableKeys() || spec.mayTouchUnnamedKeys() || spec.firstKey() == 0) {
                 // INFO and similar commands read all partitions.
-                return !spec.hasSubcommands() && !spec.concernsKeys() && !spec.isReadonly() && spec.isFast();
+                return !spec.concernsKeys() && !spec.isReadonly() && spec.isFast();
             }
             int count = words.size();
             boolean open = words.getLast().isMultiple();
             int last = spec.lastKey() >= 0 ? spec.lastKey() : open ? count - 1 : count + spec.lastKey();
             // After a value of unknown length, the meaning of words is unknown.
+            int first = open ? Math.min(spec.firstKey(), count - 1) : spec.firstKey();
             int step = open ? 1 : spec.keyStep();
-            for (int i = spec.firstKey(); i <= Math.min(last, count - 1); i += step) {
-                if (!isKey(words.get(i)) && !isAllKeys(words.get(i))) {
+            for (int i = first; i <= Math.min(last, count - 1); i += step) {
+                if (roleOf(words.get(i)) != Role.KEY) {
                     return false;
                 }
             }
             return true;
         }
-
-        private boolean isKey(Expression value) {
-            return value instanceof Expression.Index index && isGlobal(index.object(), KEYS)
-                    || value instanceof Expression.Local local && keys.contains(local.variable());
-        }
-
-        /** {@code unpack(KEYS)} */
-        private boolean isAllKeys(Expression value) {
-            return value instanceof Expression.Call call
-                    && call.function() instanceof Expression.Global function
-                    && function.name().toString().equals("unpack")
-                    && call.arguments().size() == 1
-                    && isGlobal(call.arguments().getFirst(), KEYS);
-        }
     }
 
     /** {@code redis.call} or {@code redis.pcall} */
     private static boolean isCall(Expression function) {
-        return function instanceof Expression.Index index
-                && isRedis(index.object())
-                && index.key() instanceof Expression.Constant name
-                && name.value() instanceof LuaString text
-                && (text.toString().equals("call") || text.toString().equals("pcall"));
+        String name = function instanceof Expression.Index index && isRedis(index.object())
+                ? constantText(index.key())
+                : null;
+        return "call".equals(name) || "pcall".equals(name);
+    }
+
+    private static @Nullable String constantText(Expression expression) {
+        return expression instanceof Expression.Constant constant && constant.value() instanceof LuaString text
+                ? text.toString()
+                : null;
     }
 
     private static boolean isRedis(Expression expression) {
-        return isGlobal(expression, REDIS) || isGlobal(expression, SERVER);
-    }
-
-    private static boolean isGlobal(Expression expression, LuaString name) {
-        return expression instanceof Expression.Global global && global.name().equals(name);
+        return expression instanceof Expression.Global global
+                && (global.name().equals(REDIS) || global.name().equals(SERVER));
     }
 }

@@ -5,6 +5,7 @@ import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.spec.RedisVersion;
 import dev.torc.script.interpreter.Chunk;
+import dev.torc.script.syntax.FunctionBody;
 import dev.torc.script.value.Arguments;
 import dev.torc.script.value.Budget;
 import dev.torc.script.value.LuaError;
@@ -14,11 +15,13 @@ import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.ScriptStopped;
 import dev.torc.script.value.Values;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -60,14 +63,27 @@ record Library(String name, String source, Map<String, Function> functions, bool
         LuaTable environment = new LuaTable();
         environment.setMetatable(lookingUpIn(whileLoading));
         environment.makeReadOnly();
-        Set<String> globals = new HashSet<>();
-        run(compile(shebang.body(), globals), sandbox.newState(budget), environment);
+        AtomicReference<FunctionBody> tree = new AtomicReference<>();
+        run(compile(shebang.body(), tree::set), sandbox.newState(budget), environment);
         loaded[0] = true;
         if (functions.isEmpty()) {
             throw new CommandException("ERR No functions registered");
         }
         environment.setMetatable(lookingUpIn(sandbox.globals()));
-        return new Library(name, source, functions, globals.contains(ServerLibrary.NAME));
+        FunctionBody text = Objects.requireNonNull(tree.get());
+        findKeyUse(text, functions, server);
+        return new Library(name, source, functions, text.globals().contains(ServerLibrary.NAME));
+    }
+
+    /** Marks the functions that need only the locks of their keys. */
+    private static void findKeyUse(FunctionBody text, Map<String, Function> functions, ServerState server) {
+        try {
+            KeyUse keys = new KeyUse(server.commands(), text);
+            functions.replaceAll((_, function) ->
+                    keys.functionKeepsToKeys(Chunk.idOf(function.body())) ? function.keepingToKeys() : function);
+        } catch (StackOverflowError _) {
+            // The text is nested too deeply to tell, so the remaining functions lock all partitions.
+        }
     }
 
     /**
@@ -100,10 +116,9 @@ record Library(String name, String source, Map<String, Function> functions, bool
         return library;
     }
 
-    /** @param globals gets the names of the global variables in the text */
-    private static Chunk compile(LuaString body, Set<String> globals) {
+    private static Chunk compile(LuaString body, Consumer<FunctionBody> inspect) {
         try {
-            return Chunk.compile(ScriptKind.FUNCTION.chunkName(), body, tree -> globals.addAll(tree.globals()));
+            return Chunk.compile(ScriptKind.FUNCTION.chunkName(), body, inspect);
         } catch (LuaError e) {
             throw new CommandException("ERR Error compiling function: " + e.getMessage());
         }
@@ -174,7 +189,7 @@ record Library(String name, String source, Map<String, Function> functions, bool
         if (!(args.get(2) instanceof LuaFunction body)) {
             throw CommandError.of("ERR second argument to redis.register_function must be a function");
         }
-        return new Function(name.toString(), args.lua(), body, null, ScriptFlag.none());
+        return new Function(name.toString(), args.lua(), body, null, ScriptFlag.none(), false);
     }
 
     private static Function named(Arguments args) {
@@ -215,7 +230,7 @@ record Library(String name, String source, Map<String, Function> functions, bool
             throw CommandError.of("ERR redis.register_function must get a callback argument");
         }
         return new Function(
-                name.toString(), args.lua(), body, description == null ? null : description.toString(), flags);
+                name.toString(), args.lua(), body, description == null ? null : description.toString(), flags, false);
     }
 
     private static LuaString string(@Nullable Object value, String argument) {

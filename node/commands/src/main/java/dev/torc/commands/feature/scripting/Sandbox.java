@@ -8,6 +8,7 @@ import dev.torc.script.formats.JsonLibrary;
 import dev.torc.script.formats.MessagePackLibrary;
 import dev.torc.script.formats.StructLibrary;
 import dev.torc.script.library.Libraries;
+import dev.torc.script.value.Arguments;
 import dev.torc.script.value.Budget;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaFunction;
@@ -16,13 +17,12 @@ import dev.torc.script.value.LuaString;
 import dev.torc.script.value.LuaTable;
 import dev.torc.script.value.Values;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The read-only globals that Lua code sees. One script runs in a sandbox at a time.
+ * The read-only globals that Lua code sees.
  *
- * <p>Each event loop has a sandbox for scripts, which leave nothing in it. Functions keep variables between their
- * calls, so the server has one sandbox for them. They run one at a time because FCALL locks all partitions.
+ * <p>Each event loop has a sandbox for scripts, which find their {@code KEYS} in it. A library keeps variables between
+ * calls, so the server has it once, and has one sandbox for all functions. Several loops may use that one at once.
  */
 final class Sandbox {
     private static final StateKey<ServerState, Sandbox> FOR_FUNCTIONS =
@@ -34,9 +34,6 @@ final class Sandbox {
     private final ServerState server;
     private final LuaTable globals;
     private final LuaTable stringMetatable;
-
-    /** The commands of the script that runs now. */
-    private @Nullable RedisCalls calls;
 
     private Sandbox(ServerState server, ScriptKind kind) {
         this.server = server;
@@ -51,10 +48,10 @@ final class Sandbox {
         os.set("clock", LuaFunction.of(args -> shared.clock()));
         globals.set("os", os);
         LuaTable redis = RedisLibrary.forRunning(server.log(), RedisVersion.toldBy(server.settings()));
-        redis.set("call", LuaFunction.ofHost(args -> calls().call(args)));
-        redis.set("pcall", LuaFunction.ofHost(args -> calls().protectedCall(args)));
-        redis.set("setresp", LuaFunction.of(args -> calls().setProtocol(args)));
-        redis.set("acl_check_cmd", LuaFunction.ofHost(args -> calls().mayRun(args)));
+        redis.set("call", LuaFunction.ofHost(args -> calls(args).call(args)));
+        redis.set("pcall", LuaFunction.ofHost(args -> calls(args).protectedCall(args)));
+        redis.set("setresp", LuaFunction.of(args -> calls(args).setProtocol(args)));
+        redis.set("acl_check_cmd", LuaFunction.ofHost(args -> calls(args).mayRun(args)));
         if (kind == ScriptKind.SCRIPT) {
             RedisLibrary.addForScripts(redis);
             globals.set(KEYS, false);
@@ -102,18 +99,13 @@ final class Sandbox {
         return lua;
     }
 
-    /** Lets {@code redis.call} run commands for one client; null after its script has ended. */
-    void connect(@Nullable RedisCalls to) {
-        calls = to;
-    }
-
     /** Sets the globals {@code KEYS} and {@code ARGV}. Only for scripts. */
     void show(Object keys, Object arguments) {
         globals.replaceByHost(KEYS, keys);
         globals.replaceByHost(ARGV, arguments);
     }
 
-    private RedisCalls calls() {
-        return Objects.requireNonNull(calls);
+    private static RedisCalls calls(Arguments args) {
+        return (RedisCalls) Objects.requireNonNull(args.lua().host());
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.protocol.text.Digests;
 import dev.torc.script.interpreter.Chunk;
@@ -25,7 +26,7 @@ record Script(
         boolean keepsToKeys) {
 
     /** @throws CommandException if the script is invalid */
-    static Script compile(LuaString source, KeyUse keys) {
+    static Script compile(LuaString source, CommandRegistry commands) {
         Set<ScriptFlag> flags = ScriptFlag.none();
         boolean declares = Shebang.isIn(source);
         LuaString body = source;
@@ -40,7 +41,10 @@ record Script(
         Chunk chunk;
         boolean[] keepsToKeys = {false};
         try {
-            chunk = Chunk.compile(ScriptKind.SCRIPT.chunkName(), body, tree -> keepsToKeys[0] = keys.keepsToKeys(tree));
+            chunk = Chunk.compile(
+                    ScriptKind.SCRIPT.chunkName(),
+                    body,
+                    tree -> keepsToKeys[0] = new KeyUse(commands, tree).scriptKeepsToKeys());
         } catch (LuaError e) {
             throw new CommandException("ERR Error compiling script (new function): " + e.getMessage());
         }

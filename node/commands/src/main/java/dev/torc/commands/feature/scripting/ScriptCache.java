@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Holder;
@@ -64,7 +65,7 @@ final class ScriptCache {
     }
 
     private final ServerState server;
-    private final KeyUse keys;
+    private final CommandRegistry commands;
     private final Map<LuaString, Entry> bySource = new ConcurrentHashMap<>();
     private final Map<String, Entry> bySha1 = new ConcurrentHashMap<>();
 
@@ -85,7 +86,7 @@ final class ScriptCache {
 
     private ScriptCache(ServerState server) {
         this.server = server;
-        this.keys = new KeyUse(server.commands().table());
+        this.commands = server.commands();
         server.whenForgotten(holdings::close);
     }
 
@@ -100,7 +101,7 @@ final class ScriptCache {
      */
     Entry evaluate(LuaString source, Client sender) {
         Entry known = bySource.get(source);
-        return known != null ? known : add(Script.compile(source, keys), sender, false);
+        return known != null ? known : add(Script.compile(source, commands), sender, false);
     }
 
     /**
@@ -110,7 +111,7 @@ final class ScriptCache {
      */
     Script load(LuaString source, Client sender) {
         Entry known = bySource.get(source);
-        return add(known != null ? known.script : Script.compile(source, keys), sender, true)
+        return add(known != null ? known.script : Script.compile(source, commands), sender, true)
                 .use();
     }
 

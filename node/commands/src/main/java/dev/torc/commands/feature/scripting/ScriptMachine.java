@@ -23,10 +23,10 @@ final class ScriptMachine {
     private final ScriptRun run;
     private final RedisCalls calls;
     private final Sandbox scripts;
-    private final Sandbox functions;
-
-    /** The state of this loop's scripts. A function runs in the state of its library. */
     private final LuaState luaOfScripts;
+
+    /** The state for functions that keep to their keys. Any other function runs in the state of its library. */
+    private final LuaState luaOfFunctions;
 
     private ScriptMachine(Call call) {
         this.call = call;
@@ -34,8 +34,11 @@ final class ScriptMachine {
         this.run = new ScriptRun(call, all);
         this.calls = new RedisCalls(call, run);
         this.scripts = Sandbox.forScripts(call.server());
-        this.functions = Sandbox.forFunctions(call.server());
         this.luaOfScripts = scripts.newState(run);
+        this.luaOfFunctions = Sandbox.forFunctions(call.server()).newState(run);
+        luaOfScripts.host(calls);
+        luaOfFunctions.host(calls);
+        luaOfFunctions.shareTables();
         all.add(run);
     }
 
@@ -58,10 +61,18 @@ final class ScriptMachine {
         }
     }
 
-    /** Calls a function with the call's keys and arguments, and replies with its result. All partitions are locked. */
+    /**
+     * Calls a function with the call's keys and arguments, and replies with its result. All partitions are locked,
+     * unless it keeps to its keys.
+     */
     void run(Function function) {
-        function.lua().limitBy(run);
-        run(ScriptKind.FUNCTION, function.name(), function.flags(), function.lua(), function.body());
+        LuaState lua = luaOfFunctions;
+        if (!function.keepsToKeys()) {
+            lua = function.lua();
+            lua.limitBy(run);
+            lua.host(calls);
+        }
+        run(ScriptKind.FUNCTION, function.name(), function.flags(), lua, function.body());
     }
 
     private void run(ScriptKind kind, String name, @Nullable Set<ScriptFlag> flags, LuaState lua, LuaFunction body) {
@@ -70,11 +81,9 @@ final class ScriptMachine {
             call.reply().error(refusal);
             return;
         }
-        Sandbox sandbox = kind == ScriptKind.SCRIPT ? scripts : functions;
         Reply reply = call.reply();
         long before = reply.mark();
         calls.begin(lua);
-        sandbox.connect(calls);
         run.begin(kind, name);
         String failure = null;
         try {
@@ -88,7 +97,6 @@ final class ScriptMachine {
             failure = "ERR stack overflow";
         } finally {
             run.end();
-            sandbox.connect(null);
             calls.end();
         }
         if (failure != null) {

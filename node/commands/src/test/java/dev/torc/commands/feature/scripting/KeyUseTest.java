@@ -23,6 +23,24 @@ class KeyUseTest {
             return server[ARGV[1]]('get', 'other')                         | false
             """)
     void serverCountsAsRedis(String source, boolean keepsToKeys) {
+        check(source, keepsToKeys);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            for _, key in ipairs(KEYS) do redis.call('del', key) end                 | true
+            local function get(key) return redis.call('get', key) end get(KEYS[1])   | true
+            local keys = KEYS local a = unpack(keys) redis.call('del', a, keys[2])   | true
+            for key in ipairs(KEYS) do redis.call('del', key) end                    | false
+            local _, list = ipairs(KEYS) list[1] = 'other' redis.call('get', KEYS[1]) | false
+            local keys = KEYS keys[1] = 'other' redis.call('get', KEYS[1])           | false
+            redis.call('bitop', unpack(ARGV))                                        | false
+            """)
+    void keysAreFollowedThroughVariables(String source, boolean keepsToKeys) {
+        check(source, keepsToKeys);
+    }
+
+    private static void check(String source, boolean keepsToKeys) {
         try (CommandFixture commands = new CommandFixture()) {
             commands.server().process(new FakeProcess());
             String sha1 = commands.run("script", "load", source).split("\r\n", -1)[1];
