@@ -18,6 +18,7 @@ nodes:
   # Whether fewer shards are accepted although the data does not fit into them. Keys are evicted then.
   evictToShrink: false
   # Torc reads the container's limit and chooses maxmemory by it: 1.1 GB of 2Gi, 2.8 GB of 4Gi.
+  # It starts an event loop for each core of the limit on cpu, or without one, of the request.
   resources:
     requests: {cpu: 500m, memory: 2Gi}
     limits: {memory: 2Gi}

@@ -191,6 +191,12 @@ limits: {memory: 1Gi}
 {{- range $name, $field := index (append . dict) 2 }}
 {{- $env = append $env (dict "name" $name "valueFrom" (dict "fieldRef" (dict "fieldPath" $field))) }}
 {{- end }}
+{{- /* Without a limit, the JVM would count all cores of the machine. Kubernetes rounds the request up. */}}
+{{- $resources := include "torc.resources" . | fromYaml }}
+{{- if and (has $part (list "nodes" "proxy")) ($resources.requests).cpu (not ($resources.limits).cpu) }}
+{{- $request := dict "resourceFieldRef" (dict "resource" "requests.cpu" "divisor" "1") }}
+{{- $env = append $env (dict "name" "TORC_CORES" "valueFrom" $request) }}
+{{- end }}
 {{- $envFrom := $values.extraEnvFrom | default list }}
 {{- if and (has $part (list "backup" "console")) $root.Values.backup.credentials }}
 {{- $envFrom = prepend $envFrom (dict "secretRef" (dict "name" (toString $root.Values.backup.credentials))) }}

@@ -87,7 +87,7 @@ final class ServerCommand implements Callable<Integer> {
             configuration = ServerConfiguration.read(commandLine, System.in);
             settings.load(
                     configuration.text(), configuration.options(), new IncludedFiles(), commands.table()::hasSpec);
-            new MemoryNeed(settings).divide(MachineMemory.bytes());
+            MemoryNeed.ofThisProcess(settings).divide(MachineMemory.bytes());
         } catch (SettingsException e) {
             System.err.println(text(e.getMessage()));
             return ExitCode.SOFTWARE;

@@ -54,9 +54,10 @@ record StartReport(Settings settings, Logger log) {
         String then = policy.equals("noeviction")
                 ? "writes are refused"
                 : policy.startsWith("volatile") ? "keys with an expiry are evicted" : "keys are evicted";
-        MemoryNeed need = new MemoryNeed(settings);
+        MemoryNeed need = MemoryNeed.ofThisProcess(settings);
         return "Data may take " + Quantity.written(limit) + ". When that is full, " + then + " (maxmemory-policy "
-                + policy + "). The process needs up to " + Quantity.written(need.usualBytes()) + ", and "
+                + policy + "). The process needs up to " + Quantity.written(need.usualBytes()) + " with "
+                + Plural.of(need.eventLoops(), "event loop") + ", and "
                 + Quantity.written(need.mostBytes()) + " if clients read slowly";
     }
 
@@ -66,7 +67,7 @@ record StartReport(Settings settings, Logger log) {
         if (limit > 0 && limit < SMALL_BYTES) {
             return "maxmemory " + limit + " is so many bytes (for megabytes: " + limit + "mb)";
         }
-        long needed = new MemoryNeed(settings).usualBytes();
+        long needed = MemoryNeed.ofThisProcess(settings).usualBytes();
         return machineBytes == 0 || needed <= machineBytes
                 ? ""
                 : "With this maxmemory the process needs up to " + Quantity.written(needed) + ", but there are only "

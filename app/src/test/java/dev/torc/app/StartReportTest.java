@@ -67,6 +67,12 @@ class StartReportTest {
     }
 
     @Test
+    void countsTheEventLoops() {
+        assertThat(report("maxmemory 100mb\nevent-loops 1").memory()).contains("up to 320 MB with 1 event loop,");
+        assertThat(report("maxmemory 100mb\nevent-loops 64").memory()).contains("up to 440 MB with 64 event loops,");
+    }
+
+    @Test
     void warnsOfALimitThatCannotBeMeant() {
         assertThat(report("maxmemory 600mb").tooLittleMemory(800L << 20)).contains("Lower maxmemory");
         assertThat(report("maxmemory 64").tooLittleMemory(800L << 20)).contains("for megabytes: 64mb");

@@ -5,22 +5,46 @@ package dev.torc.settings;
  * docs/limits.md explains the figures.
  */
 public final class MemoryNeed {
-    /** Java's heap, compiled code and threads. */
+    /** Java's heap, compiled code and threads, with {@link #FEW_LOOPS}. */
     static final long PROCESS_BYTES = 200L << 20;
+
+    private static final int FEW_LOOPS = 4;
+
+    /** Buffers, stack, partitions and Lua's state of each further event loop. */
+    private static final long LOOP_BYTES = 2L << 20;
 
     /** Gaps between values and idle pages take at most this part of maxmemory: 1/5. */
     static final int GAPS = 5;
 
     private final Settings settings;
+    private final int cores;
+    private final long youngBytes;
 
-    public MemoryNeed(Settings settings) {
+    /** @param youngBytes the limit of the heap's young generation if the launcher has raised it, otherwise 0 */
+    public MemoryNeed(Settings settings, int cores, long youngBytes) {
         this.settings = settings;
+        this.cores = cores;
+        this.youngBytes = youngBytes;
+    }
+
+    public static MemoryNeed ofThisProcess(Settings settings) {
+        return new MemoryNeed(
+                settings, Runtime.getRuntime().availableProcessors(), Long.getLong("torc.young.mb", 0) << 20);
+    }
+
+    public int eventLoops() {
+        int wanted = settings.network.eventLoops.intValue();
+        return wanted == 0 ? cores : wanted;
+    }
+
+    private long processBytes() {
+        return PROCESS_BYTES + Math.max(0, eventLoops() - FEW_LOOPS) * LOOP_BYTES + youngBytes;
     }
 
     /** Bytes that the process takes at most while clients read their replies; 0 if data has no limit. */
     public long usualBytes() {
         long data = settings.memory.maxMemory.longValue();
-        return data == 0 ? 0 : data + data / GAPS + PROCESS_BYTES + journalBytes();
+        return data == 0 ? 0 : data + data / GAPS + processBytes() + journalBytes();
     }
 
     /** The same with all buffers that clients may fill. */
@@ -47,7 +71,7 @@ public final class MemoryNeed {
         }
         NumberSetting network = settings.network.networkMemory;
         network.changeDefault(Math.clamp(machineBytes / 4, 16L << 20, network.defaultValue()));
-        long left = machineBytes - PROCESS_BYTES - journalBytes() - network.longValue();
+        long left = machineBytes - processBytes() - journalBytes() - network.longValue();
         long data = Math.clamp(left / (GAPS + 1) * GAPS, machineBytes / 8, machineBytes / 4 * 3);
         settings.memory.limitByDefault(data);
     }

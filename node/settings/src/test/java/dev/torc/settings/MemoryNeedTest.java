@@ -10,7 +10,7 @@ class MemoryNeedTest {
     private static final long MB = 1L << 20;
 
     private final Settings settings = new Settings("/");
-    private final MemoryNeed need = new MemoryNeed(settings);
+    private final MemoryNeed need = new MemoryNeed(settings, 2, 0);
 
     private void start(String file, long machineBytes) {
         settings.load(file, path -> "", name -> false);
@@ -39,6 +39,16 @@ class MemoryNeedTest {
         assertThat(settings.memory.maxMemory.longValue()).isEqualTo(900 * MB);
         assertThat(settings.network.networkMemory.longValue()).isEqualTo(400 * MB);
         assertThat(need.usualBytes()).isEqualTo((900 + 180 + 200) * MB);
+    }
+
+    @Test
+    void manyLoopsAndTheirYoungGenerationAreCountedToo() {
+        MemoryNeed large = new MemoryNeed(settings, 64, 128 * MB);
+        large.divide(4096 * MB);
+
+        long data = settings.memory.maxMemory.longValue();
+        assertThat(large.usualBytes()).isEqualTo(data + data / 5 + (200 + 120 + 128) * MB);
+        assertThat(large.mostBytes()).isBetween(4090 * MB, 4096 * MB);
     }
 
     @Test

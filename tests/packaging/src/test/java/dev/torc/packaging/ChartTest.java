@@ -61,6 +61,20 @@ class ChartTest {
     }
 
     @Test
+    void nodesAndProxiesCountTheCoresOfTheirRequestUnlessTheyHaveALimit() throws Exception {
+        Map<String, Object> request = Map.of("resourceFieldRef", Map.of("resource", "requests.cpu", "divisor", "1"));
+        Map<String, Object> cores = Map.of("name", "TORC_CORES", "valueFrom", request);
+        Chart limited = render("nodes.resources.limits.cpu=8");
+
+        assertThat(maps(limited.container("Deployment shop-torc-proxy").get("env")))
+                .contains(cores);
+        assertThat(maps(limited.container(NODES).get("env"))).doesNotContain(cores);
+        assertThat(maps(render("nodes.shards=1").container(NODES).get("env"))).contains(cores);
+        assertThat(maps(render("nodes.resources=null").container(NODES).get("env")))
+                .doesNotContain(cores);
+    }
+
+    @Test
     void theUpdaterMayTouchOnlyTheManagersAndNodesOfItsRelease() throws Exception {
         Chart chart = render("managers.count=1,nodes.shards=1");
 

@@ -135,16 +135,25 @@ final class Pod implements AutoCloseable {
             mounted.add(Files.createSymbolicLink(path, volume(at(mount, "name"))));
         }
         for (Map<String, Object> variable : maps(next.get("env"))) {
-            Object value = variable.containsKey("value")
-                    ? at(variable, "value")
-                    : fields.getOrDefault(
-                            at(variable, "valueFrom", "fieldRef", "fieldPath").toString(), "");
-            variables.put(at(variable, "name").toString(), value.toString());
+            variables.put(at(variable, "name").toString(), valueOf(variable).toString());
         }
         List<String> command = words(next.get("command"));
         command.addAll(words(next.get("args")));
         command.set(0, folder.resolve(command.getFirst()).toString());
         return command;
+    }
+
+    private Object valueOf(Map<String, Object> variable) {
+        if (variable.containsKey("value")) {
+            return at(variable, "value");
+        }
+        if (Chart.map(variable.get("valueFrom")).containsKey("fieldRef")) {
+            return fields.getOrDefault(
+                    at(variable, "valueFrom", "fieldRef", "fieldPath").toString(), "");
+        }
+        // The only resource that the chart asks for is the request for cores, which Kubernetes rounds up.
+        String cores = at(container, "resources", "requests", "cpu").toString();
+        return (int) Math.ceil(Double.parseDouble(cores.replace("m", "e-3")));
     }
 
     /** Replaces in one pass, because a port or a folder of this machine may contain a pod's port. */
