@@ -119,7 +119,7 @@ public final class TagSweeps {
     }
 
     private boolean isDue(long nowMs) {
-        if (used.size() == 0 && sweeping >= hits.sum()) {
+        if (used.size() == 0 && (!hasHits() || sweeping >= hits.sum())) {
             return false;
         }
         long keys = keyspace.size();

@@ -29,9 +29,9 @@
  *   uses    records cuts
  *
  * keyspace: finds, stores and deletes keys; creates the other rooms' objects, which reach each other through it
- *   shared  Keyspace Partition Databases DiscardedDatabases PartitionCounters PartitionStats
+ *   shared  Keyspace Partition Databases DiscardedDatabases PartitionStats
  *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns
- *   own     FormatLevel KeyGuard PartitionCheck
+ *   own     FormatLevel KeyGuard PartitionCheck PartitionCounters
  *   uses    records index editors walks expiry maxmemory ssd tags cuts changes sampling
  *
  * editors: read values, and change them in place
@@ -51,7 +51,7 @@
  *
  * maxmemory: counts memory, compacts it, and evicts what the policy chooses
  *   shared  KeyspaceMemory PartitionMemory VictimSearch AgeSweeper AccessHistory
- *   own     NonOffloadableMemory
+ *   own     NonOffloadableMemory PartitionSizes VictimsAhead
  *   uses    records index keyspace editors ssd cuts
  *
  * ssd: offloads strings to the SSD, and fetches them back
@@ -61,7 +61,7 @@
  *
  * tags: invalidates all entries with a tag at once, and frees them later
  *   shared  Invalidations InvalidatedTags PartitionTags DeadTags DeadEntrySweeper TagSweeps
- *   own     Invalidator RemoteInvalidations TagHistory TagFigures TagReach
+ *   own     Invalidators Invalidator OldestLease RemoteInvalidations TagHistory TagFigures TagReach
  *   own     UsedTags RecentTags TagTable TagMemory
  *   own     LaneReplay
  *   uses    records index keyspace expiry maxmemory changes

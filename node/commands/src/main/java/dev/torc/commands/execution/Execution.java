@@ -1,5 +1,6 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.AllLocksNeededException;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
@@ -363,7 +364,13 @@ final class Execution {
         switch (locking) {
             case NONE -> invoke(handler);
             case KEY -> runOnKey(spec, handler, hash);
-            case KEYS -> runOnKeys(spec, handler);
+            case KEYS -> {
+                try {
+                    runOnKeys(spec, handler);
+                } catch (AllLocksNeededException _) {
+                    lockAndRun(spec, handler, Locking.ALL, hash);
+                }
+            }
             case FIRST -> {
                 locks.clear();
                 locks.add(0); // the lowest hash
