@@ -9,14 +9,22 @@ import dev.torc.store.ChangeSink;
  * {@link #endGroup} are collected and appended as one frame. Their locks must be held until the group has ended, so
  * that the journal has the order of the locks.
  *
+ * <p>An appender that is alone leaves its frames' checksums to the journal's thread. One that finds frames of others
+ * between its own computes them itself, because one thread cannot do that for all.
+ *
  * <p>Allocates nothing on the heap. Never waits if {@link Journal#hasRoomFor} was asked before the locks were taken.
  */
 public final class Appender implements ChangeSink {
+    /** After so many frames in a row, an appender takes itself to be alone. */
+    static final int FRAMES_UNTIL_ALONE = 256;
+
     private final Journal journal;
     private final Ring ring;
     private final LargeFrames large;
     private final long claimWord;
+    private final Checksum checksum;
 
+    private int framesUntilAlone;
     private boolean grouping;
     private long scratch;
     private long scratchBytes = 2L * Frame.INLINE_MAX;
@@ -28,6 +36,7 @@ public final class Appender implements ChangeSink {
         this.ring = ring;
         this.large = large;
         claimWord = ring.addAppender();
+        checksum = ring.newChecksum();
         endPosition = start;
     }
 
@@ -111,7 +120,12 @@ public final class Appender implements ChangeSink {
     private void finish(long position, long frame, long word) {
         Memory.putLong(frame, word);
         Memory.putLong(frame + 8, position);
-        ring.commit(claimWord);
+        framesUntilAlone = position == endPosition ? Math.max(0, framesUntilAlone - 1) : FRAMES_UNTIL_ALONE;
+        if (framesUntilAlone == 0 || Frame.isLarge(word)) { // a large frame's checksum would keep the locks too long
+            ring.commit(claimWord);
+        } else {
+            ring.sealAndCommit(claimWord, checksum);
+        }
         endPosition = position + Frame.span(word);
         journal.appended();
     }

@@ -23,8 +23,11 @@ import java.util.concurrent.locks.LockSupport;
  * so that it always lies in one piece.
  *
  * <p><b>Publishing</b> reads what is claimed, then the appenders' words: everything before the least of these is
- * written. It finishes those frames (checksum) and moves the published position. Whoever wants to read does it, one at
- * a time.
+ * written. It moves the published position there. Whoever wants to read does it, one at a time.
+ *
+ * <p><b>Sealing</b> gives a frame its checksum. An appender may do that itself, or leave it to the publisher. The
+ * publisher walks the frames only up to the last one that was left to it. So if all appenders seal, its work does not
+ * grow with their frames.
  *
  * <p><b>Reusing.</b> A claim may be written once it ends no more than a size beyond what is synced. A reader that has
  * copied something and finds {@code oldest} still below it has copied the right bytes.
@@ -46,6 +49,9 @@ final class Ring {
     private static final int PUBLISHED = 128;
     private static final int LINE = 128;
     private static final int WORDS = 4096;
+
+    /** Behind an appender's word stands the position of the last frame that it has left unsealed. */
+    private static final int UNSEALED = 8;
 
     /** How far ahead of the claims the ring's memory is prepared in its first round. */
     static final long READY_AHEAD = 16 << 20;
@@ -77,7 +83,7 @@ final class Ring {
     /** Position of the newest published large frame. */
     private volatile long newestLarge = -1;
 
-    /** Position of the newest published frame that is the first one after the ring's start. */
+    /** Position of the newest frame that is the first one after the ring's start. */
     private volatile long newestStart = -1;
 
     /** @param start position of the first frame, a multiple of 8 */
@@ -91,7 +97,7 @@ final class Ring {
         this.start = start;
         base = pages.allocateBytes(size + Frame.INLINE_MAX + WORDS);
         words = base + size + Frame.INLINE_MAX;
-        checksum = new Checksum(base, size + Frame.INLINE_MAX);
+        checksum = newChecksum();
         synced = start;
         firstFrames = new AtomicLongArray((int) (size / STRETCH));
         firstFrames.set(stretch(start), start);
@@ -105,11 +111,17 @@ final class Ring {
         int index = appenders.length;
         int perPage = WORDS / LINE;
         long word = index % perPage == 0 ? pages.allocate(1) : appenders[index - 1] + LINE;
+        Memory.putLongRelease(word + UNSEALED, -1);
         Memory.putLongRelease(word, IDLE);
         long[] more = Arrays.copyOf(appenders, index + 1);
         more[index] = word;
         appenders = more;
         return word;
+    }
+
+    /** Returns a checksum for the ring's frames, for one thread. */
+    Checksum newChecksum() {
+        return new Checksum(base, size + Frame.INLINE_MAX);
     }
 
     long size() {
@@ -182,8 +194,15 @@ final class Ring {
         return ready - before;
     }
 
-    /** Called when the claimed frame is written. */
+    /** Called when the claimed frame is written. The publisher will seal it. */
     void commit(long word) {
+        Memory.putLongRelease(word + UNSEALED, Memory.getLong(word));
+        Memory.putLongRelease(word, IDLE);
+    }
+
+    /** Like {@link #commit}, but seals the frame at once. It must not be a large one. */
+    void sealAndCommit(long word, Checksum own) {
+        seal(Memory.getLong(word), synced, own);
         Memory.putLongRelease(word, IDLE);
     }
 
@@ -192,33 +211,48 @@ final class Ring {
         if (publishing.compareAndSet(false, true)) {
             try {
                 long end = writtenUpTo();
+                long sealUpTo = Math.min(end, lastUnsealed() + 1);
                 long position = published();
                 long known = synced;
-                while (position < end) {
-                    long frame = address(position);
-                    long word = Memory.getLong(frame);
-                    long bytesAt = frame;
-                    if (Frame.isLarge(word)) {
-                        bytesAt = largeFrame(frame);
-                        newestLarge = position;
-                        bytes.largeFrame(position, Frame.length(word));
-                    }
-                    Frame.seal(bytesAt, Frame.length(word), known, checksum);
-                    long next = position + Frame.span(word);
-                    if ((position & -STRETCH) != (next & -STRETCH)) {
-                        firstFrames.setOpaque(stretch(next), next);
-                        if (!isSamePiece(position, next)) {
-                            newestStart = next;
-                        }
-                    }
-                    position = next;
+                while (position < sealUpTo) {
+                    position = seal(position, known, checksum);
                 }
-                Memory.putLongRelease(words + PUBLISHED, position);
+                Memory.putLongRelease(words + PUBLISHED, Math.max(position, end));
             } finally {
                 publishing.set(false);
             }
         }
         return published();
+    }
+
+    /** Seals a frame, which may be sealed already, and notes where the next one starts. Returns that position. */
+    private long seal(long position, long knownSynced, Checksum by) {
+        long frame = address(position);
+        long word = Memory.getLong(frame);
+        long bytesAt = frame;
+        if (Frame.isLarge(word)) {
+            bytesAt = largeFrame(frame);
+            newestLarge = position;
+            bytes.largeFrame(position, Frame.length(word));
+        }
+        Frame.seal(bytesAt, Frame.length(word), knownSynced, by);
+        long next = position + Frame.span(word);
+        if ((position & -STRETCH) != (next & -STRETCH)) {
+            firstFrames.setOpaque(stretch(next), next);
+            if (!isSamePiece(position, next)) {
+                newestStart = next;
+            }
+        }
+        return next;
+    }
+
+    /** Must be asked after {@link #writtenUpTo}, so that it knows of all frames before that position. */
+    private long lastUnsealed() {
+        long position = -1;
+        for (long word : appenders) {
+            position = Math.max(position, Memory.getLongAcquire(word + UNSEALED));
+        }
+        return position;
     }
 
     /**

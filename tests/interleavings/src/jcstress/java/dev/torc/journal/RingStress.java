@@ -11,7 +11,7 @@ import org.openjdk.jcstress.infra.results.Z_Result;
 
 /**
  * What is published is written: two threads append to one ring, and one of them reads all that is published. The ring
- * goes on from round to round, many times over its end.
+ * goes on from round to round, many times over its end. Each third frame is left to the publisher to seal.
  */
 @JCStressTest
 @Outcome(id = "true", expect = Expect.ACCEPTABLE, desc = "whole frames")
@@ -48,6 +48,7 @@ public class RingStress {
 
     private static final class Appender {
         private final long word = RING.addAppender();
+        private final Checksum checksum = RING.newChecksum();
         private long least;
 
         void append() {
@@ -57,7 +58,11 @@ public class RingStress {
             Memory.putLong(frame + 8, position);
             Memory.putLong(frame + Frame.HEADER, ~position);
             least = position + LENGTH;
-            RING.commit(word);
+            if (position / LENGTH % 3 == 0) {
+                RING.commit(word);
+            } else {
+                RING.sealAndCommit(word, checksum);
+            }
         }
     }
 }
