@@ -8,16 +8,24 @@ import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.Offers;
 import dev.torc.memory.PageHeap;
 import dev.torc.protocol.reply.BufferPool;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
  * One event loop's buffers for incomplete requests and unsent replies. All loops share one budget, apart from that for
  * data: a flood of half-sent requests or slow readers is refused memory, and never evicts a key.
+ *
+ * <p>Transactions, pushes and held replies take a small buffer and soon release it. That writes nothing that loops
+ * share: a loop tells the budget only of larger changes, and keeps a page for such buffers.
  */
 public final class NetworkMemory implements BufferPool {
     public static final class Budget {
+        /** The bytes in use, without the loops' {@link NetworkMemory#untold} ones. */
         private final AtomicLong used = new AtomicLong();
+
+        private final List<NetworkMemory> loops = new CopyOnWriteArrayList<>();
         private volatile long limit;
         private volatile long alarm = Long.MAX_VALUE;
         private final AtomicLong leaving = new AtomicLong();
@@ -38,7 +46,7 @@ public final class NetworkMemory implements BufferPool {
 
         /** Bytes in use by all loops. */
         public long used() {
-            return used.get();
+            return used.get() + loops.stream().mapToLong(loop -> loop.untold).sum();
         }
 
         /** Sets how many used bytes raise the alarm of {@link ClientEviction}. */
@@ -76,15 +84,16 @@ public final class NetworkMemory implements BufferPool {
             relief = to;
         }
 
-        private boolean take(long bytes) {
-            if (used.addAndGet(bytes) - leaving.get() <= limit
-                    || relief.getAsBoolean() && used.get() - leaving.get() <= limit) {
-                return true;
-            }
-            used.addAndGet(-bytes);
-            return false;
+        private boolean hasRoomFor(long bytes) {
+            return used.get() - leaving.get() + bytes <= limit;
         }
     }
+
+    /** Most bytes that a loop uses without telling the budget. */
+    static final int UNTOLD_MAX = 64 << 10;
+
+    /** The size of a chunk for each of the heap's two pools. A pool keeps its page as long as that has a chunk. */
+    private static final int[] ANCHOR_BYTES = {8, 2 << 10};
 
     private static final int KIND = Heap.OTHER;
 
@@ -92,10 +101,36 @@ public final class NetworkMemory implements BufferPool {
     private final Heap heap;
     private final Budget budget;
 
+    /** From 0 to {@link #UNTOLD_MAX}. Other threads get a slightly old number. */
+    private long untold;
+
     public NetworkMemory(PageHeap pages, Budget budget) {
         this.pages = pages;
         this.heap = new Heap(pages);
         this.budget = budget;
+        budget.loops.add(this);
+        for (int bytes : ANCHOR_BYTES) {
+            heap.allocate(bytes, KIND);
+        }
+    }
+
+    /** Counts bytes before it looks for room, so that two loops cannot both take the last large piece. */
+    private boolean take(long bytes) {
+        count(bytes);
+        if (budget.hasRoomFor(untold) || budget.relief.getAsBoolean() && budget.hasRoomFor(untold)) {
+            return true;
+        }
+        count(-bytes);
+        return false;
+    }
+
+    private void count(long moreBytes) {
+        long sum = untold + moreBytes;
+        if (sum < 0 || sum > UNTOLD_MAX) {
+            budget.count(sum - UNTOLD_MAX / 2);
+            sum = UNTOLD_MAX / 2;
+        }
+        untold = sum;
     }
 
     @Override
@@ -103,19 +138,19 @@ public final class NetworkMemory implements BufferPool {
         // A large buffer takes whole pages. Otherwise each would cost a system call for its last page, and page faults.
         long wanted = minBytes > PageHeap.PAGE_SIZE ? (long) PageHeap.pages(minBytes) * PageHeap.PAGE_SIZE : minBytes;
         long bytes = Heap.roundUp(wanted);
-        if (!budget.take(bytes)) {
+        if (!take(bytes)) {
             return 0;
         }
         long address = 0;
         try {
             address = CheckedMode.ON ? allocateGuarded(bytes) : heap.allocate(wanted, KIND);
         } catch (MemoryExhaustedException e) {
-            budget.count(-bytes);
+            count(-bytes);
             return 0;
         }
         long surplus = size(address) - bytes;
         if (surplus != 0) {
-            budget.count(surplus);
+            count(surplus);
         }
         return address;
     }
@@ -138,32 +173,32 @@ public final class NetworkMemory implements BufferPool {
 
     @Override
     public void release(long address) {
-        budget.count(-size(address));
+        count(-size(address));
         heap.free(CheckedMode.ON ? address - Guards.BYTES : address, KIND);
     }
 
     /** Returns a large chunk that the store may take over ({@link Offers}), or 0 if the budget has no room. */
     long offer(long size) {
-        if (!budget.take(Heap.roundUp(size))) {
+        if (!take(Heap.roundUp(size))) {
             return 0;
         }
         try {
             return Offers.begin(pages, size);
         } catch (MemoryExhaustedException e) {
-            budget.count(-Heap.roundUp(size));
+            count(-Heap.roundUp(size));
             return 0;
         }
     }
 
     void endOffer(long chunk) {
-        budget.count(-Offers.end(pages, chunk));
+        count(-Offers.end(pages, chunk));
     }
 
     /** A borrowed chunk counts like a copy, because it stays in memory even if its key is deleted. */
     @Override
     public boolean borrow(long chunk) {
         long bytes = Loans.bytes(chunk);
-        if (bytes == 0 || !budget.take(bytes)) {
+        if (bytes == 0 || !take(bytes)) {
             return false;
         }
         Loans.begin(chunk);
@@ -172,6 +207,6 @@ public final class NetworkMemory implements BufferPool {
 
     @Override
     public void giveBack(long chunk) {
-        budget.count(-Loans.end(pages, chunk));
+        count(-Loans.end(pages, chunk));
     }
 }

@@ -7,6 +7,7 @@ import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +19,18 @@ class NetworkMemoryTest {
     @AfterEach
     void close() {
         pages.close();
+    }
+
+    @Test
+    void twoLoopsExceedTheBudgetByNoMoreThanOneHasNotTold() {
+        NetworkMemory other = new NetworkMemory(pages, budget);
+        long taken = 0;
+        for (int i = 0; i < 1_000; i++) {
+            taken += (i % 3 == 0 ? other : memory).acquire(4_000) == 0 ? 0 : Heap.roundUp(4_000);
+        }
+
+        assertThat(budget.used()).isEqualTo(taken);
+        assertThat(taken).isBetween(budget.limit() - 4_096, budget.limit() + NetworkMemory.UNTOLD_MAX);
     }
 
     @ParameterizedTest
