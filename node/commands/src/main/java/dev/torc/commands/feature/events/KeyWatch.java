@@ -26,7 +26,10 @@ public final class KeyWatch {
     private static final StateKey<ServerState, KeyWatch> KEY = new StateKey<>(server -> {
         KeyWatch made = new KeyWatch(
                 server.keyspace(),
-                new Tracking(server.clients(), server.settings().network.trackedKeysMax),
+                new Tracking(
+                        server.clients(),
+                        server.settings().network.trackedKeysMax,
+                        server.keyspace().partitions()),
                 new KeyEvents(PubSub.of(server)));
         server.whenForgotten(made::trackNoMore);
         return made;

@@ -24,8 +24,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * one that asks gets the lease.
  *
  * <p>When all leases take too much memory, the oldest ones of the {@linkplain Holdings largest holder} end early. Their
- * values are refused, and the clients that wait for them may load.
+ * values are refused, and the clients that wait for them may load. Each partition has room of its own for a few leases,
+ * so that the usual lease writes nothing that partitions share.
  *
  * <p>Leases are in memory only: after a restart or a failover no token is valid. Callers hold the lock of the key's
  * partition.
@@ -51,7 +50,10 @@ public final class Leases {
         private final long token;
         private final long endMs;
         private final long invalidation;
-        private final long number = granted.incrementAndGet();
+        private final long number;
+
+        /** The bytes that it takes of its partition's own room, or 0 if it is among the {@link #holdings}. */
+        private long ownBytes;
 
         /**
          * @param client the client that has the lease
@@ -66,6 +68,7 @@ public final class Leases {
             this.token = token;
             this.endMs = endMs;
             this.invalidation = invalidation;
+            this.number = ++leasesOf(key.partition).granted;
         }
 
         @Override
@@ -81,6 +84,17 @@ public final class Leases {
             letNextLoad(key);
         }
     }
+
+    /** The leases of one partition. Guarded by its lock. */
+    private static final class OpenLeases {
+        final SequencedSet<Lease> byAge = new LinkedHashSet<>();
+        final SequencedSet<Lease> byEnd = new TreeSet<>(BY_END);
+        long granted;
+        long ownBytes;
+    }
+
+    /** The size of each partition's own room. */
+    private static final long OWN_BYTES = 8 << 10;
 
     private static final StateKey<ServerState, Leases> KEY = new StateKey<>(Leases::new);
 
@@ -101,14 +115,7 @@ public final class Leases {
     private final Shortages shortages;
     private final Holdings<Lease> holdings = new Holdings<>();
 
-    /** The leases of each partition, in the order in which they were granted. */
-    private final List<LinkedHashSet<Lease>> byPartition;
-
-    /** The leases of each partition, in the order in which their time is over. */
-    private final List<TreeSet<Lease>> byEnd;
-
-    private final AtomicInteger count = new AtomicInteger();
-    private final AtomicLong granted = new AtomicLong();
+    private final List<OpenLeases> byPartition;
 
     public static Leases of(ServerState server) {
         return server.states().get(KEY);
@@ -118,11 +125,8 @@ public final class Leases {
         int partitions = server.keyspace().partitions();
         this.random = server.random();
         this.shortages = server.clients().shortages();
-        this.byEnd =
-                Stream.generate(() -> new TreeSet<>(BY_END)).limit(partitions).toList();
         server.whenForgotten(holdings::close);
-        this.byPartition =
-                Stream.generate(LinkedHashSet<Lease>::new).limit(partitions).toList();
+        this.byPartition = Stream.generate(OpenLeases::new).limit(partitions).toList();
     }
 
     /**
@@ -153,11 +157,14 @@ public final class Leases {
         long invalidation = call.keyspace().invalidations().last();
         Lease lease = new Lease(interest, holder, token, call.nowMs() + ms, invalidation);
         interest.add(Leases.class, lease);
-        leasesOf(interest.partition).add(lease);
-        byEnd.get(interest.partition.number()).add(lease);
+        OpenLeases open = leasesOf(interest.partition);
+        open.byAge.add(lease);
+        open.byEnd.add(lease);
         noteOldest(interest.partition);
-        count.incrementAndGet();
-        if (holdings.add(lease, bytes) > HeapShare.BYTES_MAX) {
+        if (open.ownBytes + bytes <= OWN_BYTES) {
+            open.ownBytes += bytes;
+            lease.ownBytes = bytes;
+        } else if (holdings.add(lease, bytes) > HeapShare.BYTES_MAX) {
             makeRoom(lease);
         }
         return token;
@@ -194,7 +201,7 @@ public final class Leases {
             return false;
         }
         try {
-            if (leasesOf(partition).contains(lease)) {
+            if (leasesOf(partition).byAge.contains(lease)) {
                 lease.outdated();
                 shortages.count(Shortage.EVICTED_LEASES, lease.holder());
             }
@@ -268,23 +275,27 @@ public final class Leases {
         return interest == null ? null : (Lease) interest.observer(Leases.class);
     }
 
-    private SequencedSet<Lease> leasesOf(Partition partition) {
+    private OpenLeases leasesOf(Partition partition) {
         return byPartition.get(partition.number());
     }
 
     /** Has the store remember all tags that are invalidated while a partition's oldest lease is open. */
     private void noteOldest(Partition partition) {
-        SequencedSet<Lease> leases = leasesOf(partition);
+        SequencedSet<Lease> leases = leasesOf(partition).byAge;
         partition.tags().loadsSince(leases.isEmpty() ? PartitionTags.NO_LOADS : leases.getFirst().invalidation);
     }
 
     private void end(Lease lease) {
         lease.key.remove(Leases.class);
-        leasesOf(lease.key.partition).remove(lease);
+        OpenLeases open = leasesOf(lease.key.partition);
+        open.byAge.remove(lease);
+        open.byEnd.remove(lease);
         noteOldest(lease.key.partition);
-        count.decrementAndGet();
-        byEnd.get(lease.key.partition.number()).remove(lease);
-        holdings.remove(lease);
+        if (lease.ownBytes == 0) {
+            holdings.remove(lease);
+        }
+        open.ownBytes -= lease.ownBytes;
+        lease.ownBytes = 0;
         KeyInterests.tidy(lease.key);
     }
 
@@ -309,10 +320,7 @@ public final class Leases {
 
     /** Ends leases whose time is over, in a locked partition. */
     public void tidy(Partition partition, long nowMs) {
-        if (count.get() == 0) {
-            return;
-        }
-        SequencedSet<Lease> leases = byEnd.get(partition.number());
+        SequencedSet<Lease> leases = leasesOf(partition).byEnd;
         while (!leases.isEmpty() && leases.getFirst().endMs < nowMs) {
             end(leases.getFirst());
         }
@@ -326,7 +334,7 @@ public final class Leases {
         if (partition.deleteListener() instanceof DeleteListener withoutLeases) {
             withoutLeases.deletedMatching(db, pattern);
         }
-        for (Lease lease : List.copyOf(leasesOf(partition))) {
+        for (Lease lease : List.copyOf(leasesOf(partition).byAge)) {
             if (lease.key.db == db && Glob.matches(pattern, lease.key.name, false)) {
                 lease.outdated();
             }
@@ -345,7 +353,7 @@ public final class Leases {
         if (partition.deleteListener() instanceof DeleteListener withoutLeases) {
             withoutLeases.deletedSlots(db, firstSlot, lastSlot);
         }
-        for (Lease lease : List.copyOf(leasesOf(partition))) {
+        for (Lease lease : List.copyOf(leasesOf(partition).byAge)) {
             int slot = Hasher.slot(lease.key.hash);
             if (lease.key.db == db && slot >= firstSlot && slot <= lastSlot) {
                 lease.outdated();
@@ -358,11 +366,11 @@ public final class Leases {
      * Locks as it goes.
      */
     public void forget(Keyspace keyspace, SlotSet slots) {
-        for (int i = 0; count.get() != 0 && i < keyspace.partitions(); i++) {
+        for (int i = 0; i < keyspace.partitions(); i++) {
             Partition partition = keyspace.partition(i);
             partition.lock();
             try {
-                for (Lease lease : List.copyOf(leasesOf(partition))) {
+                for (Lease lease : List.copyOf(leasesOf(partition).byAge)) {
                     if (slots.contains(keyspace.whole().home(lease.key.db, Hasher.slot(lease.key.hash)))) {
                         end(lease);
                     }
@@ -373,8 +381,8 @@ public final class Leases {
         }
     }
 
-    /** Returns how many leases there are, including some that have just ended. */
+    /** Returns how many leases there are, including some that have just ended. Takes no lock. */
     public int count() {
-        return count.get();
+        return byPartition.stream().mapToInt(open -> open.byAge.size()).sum();
     }
 }

@@ -10,7 +10,7 @@ import dev.torc.store.Change.Cause;
 import dev.torc.store.Partition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +52,7 @@ public final class WatchedKeys implements ClientState {
 
         void end() {
             if (key.observer(WatchedKeys.this) != null && --key.watchers == 0) {
-                distinct.decrementAndGet();
+                distinct.decrement();
             }
             key.remove(WatchedKeys.this);
             KeyInterests.tidy(key);
@@ -66,10 +66,13 @@ public final class WatchedKeys implements ClientState {
 
     private static final StateKey<Client, WatchedKeys> KEY = new StateKey<>();
 
-    private static final StateKey<ServerState, AtomicInteger> DISTINCT = new StateKey<>(server -> new AtomicInteger());
+    private static final StateKey<ServerState, LongAdder> DISTINCT = new StateKey<>(server -> new LongAdder());
+
+    /** So many bytes of a client's keys take nothing from the {@link HeapShare}, whose lock all loops share. */
+    private static final int OWN_BYTES = 1 << 10;
 
     private final FairShare.Claim claim;
-    private final AtomicInteger distinct;
+    private final LongAdder distinct;
     private final List<Watch> watches = new ArrayList<>();
     private volatile boolean changed;
     private volatile long bytes;
@@ -122,7 +125,7 @@ public final class WatchedKeys implements ClientState {
 
     /** Returns how many different keys all clients watch. */
     public static int distinctKeys(ServerState server) {
-        return server.states().get(DISTINCT).get();
+        return Math.max(0, server.states().get(DISTINCT).intValue());
     }
 
     /** Returns whether a key that a client watches has changed, so that EXEC will do nothing. */
@@ -145,7 +148,8 @@ public final class WatchedKeys implements ClientState {
             return true;
         }
         long more = HeapShare.bytesOf(key.length);
-        if (!claim.take(more)) {
+        long shared = Math.min(more, bytes + more - OWN_BYTES);
+        if (shared > 0 && !claim.take(shared)) {
             KeyInterests.tidy(interest);
             return false;
         }
@@ -154,7 +158,7 @@ public final class WatchedKeys implements ClientState {
         interest.add(this, watch);
         watches.add(watch);
         if (interest.watchers++ == 0) {
-            distinct.incrementAndGet();
+            distinct.increment();
         }
         return true;
     }
@@ -189,7 +193,9 @@ public final class WatchedKeys implements ClientState {
             }
         }
         watches.clear();
-        claim.keep(0);
+        if (bytes > OWN_BYTES) {
+            claim.keep(0);
+        }
         bytes = 0;
     }
 }

@@ -2,7 +2,8 @@ package dev.torc.commands.feature.shield;
 
 /**
  * What a rule has learnt of its keys' loads: how long they take, and whether waits and early refreshes pay. All event
- * loops write it without a lock. A lost update only makes it learn more slowly.
+ * loops write it without a lock. A lost update only makes it learn more slowly. Each read of a shielded key reads it,
+ * so it is seldom written: credits stop at their bounds, and only one load a millisecond is timed.
  */
 final class LoadHistory {
     /** The longest wait of a reader. Clients of caches often give up after a second. */
@@ -28,17 +29,25 @@ final class LoadHistory {
 
     private volatile float deviationMs;
     private volatile boolean hasSample;
+    private volatile long timedAtMs;
     private volatile int waitCredit = 2 * VAIN_WAIT;
     private volatile int refreshCredit = REFRESH_CREDIT_MAX / 8;
 
     /** Notes the time from a miss to its SET. */
-    void loaded(long ms) {
+    void loaded(long ms, long nowMs) {
+        if (nowMs != timedAtMs) {
+            timedAtMs = nowMs;
+            addSample(ms);
+        }
+        addRefreshCredit(2);
+    }
+
+    private void addSample(long ms) {
         float mean = hasSample ? meanMs : ms;
         float deviation = hasSample ? deviationMs : ms / 2f;
         meanMs = mean + (ms - mean) / 8;
         deviationMs = deviation + (Math.abs(ms - mean) - deviation) / 4;
         hasSample = true;
-        addRefreshCredit(2);
     }
 
     /** Returns what replicas learn, which see no SETs: how long loads take, or 0 if readers do not seem to load. */
@@ -49,7 +58,10 @@ final class LoadHistory {
     /** Takes the {@link #forReplicasMs} of this server's primary. */
     void loadedAtPrimary(long ms) {
         if (ms > 0) {
-            loaded(ms);
+            if (ms != usualMs()) {
+                addSample(ms);
+            }
+            addRefreshCredit(2);
         }
     }
 

@@ -113,7 +113,7 @@ final class ShieldedKey {
                 rule.history.waitsSaved(underWay - 2); // two misses may be one client's, which asks again under a lock
             }
             if (ms <= rule.rule().withinMs()) {
-                rule.history.loaded(ms);
+                rule.history.loaded(ms, nowMs);
             }
         }
         loads.ended(client != 0 && client == loader, nowMs);

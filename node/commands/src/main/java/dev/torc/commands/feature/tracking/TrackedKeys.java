@@ -57,6 +57,11 @@ public final class TrackedKeys {
     private int readers;
     private long places;
 
+    /** What {@link Tracking}'s sums have of this partition's places and entries. */
+    long summedPlaces;
+
+    long summedEntries;
+
     /** The bucket where {@link #someEntry} continues. */
     private int hand;
 

@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A full table forgets the key of a few samples whose readers {@linkplain ReaderRanks hold the most}. The samples
  * come from the reader's partition and from the fullest one, because one client's keys may all lie in one partition.
+ *
+ * <p>The limit goes by sums that all loops share. A partition adds its changes to them in steps, so that most reads
+ * write nothing shared. So a large table may exceed its limit by a 64th.
  */
 public final class Tracking {
     /** The longest key that is remembered. A client that reads a longer one is told at once to forget it. */
@@ -46,6 +50,15 @@ public final class Tracking {
     /** How many keys of a partition are compared for one eviction. */
     private static final int SAMPLES = 6;
 
+    /** Below this limit, the sums are exact. */
+    private static final int LARGE_TABLE = 100_000;
+
+    /** The sums may lack one part in so many of the limit. */
+    private static final int LAG_SHARE = 64;
+
+    /** Most places and readers of one partition that the sums may lack. */
+    private static final int LAG_MAX = 256;
+
     private static final StateKey<Client, FairShare.Claim> PREFIXES = new StateKey<>();
 
     /** A partition with its tracked keys. */
@@ -62,19 +75,19 @@ public final class Tracking {
     private final NumberSetting keysMax;
     private final Broadcasts broadcasts = new Broadcasts();
     private final AtomicInteger tracking = new AtomicInteger();
-    private final AtomicLong keys = new AtomicLong();
-    private final AtomicLong items = new AtomicLong();
-
-    /** How many more places than one the keys with long names take. */
-    private final AtomicLong extraPlaces = new AtomicLong();
-
+    private final int partitions;
+    private final LongAdder keys = new LongAdder();
+    private final LongAdder items = new LongAdder();
+    private final AtomicLong summedPlaces = new AtomicLong();
+    private final AtomicLong summedEntries = new AtomicLong();
     private final FairShare prefixes;
     private final ReaderRanks ranks;
     private final Shortages shortages;
     private volatile @Nullable Table fullest;
 
     /** @param keysMax how many keys are remembered; 0 for any number */
-    public Tracking(Clients clients, NumberSetting keysMax) {
+    public Tracking(Clients clients, NumberSetting keysMax, int partitions) {
+        this.partitions = partitions;
         this.clients = clients;
         this.keysMax = keysMax;
         this.shortages = clients.shortages();
@@ -93,12 +106,12 @@ public final class Tracking {
 
     /** Returns how many keys are remembered. */
     public long keys() {
-        return keys.get();
+        return Math.max(0, keys.sum());
     }
 
     /** Returns the sum of all remembered keys' readers. */
     public long items() {
-        return items.get();
+        return Math.max(0, items.sum());
     }
 
     public int prefixes() {
@@ -168,7 +181,6 @@ public final class Tracking {
     public void remember(
             Partition partition, TrackedKeys in, Client client, long hash, long key, int length, Extension extension) {
         int keysBefore = in.keys();
-        long placesBefore = in.places();
         int itemsBefore = in.entries();
         try {
             if (length > KEY_BYTES_MAX) {
@@ -181,11 +193,11 @@ public final class Tracking {
                 in.removeClients(hash, key, length, id -> clients.get(id) == null);
             }
             if (readers > 0) {
-                items.addAndGet(in.entries() - itemsBefore);
-                count(in, keysBefore, placesBefore);
+                items.add(in.entries() - itemsBefore);
+                keys.add(in.keys() - keysBefore);
                 ReaderRanks.count(client, TrackedKeys.placesOf(length));
                 Table known = fullest;
-                if (known == null || in.places() > known.keys.places()) {
+                if (sumUp(in) && (known == null || in.places() > known.keys.places())) {
                     fullest = new Table(partition, in);
                 }
                 keepLimit(in);
@@ -197,6 +209,7 @@ public final class Tracking {
 
     /** Forgets keys of a partition until there are no more than allowed, or none is left in it. */
     public void keepLimit(TrackedKeys in) {
+        sumUp(in); // a lower limit allows less lag
         long most = keysMax.longValue();
         while (most > 0 && places() > most && in.entries() > 0) {
             evict(in);
@@ -205,7 +218,7 @@ public final class Tracking {
 
     /** Returns how much of the limit is used: by the keys and their names, or by their readers if those take more. */
     private long places() {
-        return Math.max(keys.get() + extraPlaces.get(), Math.ceilDiv(items.get(), READERS_A_PLACE));
+        return Math.max(summedPlaces.get(), Math.ceilDiv(summedEntries.get(), READERS_A_PLACE));
     }
 
     private void evict(TrackedKeys in) {
@@ -245,13 +258,25 @@ public final class Tracking {
         shortages.count(Shortage.EVICTED_TRACKED_KEYS);
     }
 
-    /** Adds the change of a partition's keys to the sums. */
-    private void count(TrackedKeys in, int keysBefore, long placesBefore) {
-        int more = in.keys() - keysBefore;
-        keys.addAndGet(more);
-        if (in.places() - placesBefore != more) {
-            extraPlaces.addAndGet(in.places() - placesBefore - more);
+    /**
+     * Corrects a partition's part of the sums if that is too high or lags too far. Returns whether it did. The new part
+     * leaves room for changes in both directions.
+     */
+    private boolean sumUp(TrackedKeys in) {
+        long most = keysMax.longValue() == 0 ? Long.MAX_VALUE : keysMax.longValue();
+        long lagMax = most < LARGE_TABLE ? 0 : Math.min(LAG_MAX, most / LAG_SHARE / partitions);
+        long placesLag = in.places() - in.summedPlaces;
+        long entriesLag = in.entries() - in.summedEntries;
+        if (Math.min(placesLag, entriesLag) >= 0 && Math.max(placesLag, entriesLag) <= lagMax) {
+            return false;
         }
+        long places = Math.max(0, in.places() - lagMax / 2);
+        long entries = Math.max(0, in.entries() - lagMax / 2);
+        summedPlaces.addAndGet(places - in.summedPlaces);
+        summedEntries.addAndGet(entries - in.summedEntries);
+        in.summedPlaces = places;
+        in.summedEntries = entries;
+        return true;
     }
 
     /** Forgets a key and tells all its readers, because it has changed or there are too many keys. */
@@ -260,16 +285,18 @@ public final class Tracking {
             return;
         }
         int keysBefore = in.keys();
-        long placesBefore = in.places();
         in.remove(hash, key, length, id -> {
-            items.decrementAndGet();
+            items.decrement();
             Client client = clients.get(id);
             if (client != null) {
                 ReaderRanks.count(client, -TrackedKeys.placesOf(length));
                 invalidate(client, encode(key, length), by);
             }
         });
-        count(in, keysBefore, placesBefore);
+        if (in.keys() != keysBefore) {
+            keys.decrement();
+            sumUp(in);
+        }
     }
 
     /** Forgets all keys with an invalidated tag and tells their readers. */
@@ -302,12 +329,13 @@ public final class Tracking {
 
     /** Forgets all keys of a partition without telling anybody. */
     public void clear(TrackedKeys in) {
-        if (items.addAndGet(-in.entries()) == 0 && in.entries() > 0) {
+        items.add(-in.entries());
+        if (in.entries() > 0 && items.sum() == 0) {
             ranks.clear();
         }
-        keys.addAndGet(-in.keys());
-        extraPlaces.addAndGet(in.keys() - in.places());
+        keys.add(-in.keys());
         in.clear();
+        sumUp(in);
     }
 
     private static byte[] encode(long key, int length) {

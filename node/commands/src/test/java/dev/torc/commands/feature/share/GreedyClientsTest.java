@@ -10,6 +10,7 @@ import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.peers.Large;
 import dev.torc.store.FormatLevel;
@@ -168,14 +169,15 @@ class GreedyClientsTest {
     void aLeaseThatGaveWayStoresNothingAndItsWaiterLoads() {
         Client loader = connect("127.0.0.1");
         Client waiter = connect("127.0.0.1");
-        String token = lease(loader, "k");
-        assertThat(commands.run(waiter, "fetch", "k")).isEmpty();
+        String key = name("k", 10_000); // too long for its partition's own room, where no lease gives way
+        String token = lease(loader, key);
+        assertThat(commands.run(waiter, "fetch", key)).isEmpty();
 
         IntStream.range(0, 70).forEach(i -> lease(loader, name(i, MB)));
 
-        assertThat(commands.run(loader, "set", "k", "old", "lease", token)).isEqualTo(NIL);
+        assertThat(commands.run(loader, "set", key, "old", "lease", token)).isEqualTo(NIL);
         String next = commands.heard(waiter).split("\r\n", -1)[3];
-        assertThat(commands.run(waiter, "set", "k", "new", "lease", next)).isEqualTo(OK);
+        assertThat(commands.run(waiter, "set", key, "new", "lease", next)).isEqualTo(OK);
     }
 
     @Test
@@ -326,6 +328,18 @@ class GreedyClientsTest {
         assertThat(connection(modest).pushed()).isEmpty();
         assertThat(info("tracking_total_keys")).isEqualTo(5_000);
         assertThat(info("evicted_tracked_keys")).isEqualTo(25_050);
+    }
+
+    @Test
+    void aLargeTableOfTrackedKeysStaysWithinA64thOfItsLimit() {
+        track(100_000);
+
+        IntStream.range(0, 105_000).forEach(i -> commands.run("get", "k" + i));
+        assertThat(info("tracking_total_keys")).isBetween(100_000L - 100_000 / 64, 100_000L + 100_000 / 64);
+
+        commands.run("config", "set", "tracking-table-max-keys", "10");
+        KeyWatch.of(commands.server()).keepLimit();
+        assertThat(info("tracking_total_keys")).isBetween(0L, 10L);
     }
 
     @Test
