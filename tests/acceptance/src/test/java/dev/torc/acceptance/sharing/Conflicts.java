@@ -25,7 +25,7 @@ final class Conflicts {
 
         @Override
         public String toString() {
-            return "%n%s: '%s' writes %s, and '%s' uses %s, in %d rounds"
+            return "%s: '%s' writes %s, and '%s' uses %s, in %d rounds"
                     .formatted(setting, writer, written, user, used, rounds);
         }
     }

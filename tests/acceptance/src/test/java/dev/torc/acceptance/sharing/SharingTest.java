@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,11 +36,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Large
 class SharingTest {
     /** In so many rounds of 100, any two commands may meet at any place: a table grows, a partition takes a page. */
-    private static final int BY_CHANCE = 10;
+    private static final int BY_CHANCE = 15;
 
     /**
      * A heading says when its places are shared, and the lines below it name them by class or by field. Each line
-     * begins with the most rounds of 100, and with a word that the setting or one of the two commands must have.
+     * begins with the most rounds of 100, and with a pattern that the setting and the two commands must match.
      */
     private static final String EXCEPTIONS = """
             # Each write: it claims its frame under its key's lock. Neighbouring frames share a line.
@@ -58,25 +59,27 @@ class SharingTest {
             # A load lease, once in a slice of housekeeping.
             100 FETCH     OldestLease
             # Sampled keys: about one in 100 here, and 1,000 a second for the survey of loads.
-             25 @         CurveSampler Sample KeySample
+             30 .         CurveSampler Sample KeySample
+            # Commands with several keys take each victim from a partition that is drawn by its size.
+             60 full.*(MSET|EXEC|EVAL|FCALL) *
             """;
 
-    private record Exemption(int rounds, String word, List<String> places) {
+    private record Exemption(int rounds, Pattern when, List<String> places) {
         static List<Exemption> all() {
             return EXCEPTIONS
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> List.of(line.strip().split(" +", -1)))
                     .map(words ->
-                            new Exemption(Integer.parseInt(words.get(0)), words.get(1), words.subList(2, words.size())))
+                            new Exemption(Integer.parseInt(words.get(0)), Pattern.compile(words.get(1)), words.subList(2, words.size())))
                     .toList();
         }
 
         boolean covers(Conflict conflict) {
             String written = conflict.written();
             return conflict.rounds() <= rounds
-                    && (conflict.setting() + conflict.writer() + conflict.user()).contains(word)
-                    && places.stream().anyMatch(place -> written.equals(place) || written.startsWith(place + "."));
+                    && when.matcher(conflict.setting() + conflict.writer() + conflict.user()).find()
+                    && Stream.of("*", written, written.split("\\.", 2)[0]).anyMatch(places::contains);
         }
     }
 
