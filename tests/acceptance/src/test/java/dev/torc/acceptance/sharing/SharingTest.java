@@ -70,15 +70,18 @@ class SharingTest {
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> List.of(line.strip().split(" +", -1)))
-                    .map(words ->
-                            new Exemption(Integer.parseInt(words.get(0)), Pattern.compile(words.get(1)), words.subList(2, words.size())))
+                    .map(words -> new Exemption(
+                            Integer.parseInt(words.get(0)),
+                            Pattern.compile(words.get(1)),
+                            words.subList(2, words.size())))
                     .toList();
         }
 
         boolean covers(Conflict conflict) {
             String written = conflict.written();
             return conflict.rounds() <= rounds
-                    && when.matcher(conflict.setting() + conflict.writer() + conflict.user()).find()
+                    && when.matcher(conflict.setting() + conflict.writer() + conflict.user())
+                            .find()
                     && Stream.of("*", written, written.split("\\.", 2)[0]).anyMatch(places::contains);
         }
     }
