@@ -209,9 +209,9 @@ public final class ClusterRole {
      * clock.
      */
     public void acknowledgeUntil(long deadlineNs, long deadlineMs) {
-        gate.until(deadlineNs, deadlineMs);
         repliesUntilNs = deadlineNs;
-        noteWritesOver();
+        noteWritesOver(); // before the gate opens, or a client whose reply has waited could have its next write refused
+        gate.until(deadlineNs, deadlineMs);
         torc.persistence().replyGateMoved();
     }
 

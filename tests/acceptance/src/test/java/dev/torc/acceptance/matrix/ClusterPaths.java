@@ -71,7 +71,7 @@ final class ClusterPaths {
 
     private ClusterPaths() {}
 
-    /** Waits until a cluster's only node takes writes. */
+    /** Waits until a cluster's only primary takes writes. */
     private static Server whenServing(Server node) {
         SsdValues.await(
                 "a cluster",
@@ -133,7 +133,7 @@ final class ClusterPaths {
         Server second = cluster.node();
         cluster.awaitNode("REPLICA");
         boolean isFirst = first.info("replication", "role").equals("master");
-        Server primary = play.fill(isFirst ? first : second);
+        Server primary = play.fill(whenServing(isFirst ? first : second));
         Server replica = isFirst ? second : first;
         play.write(primary, 0.4);
         play.client.expectFailoverTo(replica);
