@@ -9,12 +9,13 @@ import dev.torc.transport.TlsTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections to servers that an event loop serves, so that a request and its reply wake no other thread. All lie
- * on a transport's first loop, which then wakes once for a command to many servers. Thread-safe.
+ * Opens connections to servers that an event loop serves, so that a request and its reply wake no other thread.
+ * Thread-safe.
  */
 public final class LoopConnector {
     /** @param isThisServer whether the address is this server's own */
@@ -32,14 +33,15 @@ public final class LoopConnector {
     /**
      * Begins to connect, and returns at once.
      *
+     * @param loopNumber the number of the event loop that serves the connection
      * @param handlers is asked on the loop for the connection's handler
      * @param failed is told on any thread why there is no connection
      */
-    public void connect(Address to, HandlerFactory handlers, Consumer<Exception> failed) {
+    public void connect(Address to, int loopNumber, HandlerFactory handlers, Consumer<Exception> failed) {
         Thread.ofVirtual().name("torc-connect").start(() -> {
             try {
-                EventLoop loop =
-                        to.isTls ? tlsLoop() : server.transport().loops().getFirst();
+                List<? extends EventLoop> loops = (to.isTls ? tlsTransport() : server.transport()).loops();
+                EventLoop loop = loops.get(loopNumber % loops.size());
                 // With TLS, a certificate may be what logs the link in.
                 if (to.isThisServer && !to.isTls) {
                     open(loop, () -> Pipe.open(loop, handlers, server.sessions()), failed);
@@ -74,7 +76,7 @@ public final class LoopConnector {
     }
 
     /** Keeps the transport's context while the settings stay, because it has the last valid files. */
-    private synchronized EventLoop tlsLoop() throws IOException {
+    private synchronized TlsTransport tlsTransport() throws IOException {
         TlsTransport transport = server.tlsTransport();
         if (transport == null) {
             throw new IOException("this node has tls-replication, but no TLS (expected: tls-port)");
@@ -84,6 +86,6 @@ public final class LoopConnector {
             transport.outgoingTls(now);
             tlsSettings = now;
         }
-        return transport.loops().getFirst();
+        return transport;
     }
 }

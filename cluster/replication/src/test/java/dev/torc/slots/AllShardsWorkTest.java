@@ -3,6 +3,7 @@ package dev.torc.slots;
 import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.call.client.Client;
 import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -92,6 +94,31 @@ class AllShardsWorkTest {
         } finally {
             for (TestClient client : clients) {
                 client.close();
+            }
+        }
+    }
+
+    @Test
+    void aBusyLoopDoesNotDelayTheCommandsOfAnother(@TempDir Path directory) throws IOException {
+        CompletableFuture<Void> busy = new CompletableFuture<>();
+        CompletableFuture<Void> free = new CompletableFuture<>();
+        try (TwoShards two = new TwoShards(directory, "event-loops 2");
+                TestClient one = two.connect(0);
+                TestClient other = two.connect(0)) {
+            two.catchUp(0);
+            long id = Long.parseLong(one.ask("client id").substring(1));
+            assertThat(other.ask("ping")).isEqualTo("+PONG");
+            Client ofOne = two.server(0).state().clients().get(id);
+            TestClient onSecondLoop = ofOne.connection().loopNumber() == 1 ? one : other;
+            two.server(0).transport().loops().getFirst().execute(() -> {
+                busy.complete(null);
+                free.join();
+            });
+            try {
+                busy.join();
+                assertThat(onSecondLoop.ask("invalidate tag t")).isEqualTo("+OK");
+            } finally {
+                free.complete(null);
             }
         }
     }

@@ -39,6 +39,7 @@ final class Broadcast {
     private final ServerState server;
     private final ShardLinks links;
     private final int db;
+    private final int carrier;
     private final byte[] command;
     private final long endNs;
     private final CompletableFuture<String> result = new CompletableFuture<>();
@@ -58,13 +59,15 @@ final class Broadcast {
     /** Whether all shards have run the command. Some may still have to learn the highest number. */
     private boolean hasRun;
 
-    Broadcast(ServerState server, ShardLinks links, int db, byte[] command) {
+    /** @param loop the number of the event loop that the command comes from */
+    Broadcast(ServerState server, ShardLinks links, int loop, int db, byte[] command) {
         this.server = server;
         this.links = links;
         this.db = db;
         this.command = command;
         this.endNs = server.nanoTime() + WAIT_NS;
         this.view = currentView();
+        this.carrier = ShardLinks.carrierOf(loop, view);
     }
 
     /** Returns the shards' reply when all have run the command, and otherwise an error. */
@@ -86,7 +89,7 @@ final class Broadcast {
         for (Shard shard : view.shards()) {
             if (!hasConfirmed(shard)) {
                 awaited++;
-                var _ = links.to(view, shard, db)
+                var _ = links.to(view, shard, db, carrier)
                         .send(command)
                         .whenComplete((answer, failure) -> answered(shard, answer, failure));
             }
@@ -164,7 +167,9 @@ final class Broadcast {
             long number = Objects.requireNonNull(answers.get(shard.id())).number();
             if (number >= 0 && number < highest) {
                 awaited++;
-                var _ = links.to(view, shard, 0).send(ShardLink.saw(highest)).whenComplete((_, _) -> countDown());
+                var _ = links.to(view, shard, 0, carrier)
+                        .send(ShardLink.saw(highest))
+                        .whenComplete((_, _) -> countDown());
             }
         }
         countDown();

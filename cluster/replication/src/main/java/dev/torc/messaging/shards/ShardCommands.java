@@ -34,20 +34,22 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     @Override
     public @Nullable String run(Client client, int db, List<byte[]> words) {
         byte[] command = RespClient.encode(words);
-        return LateAnswer.<String>ask(client, ByteBuffer.wrap(command), asked -> start(db, command, asked::answer));
+        int loop = client.connection().loopNumber();
+        return LateAnswer.<String>ask(
+                client, ByteBuffer.wrap(command), asked -> start(loop, db, command, asked::answer));
     }
 
     @Override
     public void run(int db, List<byte[]> words) {
-        start(db, RespClient.encode(words), answer -> {
+        start(0, db, RespClient.encode(words), answer -> {
             if (!AllShards.isDone(answer)) {
                 server.log().warn("{}: {}", new String(words.getFirst(), StandardCharsets.ISO_8859_1), answer);
             }
         });
     }
 
-    private void start(int db, byte[] command, Consumer<String> then) {
-        Broadcast broadcast = new Broadcast(server, links, db, command);
+    private void start(int loop, int db, byte[] command, Consumer<String> then) {
+        Broadcast broadcast = new Broadcast(server, links, loop, db, command);
         underWay.add(broadcast);
         var _ = broadcast.result().thenAccept(answer -> {
             underWay.remove(broadcast);

@@ -40,6 +40,7 @@ final class ShardLink implements LineConnection.User {
     private final ServerState server;
     private final LoopConnector.Address address;
     private final int db;
+    private final int loop;
     private final Queue<Sent> waiting = new ArrayDeque<>();
 
     /** The commands whose replies the connection awaits. */
@@ -51,11 +52,12 @@ final class ShardLink implements LineConnection.User {
     /** Why the link is closed for good, or null. */
     private @Nullable IOException closed;
 
-    ShardLink(LoopConnector connector, ServerState server, LoopConnector.Address address, int db) {
+    ShardLink(LoopConnector connector, ServerState server, LoopConnector.Address address, int db, int loop) {
         this.connector = connector;
         this.server = server;
         this.address = address;
         this.db = db;
+        this.loop = loop;
     }
 
     /**
@@ -75,7 +77,7 @@ final class ShardLink implements LineConnection.User {
         waiting.add(sent);
         if (connection == null && !isConnecting) {
             isConnecting = true;
-            connector.connect(address, this::opened, this::fail);
+            connector.connect(address, loop, this::opened, this::fail);
         } else if (connection != null && waiting.size() == 1 && underWay.isEmpty()) {
             connection.wake();
         }

@@ -10,11 +10,18 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The links to the shards' primaries, one for each database in use. Thread-safe. */
+/**
+ * The links to the shards' primaries, one for each database in use and each event loop that sends. A loop serves its
+ * own links, so its commands wake no other loop here, and wait for none that runs a long script. In a large cluster
+ * several loops share the links of one, because all nodes together must not open too many to a primary. Thread-safe.
+ */
 final class ShardLinks {
     private static final String SERVER_ENDS = "this server ends";
 
-    private record Place(Address address, int db) {}
+    /** Most links of all nodes to one database of a primary. A larger cluster has one for each node. */
+    private static final int LINKS_MAX = 256;
+
+    private record Place(Address address, int db, int loop) {}
 
     private final ServerState server;
     private final LoopConnector connector;
@@ -26,13 +33,33 @@ final class ShardLinks {
         this.connector = connector;
     }
 
-    /** Returns the link to a database of a shard's primary. */
-    synchronized ShardLink to(ClusterView view, ClusterView.Shard shard, int db) {
-        return links.computeIfAbsent(new Place(address(view, shard), db), this::newLink);
+    /** Returns the number of the event loop whose links carry another loop's commands. */
+    static int carrierOf(int loop, ClusterView view) {
+        int nodes = 0;
+        for (ClusterView.Shard shard : view.shards()) {
+            nodes += 1 + shard.replicas().size();
+        }
+        return loop % Math.max(1, LINKS_MAX / Math.max(1, nodes));
+    }
+
+    /** Returns the first loop's link to a database of a shard's primary. Its commands run in their order. */
+    ShardLink to(ClusterView view, ClusterView.Shard shard, int db) {
+        return to(view, shard, db, 0);
+    }
+
+    /** @param carrier result of {@link #carrierOf} */
+    ShardLink to(ClusterView view, ClusterView.Shard shard, int db, int carrier) {
+        Place place = new Place(address(view, shard), db, carrier);
+        ShardLink link = links.get(place);
+        return link != null ? link : add(place);
+    }
+
+    private synchronized ShardLink add(Place place) {
+        return links.computeIfAbsent(place, this::newLink);
     }
 
     private ShardLink newLink(Place place) {
-        ShardLink link = new ShardLink(connector, server, place.address, place.db);
+        ShardLink link = new ShardLink(connector, server, place.address, place.db, place.loop);
         if (isClosed) {
             link.close(new IOException(SERVER_ENDS));
         }
