@@ -25,13 +25,14 @@ final class JournalSink implements ChangeSink {
 
     private final Journal journal;
     private final BooleanSupplier guardsReads;
-    private final RecentWrites recent = new RecentWrites();
+    private final RecentWrites recent;
     private final ThreadLocal<Writer> writers;
     private volatile long resumedAt = Long.MIN_VALUE;
 
     /** @param guardsReads whether to keep {@link #recentWrites} */
-    JournalSink(Journal journal, BooleanSupplier guardsReads) {
+    JournalSink(Journal journal, RecentWrites recent, BooleanSupplier guardsReads) {
         this.journal = journal;
+        this.recent = recent;
         this.guardsReads = guardsReads;
         this.writers = ThreadLocal.withInitial(() -> new Writer(journal.appender()));
     }

@@ -79,7 +79,10 @@ final class LiveJournal {
 
     private void opened(Journal next) {
         journal = next;
-        itsSink = new JournalSink(next, () -> server.replication().gate().guardsReads());
+        itsSink = new JournalSink(
+                next,
+                new RecentWrites(keyspace),
+                () -> server.replication().gate().guardsReads());
         backpressure.journalOpens();
         startThread(next);
     }
