@@ -20,6 +20,7 @@ import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.feature.interest.BlockedCommand;
@@ -264,6 +265,8 @@ final class Admission {
         boolean deniesOom = false;
         String refusal = checks.refusal(client, exec, AdmissionCheck.Context.COMMAND);
         int slot = -1;
+        boolean mayEvict = keyspace.memory().maxmemory() != 0;
+        Partition first = null;
         values.clear();
         for (long at = transaction.first(); at != 0 && refusal == null; at = KeptRequest.next(at)) {
             CommandSpec spec = registry.spec(KeptRequest.specIndex(at));
@@ -294,6 +297,9 @@ final class Admission {
                 call.request(outer);
                 return Verdict.POSTPONED;
             }
+            if (mayEvict && first == null) {
+                first = partitionOf(spec, hash);
+            }
             neededBytes += neededBytes(spec);
             deniesOom |= neededBytes(spec) > 0;
             if (mayWrite(spec)) {
@@ -302,7 +308,7 @@ final class Admission {
             }
         }
         call.request(outer);
-        lacksMemory = refusal == null && keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes, null, nowMs);
+        lacksMemory = refusal == null && mayEvict && !hasRoom(neededBytes, first, nowMs);
         if (lacksMemory && deniesOom) {
             refusal = Errors.OUT_OF_MEMORY.text();
         }
@@ -366,7 +372,7 @@ final class Admission {
 
     /** Returns why the server's current state forbids the command, or null. */
     private @Nullable String refusalNow(Client client, CommandSpec spec, long hash, long nowMs) {
-        lacksMemory = keyspace.memory().maxmemory() != 0 && !hasRoom(neededBytes(spec), partitionOf(spec, hash), nowMs);
+        lacksMemory = keyspace.memory().maxmemory() != 0 && !hasRoomFor(spec, hash, nowMs);
         if (lacksMemory && neededBytes(spec) > 0) {
             return Errors.OUT_OF_MEMORY.text();
         }
@@ -532,9 +538,18 @@ final class Admission {
         return bytes;
     }
 
-    /** Returns the partition of a command's only key, or null. */
+    /** Returns the partition of the first key of the call's command, or null if it has no key. */
     private @Nullable Partition partitionOf(CommandSpec spec, long hash) {
-        return registry.locking(spec) == Locking.KEY ? keyspace.partitionOf(hash) : null;
+        if (registry.locking(spec) == Locking.KEY) {
+            return keyspace.partitionOf(hash);
+        }
+        KeyPositions keys = call.keys(spec);
+        return keys.count() == 0 ? null : keyspace.partitionOf(call.hash(keys.position(0)));
+    }
+
+    private boolean hasRoomFor(CommandSpec spec, long hash, long nowMs) {
+        long bytes = neededBytes(spec);
+        return keyspace.memory().hasRoomAtHand(bytes) || hasRoom(bytes, partitionOf(spec, hash), nowMs);
     }
 
     private boolean hasRoom(long bytes, @Nullable Partition own, long nowMs) {
