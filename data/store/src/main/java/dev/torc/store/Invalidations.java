@@ -1,7 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
-import dev.torc.store.Invalidators.Request;
+import dev.torc.store.Invalidators.FixedRequest;
 import dev.torc.store.KeyspaceMemory.KeyFilter;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.TagHash;
@@ -54,6 +54,31 @@ public final class Invalidations {
     /** Which keys regions replicate, and for how many milliseconds their values may be on their way. */
     public record Replicated(KeyFilter keys, LongSupplier lateMs) {}
 
+    /** Tags to invalidate. A caller that uses one object again and again allocates nothing. */
+    public interface Request {
+        /** The {@link #number} of an invalidation that begins here. */
+        long NEW = 0;
+
+        int count();
+
+        /** Returns the {@link TagHash} for an index below {@link #count}. It may be asked several times. */
+        long tag(int index);
+
+        Cause cause();
+
+        long nowMs();
+
+        /** Returns the invalidation's checked number from elsewhere, or {@link #NEW}. */
+        default long number() {
+            return NEW;
+        }
+
+        /** Returns the {@link TagReach} to which the invalidation is limited. */
+        default int within() {
+            return TagReach.ALL;
+        }
+    }
+
     private final Keyspace keyspace;
     private final ClockSkewLimit skewLimit;
     private final UsedTags used;
@@ -82,7 +107,7 @@ public final class Invalidations {
     Invalidations(Keyspace keyspace, ClockSkewLimit skewLimit) {
         this.skewLimit = skewLimit;
         this.keyspace = keyspace;
-        TagMemory memory = new TagMemory(keyspace.pages(), keyspace.memory());
+        TagMemory memory = keyspace.memory().tags();
         this.used = new UsedTags(memory);
         this.oldestLease = new OldestLease(keyspace);
         this.recent = new RecentTags(memory, keyspace.memory(), oldestLease, this::neededAbove);
@@ -122,7 +147,7 @@ public final class Invalidations {
                 voidedLeases.get(),
                 refusedValues.get(),
                 replacedNumbers.get(),
-                keyspace.memory().tagBytes());
+                keyspace.memory().tags().usedBytes());
     }
 
     // ---- numbers
@@ -240,11 +265,18 @@ public final class Invalidations {
     /**
      * Invalidates tags: all entries with one of them count as absent, in all databases. Takes the locks that it needs,
      * so the caller holds none, or {@linkplain Partition#keep keeps} all.
+     */
+    public void invalidate(Request request) {
+        invalidators.run(request, false);
+    }
+
+    /**
+     * Invalidates tags like the other method of this name.
      *
      * @param tags returns the {@link TagHash} for each index below {@code count}
      */
     public void invalidate(IntToLongFunction tags, int count, Cause cause, long nowMs) {
-        invalidators.run(new Request(tags, count, Request.NEW, TagReach.ALL, cause, nowMs), false);
+        invalidate(new FixedRequest(tags, count, Request.NEW, TagReach.ALL, cause, nowMs));
     }
 
     /**
@@ -259,7 +291,8 @@ public final class Invalidations {
 
     /** Invalidates tags with a given number. The caller holds the locks of all partitions. */
     void invalidateLocked(IntToLongFunction tags, int count, long number, Cause cause) {
-        invalidators.run(new Request(tags, count, checked(number), TagReach.ALL, cause, number >>> COUNT_BITS), true);
+        invalidators.run(
+                new FixedRequest(tags, count, checked(number), TagReach.ALL, cause, number >>> COUNT_BITS), true);
     }
 
     /**
@@ -282,7 +315,7 @@ public final class Invalidations {
     }
 
     private Request requestOf(Change effect, long nowMs) {
-        return new Request(
+        return new FixedRequest(
                 i -> InvalidatedTags.tag(effect, i),
                 InvalidatedTags.count(effect),
                 Math.max(1, checked(effect.number())),

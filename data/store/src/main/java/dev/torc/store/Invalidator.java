@@ -2,7 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
-import dev.torc.store.Invalidators.Request;
+import dev.torc.store.Invalidations.Request;
 import dev.torc.store.hashing.TagHash;
 import dev.torc.store.lock.PartitionLock;
 import java.util.concurrent.atomic.AtomicLong;
@@ -80,7 +80,7 @@ final class Invalidator extends PartitionLock {
         }
         int union = 0;
         for (int i = 0; i < count; i++) {
-            tags[i] = request.tags().applyAsLong(first + i);
+            tags[i] = request.tag(first + i);
             // A value on its way reports its tags and then asks for recent ones. So one of the two sees the other.
             remember(tags[i], number, false, request.nowMs());
             int reach = invalidations.used().reach(tags[i]) & request.within();

@@ -1,6 +1,7 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
+import dev.torc.store.Invalidations.Request;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 import java.util.function.ToLongFunction;
@@ -35,15 +36,13 @@ import java.util.function.ToLongFunction;
  * <p><b>Order of locks:</b> partitions first, then one invalidator.
  */
 final class Invalidators {
-    /**
-     * Tags to invalidate.
-     *
-     * @param tags returns the hash for each index below {@code count}, and may be asked several times
-     * @param number their checked number from elsewhere, or {@link #NEW}
-     * @param within the reach to which the invalidation is limited
-     */
-    record Request(IntToLongFunction tags, int count, long number, int within, Cause cause, long nowMs) {
-        static final long NEW = 0;
+    /** A request that is made for one use. */
+    record FixedRequest(IntToLongFunction tags, int count, long number, int within, Cause cause, long nowMs)
+            implements Request {
+        @Override
+        public long tag(int index) {
+            return tags.applyAsLong(index);
+        }
     }
 
     private final Keyspace keyspace;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * What the data of all partitions takes, and eviction.
  *
  * <p>{@code maxmemory} bounds what counts as data: chunks of records and index and the eviction policy's own
- * structures, summed over the partitions, and the tables of tags. Partitions add their changes to the total in steps so
- * small that all of them together stay under 0.25 % of the limit. Room is made before a command runs
+ * structures, summed over the partitions, and the tables of tags. Each of these adds its changes to the total in steps
+ * so small that all of them together stay under 0.25 % of the limit. Room is made before a command runs
  * ({@link #makeRoom}), for what it is about to bring.
  *
  * <h2>A full cache</h2>
@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *       bytes, so a partition is drawn by size. But if that is about as full as the command's own, the own one takes
  *       its place: as many commands do the reverse. The more their sizes differ, the more often the draw stands, and
  *       now and then it does in any case. So a partition that gets more new keys than others grows, as with hash tags.
+ *   <li>A command with several keys, a script and a transaction go by their first key. If all begin with the same key,
+ *       its partition becomes up to a quarter smaller than the others, and then gives no more than its share.
  * </ul>
  *
  * <p>Any thread may ask; what evicts or changes a setting locks partitions as it goes.
@@ -36,7 +38,7 @@ public final class KeyspaceMemory {
      */
     private static final int EVICTIONS_EXTRA = 1_000;
 
-    /** Partitions have not added at most this part of the limit to the total, one in so many bytes. */
+    /** The total lacks at most this part of the limit, one in so many bytes. */
     private static final long UNPUBLISHED_SHARE = 400;
 
     /** A command that brings more than this fraction of the limit, 2^-12, reserves its room. */
@@ -58,10 +60,9 @@ public final class KeyspaceMemory {
     private final Partition[] partitions;
     private final AtomicLong used = new AtomicLong();
     private final AtomicLong reserved = new AtomicLong();
+    private final TagMemory tags;
     private final PartitionSizes sizes;
     private final PartitionSizes nonOffloadable;
-    private volatile long tagBytes;
-    private volatile long tagBytesHeld;
     private volatile long maxmemory;
     private volatile @Nullable KeyFilter spared;
     private volatile EvictionPolicy evictionPolicy = EvictionPolicy.NOEVICTION;
@@ -81,6 +82,7 @@ public final class KeyspaceMemory {
     KeyspaceMemory(Keyspace keyspace, Partition[] partitions) {
         this.keyspace = keyspace;
         this.partitions = partitions;
+        this.tags = new TagMemory(keyspace.pages(), this);
         this.sizes = new PartitionSizes(partitions.length);
         this.nonOffloadable = new PartitionSizes(partitions.length);
     }
@@ -97,7 +99,7 @@ public final class KeyspaceMemory {
      * limits.
      */
     public long usedBytesNow() {
-        long bytes = tagBytes;
+        long bytes = tags.usedBytes();
         for (Partition partition : partitions) {
             bytes += partition.memory().usedBytes();
         }
@@ -106,7 +108,7 @@ public final class KeyspaceMemory {
 
     /** Bytes of the pages that data lies in. */
     public long heldBytes() {
-        return tagBytesHeld + keyspace.sum(partition -> partition.memory().heldBytes());
+        return tags.heldBytes() + keyspace.sum(partition -> partition.memory().heldBytes());
     }
 
     /** Sum over the partitions of one of {@link dev.torc.memory.Heap}'s kinds, in bytes. */
@@ -114,7 +116,7 @@ public final class KeyspaceMemory {
         return keyspace.sum(partition -> partition.memory().usedBytes(kind));
     }
 
-    /** A partition adds what has changed to the total once it is at least so much. */
+    /** A partition, or the memory of tags, adds what has changed to the total once it is at least so much. */
     long publishStep() {
         return publishStep;
     }
@@ -144,15 +146,13 @@ public final class KeyspaceMemory {
         return (long) (maxmemory * Math.clamp(share, 1.0 / partitions.length, 1));
     }
 
-    long tagBytes() {
-        return tagBytes;
+    TagMemory tags() {
+        return tags;
     }
 
-    /** Sets what the tables of tags use and hold. One thread at a time calls this. */
-    void tagBytes(long bytes, long held) {
-        used.addAndGet(bytes - tagBytes);
-        tagBytes = bytes;
-        tagBytesHeld = held;
+    /** Adds a change of the tables of tags to the total. */
+    void publishTags(long moreBytes) {
+        used.addAndGet(moreBytes);
     }
 
     // ---- settings
@@ -165,8 +165,9 @@ public final class KeyspaceMemory {
     public void maxmemory(long bytes) {
         publishStep = bytes == 0
                 ? PUBLISH_STEP_MAX
-                : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * partitions.length));
+                : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * (partitions.length + 1)));
         maxmemory = bytes;
+        tags.publishNow();
         keyspace.forEachPartition(partition -> partition.memory().publishNow());
         keyspace.forEachPartition(partition -> partition.memory().updateBudget()); // the total is exact only now
         keyspace.curve().settingsChanged();
@@ -268,7 +269,7 @@ public final class KeyspaceMemory {
     /**
      * Makes room like the other method of this name.
      *
-     * @param own the partition of the command's key, or null
+     * @param own the partition of the command's first key, or null
      */
     public boolean makeRoom(long bytes, @Nullable Partition own, long nowMs, LongSupplier random) {
         return !isShortOf(bytes) || evict(bytes, bytes, extraEvictions(), own, nowMs, random);
@@ -396,6 +397,7 @@ public final class KeyspaceMemory {
 
     /** Throws AssertionError if the total is not what the partitions hold, all of which are locked. */
     void check() {
+        tags.publishNow();
         for (Partition partition : partitions) {
             partition.memory().publishNow();
         }

@@ -1,7 +1,8 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
-import dev.torc.store.Invalidators.Request;
+import dev.torc.store.Invalidations.Request;
+import dev.torc.store.Invalidators.FixedRequest;
 import dev.torc.store.hashing.TagHash;
 import java.util.function.IntToLongFunction;
 
@@ -65,7 +66,7 @@ final class RemoteInvalidations {
     private long invalidate(IntToLongFunction tags, int first, int end, long number, long nowMs) {
         IntToLongFunction run = i -> tags.applyAsLong(first + i);
         long checked = invalidations.checked(number);
-        return invalidators.run(new Request(run, end - first, checked, TagReach.ALL, Cause.REGION, nowMs), false);
+        return invalidators.run(new FixedRequest(run, end - first, checked, TagReach.ALL, Cause.REGION, nowMs), false);
     }
 
     /** Returns the hash under which one invalidation of one tag is remembered. It concerns no replicated value. */

@@ -50,7 +50,7 @@
  *   uses    records index keyspace editors maxmemory tags changes
  *
  * maxmemory: counts memory, compacts it, and evicts what the policy chooses
- *   shared  KeyspaceMemory PartitionMemory VictimSearch AgeSweeper AccessHistory
+ *   shared  KeyspaceMemory PartitionMemory VictimSearch AgeSweeper AccessHistory TagMemory
  *   own     NonOffloadableMemory PartitionSizes VictimsAhead
  *   uses    records index keyspace editors ssd cuts
  *
@@ -62,7 +62,7 @@
  * tags: invalidates all entries with a tag at once, and frees them later
  *   shared  Invalidations InvalidatedTags PartitionTags DeadTags DeadEntrySweeper TagSweeps
  *   own     Invalidators Invalidator OldestLease RemoteInvalidations TagHistory TagFigures TagReach
- *   own     UsedTags RecentTags TagTable TagMemory
+ *   own     UsedTags RecentTags TagTable
  *   own     LaneReplay
  *   uses    records index keyspace expiry maxmemory changes
  *

@@ -151,7 +151,7 @@ class ParallelInvalidationsTest {
     @Test
     void thePartitionsOfAnAreaShareOneRowAndTheLastOfThemFreesIt() {
         set(1, TAG);
-        long bytesBefore = keyspace.memory().tagBytes();
+        long bytesBefore = keyspace.memory().tags().usedBytes();
 
         invalidate(TAG);
 
@@ -163,7 +163,7 @@ class ParallelInvalidationsTest {
         sweep(home);
         assertThat(deadRows()).isZero();
         invalidations.tidy(NOW_MS + 2 * Invalidations.KEPT_MS);
-        assertThat(keyspace.memory().tagBytes()).isLessThan(bytesBefore);
+        assertThat(keyspace.memory().tags().usedBytes()).isLessThan(bytesBefore);
     }
 
     @Test

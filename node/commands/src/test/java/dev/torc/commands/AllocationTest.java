@@ -50,6 +50,7 @@ class AllocationTest {
                 "exists k missing k",
                 "touch k n",
                 "type k",
+                "invalidate tag unused other",
                 "expire k 100",
                 "expire missing 100",
                 "set k 0123456789 | pexpire k 100000",

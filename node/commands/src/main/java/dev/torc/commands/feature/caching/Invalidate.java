@@ -2,6 +2,7 @@ package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Change.Cause;
@@ -12,12 +13,39 @@ import java.util.List;
 
 /** INVALIDATE: makes keys miss by a tag or by a pattern of their names. */
 final class Invalidate {
+    private static final StateKey<Call, NamedTags> NAMED_TAGS = new StateKey<>(NamedTags::new);
+
+    /** The tags of the INVALIDATE TAG that an event loop runs. */
+    private record NamedTags(Call call) implements Invalidations.Request {
+        private static final int FIRST = 2;
+
+        @Override
+        public int count() {
+            return call.count() - FIRST;
+        }
+
+        @Override
+        public long tag(int index) {
+            return Tags.hash(call, FIRST + index);
+        }
+
+        @Override
+        public Cause cause() {
+            return Cause.COMMAND;
+        }
+
+        @Override
+        public long nowMs() {
+            return call.nowMs();
+        }
+    }
+
     private Invalidate() {}
 
     /** INVALIDATE TAG. Takes effect at once, however many keys have the tag. Locks as it goes. */
     static void tag(Call call) {
         if (!RegionWait.isUnderWay(call.client())) {
-            invalidate(call);
+            call.keyspace().invalidations().invalidate(call.states().get(NAMED_TAGS));
         }
         if (call.client().forOneShard() || !RegionWait.isAskedFor(call)) {
             call.reply().ok();
@@ -29,12 +57,6 @@ final class Invalidate {
         } else if (error != null) {
             call.reply().error(error);
         }
-    }
-
-    private static void invalidate(Call call) {
-        call.keyspace()
-                .invalidations()
-                .invalidate(i -> Tags.hash(call, 2 + i), call.count() - 2, Cause.COMMAND, call.nowMs());
     }
 
     /** INVALIDATE FAMILY. Ends the keys with a tag of one family. It locks all partitions, so it takes only one. */
