@@ -22,6 +22,21 @@ import java.util.concurrent.locks.LockSupport;
  * is written. No writer waits for another. A frame may start just before the ring's end and run over it into a margin,
  * so that it always lies in one piece.
  *
+ * <p><b>Why each frame has a claim of its own.</b> All appenders write the one word, so it bounds the frames a second.
+ * In return a change has its position before its locks are released, and so before anybody can see it. The order of a
+ * key's changes rests on that, and so do a snapshot's cut, a full copy, a slot's hand-over, and each reply that waits
+ * for a position. Neither way to claim once for a pipeline is better:
+ *
+ * <ul>
+ *   <li>A span that is claimed ahead may lie before another loop's earlier change of the same key. Its unused rest
+ *       would be a hole, which the format does not have.
+ *   <li>Frames that wait in a loop's buffer must be published by whoever uses one of their partitions next, even only
+ *       to read. With four partitions for each loop, that happens after about three frames, however long the pipeline
+ *       is. Each time costs more cache misses than the three claims.
+ * </ul>
+ *
+ * <p>Nor is the word the only bound: one thread writes the files, and one sends to each replica.
+ *
  * <p><b>Publishing</b> reads what is claimed, then the appenders' words: everything before the least of these is
  * written. It moves the published position there. Whoever wants to read does it, one at a time.
  *

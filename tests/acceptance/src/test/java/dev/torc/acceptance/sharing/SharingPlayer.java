@@ -54,6 +54,10 @@ final class SharingPlayer extends Probe {
             "GET shielded@ ; SET shielded@ $value EX 1000",
             "GET shielded@ ; DEL shielded@");
 
+    /** Commands that share more than the common ones. They have a setting of their own, so as to hide nothing. */
+    private static final List<String> SPECIAL_COMMANDS = List.of(
+            "GET k@", "SET k@ $value", "MEMCACHED k@ gets~k@", "BLPOP q@ 0.001", "SET large@ $large ; DEL large@");
+
     private static final String LIBRARY = """
             #!lua name=sharing
             redis.register_function('read', function(keys) return redis.call('get', keys[1]) end)""";
@@ -99,7 +103,8 @@ final class SharingPlayer extends Probe {
         even.call("FUNCTION", "LOAD", LIBRARY);
         even.fill(KEYS);
         warmUp("INCR n@");
-        record("plain", ROUNDS, odd);
+        record("plain", COMMANDS, ROUNDS, odd);
+        record("special", SPECIAL_COMMANDS, ROUNDS, odd);
 
         even.play("CONFIG SET appendonly yes");
         even.awaitInfo("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0", "aof_enabled:1");
@@ -109,18 +114,21 @@ final class SharingPlayer extends Probe {
         even.play("HELLO 3 ; CLIENT TRACKING ON");
         odd.play("HELLO 3 ; CLIENT TRACKING ON");
         warmUp("GET shielded@ & SET shielded@ $value & GET shielded@");
-        record("journal, replica, tracking, shield", ROUNDS, odd);
+        record("journal, replica, tracking, shield", COMMANDS, ROUNDS, odd);
 
         even.play("CONFIG SET maxmemory-policy allkeys-lru maxmemory " + even.info("used_memory"));
         even.fill(KEYS / 10);
         long evicted = even.info("evicted_keys");
-        record("journal, replica, tracking, shield, full cache", ROUNDS, odd);
+        record("journal, replica, tracking, shield, full cache", COMMANDS, ROUNDS, odd);
         if (even.info("evicted_keys") < evicted + ROUNDS) {
             throw new AssertionError("the cache was not full");
         }
 
         even.play("CONFIG SET maxmemory 0");
-        record(SAME_KEYS, 3, even);
+        record(SAME_KEYS, COMMANDS, 3, even);
+
+        even.play("CONFIG SET tracking-table-max-keys " + even.info("tracking_total_keys"));
+        record("tracked keys at their limit", List.of("GET k@"), ROUNDS, odd);
     }
 
     /** Takes the server past its first commands, from which it learns more than from later ones. */
@@ -132,17 +140,17 @@ final class SharingPlayer extends Probe {
     }
 
     /** @param oddKeys whose keys the second connection uses */
-    private void record(String setting, int rounds, Side oddKeys) throws IOException {
-        Conflicts conflicts = new Conflicts(setting, COMMANDS);
+    private void record(String setting, List<String> commands, int rounds, Side oddKeys) throws IOException {
+        Conflicts conflicts = new Conflicts(setting, commands);
         Probe.listen(this);
         for (int round = 0; round < rounds; round++) {
             String evenTag = even.nextHashTag();
             String oddTag = oddKeys == even ? evenTag : odd.nextHashTag();
-            for (int i = 0; i < COMMANDS.size(); i++) {
+            for (int i = 0; i < commands.size(); i++) {
                 evenRecorder.playing(i);
-                even.play(COMMANDS.get(i).replace("@", evenTag));
+                even.play(commands.get(i).replace("@", evenTag));
                 oddRecorder.playing(i);
-                odd.play(COMMANDS.get(i).replace("@", oddTag));
+                odd.play(commands.get(i).replace("@", oddTag));
             }
             conflicts.addRound(onLoop(0, evenRecorder::endRound), onLoop(1, oddRecorder::endRound));
         }

@@ -39,29 +39,39 @@ class SharingTest {
     private static final int BY_CHANCE = 15;
 
     /**
-     * A heading says when its places are shared, and the lines below it name them by class or by field. Each line
+     * A heading says how seldom its places are shared, and the lines below it name them by class or by field. Each line
      * begins with the most rounds of 100, and with a pattern that the setting and the two commands must match.
      */
     private static final String EXCEPTIONS = """
-            # Each write: it claims its frame under its key's lock. Neighbouring frames share a line.
-            100 journal   Ring.claim() Appender Effects Frame InvalidatedTags
-            # A write that finds the journal's thread or a replica's sender asleep. Under load they do not sleep.
-            100 journal   Journal.awaited JournalReader LoopDelegation AbstractLoop EpollLoop Timers
-            # A turn whose replies wait for a replica: it asks the sender, and the answer wakes its loop.
-            100 replica   InSyncReplicas Acknowledgements ReplicaSender ConnectedReplica
-            100 replica   HeldReplies Session EpollConnection
+            # Each write, transaction or script claims one frame; Ring says why. Neighbouring frames share a line.
+            100 journal      Ring.claim() Appender Effects Frame InvalidatedTags
+            # A write that finds the journal's thread or a replica's sender asleep: the first one after an idle moment.
+            100 journal      Journal.awaited JournalReader LoopDelegation AbstractLoop EpollLoop Timers
+            # Once in a turn whose replies wait for a replica: it asks the sender, and the answer wakes its loop.
+            100 replica      InSyncReplicas Acknowledgements ReplicaSender ConnectedReplica
+            100 replica      HeldReplies Session EpollConnection
             # The first delete of a shielded key within the rule's time after a load.
-            100 shielded  OutdatedLoads
+            100 shielded     OutdatedLoads
             # Each invalidation takes the next number.
-            100 TAG       Invalidations.last
-            # The first and the last entry of a tag.
-            100 TAG       UsedTags.size TagMemory Heap Pool Bins Chunk SlabClass KeyspaceMemory
+            100 TAG          Invalidations.last
+            # A table of tags gets its first row, or grows by 44 %. Those of dead tags begin anew with each sweep.
+            100 TAG.*TAG     TagMemory Heap Pool Bins Chunk SlabClass UsedTags.size
+            # These tables add a step to the total. It is 2 KB in this small cache, and 256 KB in a large one.
+             40 full.*TAG    KeyspaceMemory.used
             # A load lease, once in a slice of housekeeping.
-            100 FETCH     OldestLease
+            100 FETCH        OldestLease
             # Sampled keys: about one in 100 here, and 1,000 a second for the survey of loads.
-             30 .         CurveSampler Sample KeySample
-            # Commands with several keys take each victim from a partition that is drawn by its size.
-             60 full.*(MSET|EXEC|EVAL|FCALL) *
+             30 .            CurveSampler Sample KeySample
+            # Once for each value whose unique number a client of memcached asks for. Plain get and set take none.
+            100 gets.*gets   UniqueNumbers
+            # Twice for each command that finds nothing and waits: it is counted, and takes a part of the heap's budget.
+            100 BLPOP.*BLPOP BlockedClients Holdings Holdings$Group
+            # At most once in 64 KB that are stored or freed: such a value has pages of its own, from one heap for all.
+            100 large.*large *
+            100 large        NetworkMemory$Budget.used
+            # Each read of a new key while tracking-table-max-keys is reached. It compares keys of the fullest
+            # partition, and may tell another loop's client to forget one.
+            100 limit        *
             """;
 
     private record Exemption(int rounds, Pattern when, List<String> places) {

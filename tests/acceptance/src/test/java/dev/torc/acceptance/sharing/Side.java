@@ -15,6 +15,9 @@ import org.awaitility.Awaitility;
 final class Side {
     private static final String VALUE = "v".repeat(100);
 
+    /** A value that takes pages of its own. */
+    private static final String LARGE_VALUE = "v".repeat(70_000);
+
     private static final int PIPELINE = 500;
 
     private final Keyspace keyspace;
@@ -47,7 +50,7 @@ final class Side {
 
     /**
      * Plays commands, and fails at an error. {@code &} joins those of a pipeline, and {@code ;} waits for the replies.
-     * {@code $token} is the lease that the last reply has granted.
+     * {@code $token} is the lease that the last reply has granted, and {@code ~} is a space within a word.
      */
     void play(String line) throws IOException {
         RespValue last = null;
@@ -58,9 +61,10 @@ final class Side {
                 for (int i = 0; i < words.length; i++) {
                     words[i] = switch (words[i]) {
                         case "$value" -> VALUE;
+                        case "$large" -> LARGE_VALUE;
                         case "$token" ->
                             last.item(1).isNull() ? "1" : last.item(1).text();
-                        default -> words[i];
+                        default -> words[i].replace('~', ' ');
                     };
                 }
                 client.send(words);
