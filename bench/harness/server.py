@@ -116,6 +116,14 @@ def die_with_parent():
     ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGTERM)
 
 
+def cpu_s(pid):
+    """Processor time that a process has used until now: all its threads, user and system."""
+    clock = ctypes.c_int()
+    if ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)) != 0:
+        raise RuntimeError(f"process {pid} is gone")
+    return time.clock_gettime(clock.value)
+
+
 class Server:
     """A running server of our own. As a context manager it stops itself.
 
@@ -209,10 +217,7 @@ class Server:
 
     def cpu_s(self):
         """Processor time used until now by all its threads, user and system."""
-        clock = ctypes.c_int()
-        if ctypes.CDLL(None).clock_getcpuclockid(self.process.pid, ctypes.byref(clock)) != 0:
-            raise RuntimeError(f"{self.name} is gone")
-        return time.clock_gettime(clock.value)
+        return cpu_s(self.process.pid)
 
     def fill(self, keys, value_bytes, ttl_s=None):
         """Sets `key:000000000000` and so on."""

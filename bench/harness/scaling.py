@@ -1,0 +1,113 @@
+"""The parts `curve` and `hot` of bench/cores: requests a second with 1, 2, 4 … event loops."""
+
+import statistics
+import sys
+from contextlib import ExitStack
+from dataclasses import astuple
+
+from . import cpus
+from .generators import KEY, VALUE, Stretch, benchmark, stretch
+from .report import counted, human, medians, say, table
+from .serial import handover_ns
+from .server import Server
+
+LOADS = {"GET": ("GET", KEY), "SET": ("SET", KEY, VALUE)}
+IO_THREADS_MAX = 128
+EVENT_LOOPS_MAX = 1024
+
+# A generator that is busy for this share of the time holds the server back.
+SATURATED = 0.9
+
+CPUS_LEGEND = "CPUs are the server's + the generators'."
+SHARED_LEGEND = "Where they are SHARED, the generators take much of the server's time, so the row shows no speed-up."
+
+
+def rate(measured, split):
+    """Million requests a second as a cell, with a mark if the generators were the limit."""
+    is_held_back = not split.is_shared and measured.generators_busy >= SATURATED
+    return f"{'≥ ' if is_held_back else ''}{measured.per_second / 1e6:.2f}"
+
+
+def held_ns(one_key, loops):
+    """For how long a GET holds its lock, from how often a GET of another loop finds the lock taken.
+
+    That chance is the share of the time for which the others hold it. The estimate is too low near a chance of 1.
+    """
+    return one_key.lock_waits_a_request / (one_key.per_second * (loops - 1) / loops) * 1e9
+
+
+def curve(measured, cores, chosen):
+    rows = {name: [] for name in LOADS}
+    splits = _splits(cores)
+    for split in splits:
+        with ExitStack() as stack:
+            servers = [stack.enter_context(_server(kind, split)) for kind in measured]
+            for server in servers:
+                server.fill(chosen.keys, len(VALUE))
+            for name, words in LOADS.items():
+                say(f"{name}, {counted(split.loops, 'loop')}")
+
+                def play(server, seconds, words=words, split=split):
+                    command = benchmark(server.port, words, chosen.keys, chosen.pipeline, split.connections_each)
+                    generators = [(cpu, command) for cpu in split.generators]
+                    return stretch(server, generators, split.connections_each * len(generators), seconds)
+
+                for server in servers:
+                    play(server, chosen.warm_up_seconds if server.kind.is_torc else 0.1)
+                results = _in_turns(play, servers, chosen)
+                cells = [f"{rate(result, split)} ({result.cpu_us:.2f})" for result in results]
+                rows[name].append([f"{name}, {counted(split.loops, 'loop')}", split.describe(), *cells])
+    print(
+        f"Million requests a second, and in brackets processor µs of each. {human(chosen.keys)} keys, "
+        f"P={chosen.pipeline}, {medians(chosen.rounds)}.\nThe peers have as many `io-threads` as Torc has loops.\n"
+    )
+    print(table(["", "CPUs", *(kind.name for kind in measured)], [row for each in rows.values() for row in each]))
+    print(f"\n{CPUS_LEGEND} With ≥ the generators were the limit, and the server can do more.\n{SHARED_LEGEND}\n")
+
+
+def hot(torc, cores, chosen):
+    rows, ceiling = [], ""
+    for split in _splits(cores):
+        say(f"one key, {counted(split.loops, 'loop')}")
+        with _server(torc, split) as server:
+            server.fill(split.loops, len(VALUE))
+
+            def play(keys, seconds, server=server, split=split):
+                generators = [
+                    (split.generators[i % len(split.generators)], _flood(server.port, i % keys))
+                    for i in range(split.loops)
+                ]
+                return stretch(server, generators, split.loops, seconds)
+
+            play(1, chosen.warm_up_seconds)
+            own, one = _in_turns(play, (split.loops, 1), chosen)
+        cells = [cell for each in (own, one) for cell in (rate(each, split), f"{each.lock_waits_a_request * 100:.1f}")]
+        rows.append([counted(split.loops, "loop"), split.describe(), *cells])
+        if split.loops == 2:
+            held, handover = held_ns(one, split.loops), handover_ns(split.server)
+            ceiling = (
+                f"By the waits of two loops, a GET holds the lock for {held:.0f} ns. Handing it to another core takes "
+                f"{handover:.0f} ns.\nSo the computed ceiling of one key is {1e3 / (held + handover):.1f} million GETs a second.\n"
+            )
+    print(f"Million GETs a second, with one connection for each loop and long pipelines; {medians(chosen.rounds)}.\n")
+    print(table(["", "CPUs", "a key for each", "% that wait", "one key for all", "% that wait"], rows))
+    print(f"\n{CPUS_LEGEND} These generators need little time.\n{ceiling}")
+
+
+def _splits(cores):
+    return [split for split in cpus.splits(cores) if split.loops <= EVENT_LOOPS_MAX]
+
+
+def _server(kind, split):
+    threads = {"event-loops": split.loops} if kind.is_torc else {"io-threads": min(split.loops, IO_THREADS_MAX)}
+    return Server(kind, threads, cpus.listed(split.server))
+
+
+def _flood(port, key):
+    return [sys.executable, "-B", "-m", "harness.flood", str(port), f"key:{key:012d}"]
+
+
+def _in_turns(play, players, chosen):
+    """Calls `play` for each of the players in turn, round after round. Returns each player's medians."""
+    rounds = [[astuple(play(player, chosen.seconds)) for player in players] for _ in range(chosen.rounds)]
+    return [Stretch(*map(statistics.median, zip(*its_rounds))) for its_rounds in zip(*rounds)]
