@@ -18,8 +18,8 @@ EVENT_LOOPS_MAX = 1024
 # A generator that is busy for this share of the time holds the server back.
 SATURATED = 0.9
 
-CPUS_LEGEND = "CPUs are the server's + the generators'."
-SHARED_LEGEND = "Where they are SHARED, the generators take much of the server's time, so the row shows no speed-up."
+CPUS_LEGEND = "CPUs are the server's + the generators'. With ≥ the generators were the limit, so the server may do more."
+SHARED_LEGEND = "Where CPUs are SHARED, the generators take much of the server's time, so the row shows no speed-up."
 
 
 def rate(measured, split):
@@ -28,12 +28,12 @@ def rate(measured, split):
     return f"{'≥ ' if is_held_back else ''}{measured.per_second / 1e6:.2f}"
 
 
-def held_ns(one_key, loops):
-    """For how long a GET holds its lock, from how often a GET of another loop finds the lock taken.
+def held_ns(one_key):
+    """For how long a GET holds its lock, from a stretch in which two loops read one key.
 
-    That chance is the share of the time for which the others hold it. The estimate is too low near a chance of 1.
+    The chance that one loop finds the lock taken is the share of the time for which the other holds it.
     """
-    return one_key.lock_waits_a_request / (one_key.per_second * (loops - 1) / loops) * 1e9
+    return one_key.lock_waits_a_request / (one_key.per_second / 2) * 1e9
 
 
 def curve(measured, cores, chosen):
@@ -62,7 +62,7 @@ def curve(measured, cores, chosen):
         f"P={chosen.pipeline}, {medians(chosen.rounds)}.\nThe peers have as many `io-threads` as Torc has loops.\n"
     )
     print(table(["", "CPUs", *(kind.name for kind in measured)], [row for each in rows.values() for row in each]))
-    print(f"\n{CPUS_LEGEND} With ≥ the generators were the limit, and the server can do more.\n{SHARED_LEGEND}\n")
+    print(f"\n{CPUS_LEGEND}\n{SHARED_LEGEND}\n")
 
 
 def hot(torc, cores, chosen):
@@ -84,14 +84,14 @@ def hot(torc, cores, chosen):
         cells = [cell for each in (own, one) for cell in (rate(each, split), f"{each.lock_waits_a_request * 100:.1f}")]
         rows.append([counted(split.loops, "loop"), split.describe(), *cells])
         if split.loops == 2:
-            held, handover = held_ns(one, split.loops), handover_ns(split.server)
+            held, handover = held_ns(one), handover_ns(split.server)
             ceiling = (
                 f"By the waits of two loops, a GET holds the lock for {held:.0f} ns. Handing it to another core takes "
                 f"{handover:.0f} ns.\nSo the computed ceiling of one key is {1e3 / (held + handover):.1f} million GETs a second.\n"
             )
     print(f"Million GETs a second, with one connection for each loop and long pipelines; {medians(chosen.rounds)}.\n")
     print(table(["", "CPUs", "a key for each", "% that wait", "one key for all", "% that wait"], rows))
-    print(f"\n{CPUS_LEGEND} These generators need little time.\n{ceiling}")
+    print(f"\n{CPUS_LEGEND}\nThese generators need little time, so sharing costs little.\n\n{ceiling}")
 
 
 def _splits(cores):

@@ -4,6 +4,7 @@ A serial part is a thread of which a server has only one, a word that all loops 
 """
 
 import re
+import statistics
 import subprocess
 import tempfile
 import time
@@ -27,8 +28,10 @@ WRITER, SENDER, LINK, OTHER, IN_TURN, PAUSES = PARTS = (
     "pauses",
 )
 NAMED_THREADS = {"torc-journal": WRITER, "torc-replica-": SENDER, "torc-primary-": LINK}
+LANE = "torc-lane-"
+LANES_MAX = 16  # CatchUp.WORKERS_MAX
 # Loops and lanes are many. The JIT compilers come to an end. The collector's time counts as pauses.
-NOT_SERIAL = ("torc-loop", "torc-lane-", "C1 Compiler", "C2 Compiler", "GC Thread", "VM Thread")
+NOT_SERIAL = ("torc-loop", LANE, "C1 Compiler", "C2 Compiler", "GC Thread", "VM Thread")
 
 KEYS = 100_000
 PIPELINE = 64
@@ -94,12 +97,17 @@ def part_of(thread):
     return next((part for prefix, part in NAMED_THREADS.items() if thread.startswith(prefix)), OTHER)
 
 
-def busiest(threads):
-    """The time of each serial part's busiest thread, from pairs of a thread's name and time."""
+def serial_times(threads):
+    """The time of each serial part's busiest thread, from a list of the threads' names and times.
+
+    A replica's link waits while its lanes apply, so it also gets their time, as if there were as many as may be.
+    """
     parts = {}
     for name, spent in threads:
         if part := part_of(name):
             parts[part] = max(parts.get(part, 0), spent)
+    if LINK in parts:
+        parts[LINK] += sum(spent for name, spent in threads if name.startswith(LANE)) / LANES_MAX
     return parts
 
 
@@ -121,8 +129,9 @@ def handover_ns(pair):
 
 def serial(torc, cores, chosen):
     pair = (cores[0][0], cores[-1][-1])  # as far apart as the machine allows
-    handover, rows = handover_ns(pair), []
+    handovers, results = [], []
     for setup in SETUPS:
+        handovers.append(handover_ns(pair))  # several times, because a virtual machine's host moves its CPUs
         with ExitStack() as stack:
             node = _Node(stack, torc, setup, cpus.listed(pair))
             for load in setup.loads:
@@ -131,16 +140,21 @@ def serial(torc, cores, chosen):
                 all_ns, parts_ns = node.measure(load, chosen.rounds * chosen.seconds)
                 if missing := [part for part in setup.threads if not parts_ns.get(part)]:
                     raise SystemExit(f"{load.title}: found no thread for {', '.join(missing)}")
-                if load.turns:
-                    parts_ns[IN_TURN] = load.turns * handover
-                cells = [_cell(parts_ns.get(part), all_ns) for part in PARTS]
-                rows.append([load.title, f"{all_ns:,.0f}", *cells, f"{ceiling(parts_ns) / 1e6:,.2f}"])
+                results.append((load, all_ns, parts_ns))
+    handover = statistics.median(handovers)
+    rows = [_row(load, all_ns, parts | {IN_TURN: load.turns * handover}) for load, all_ns, parts in results]
     print(
         f"Processor ns of a request, P={PIPELINE}: of the whole server, and of each serial part with its share of that.\n"
         "The ceiling is computed from them, in million requests a second.\n"
     )
     print(table(["", "all", *PARTS, "ceiling"], rows))
-    print(f"\nHanding a cache line to another core takes {handover:.0f} ns.\n")
+    spread = f"from {min(handovers):.0f} to {max(handovers):.0f}"
+    print(f"\nHanding a cache line to another core takes {handover:.0f} ns ({spread}).\n")
+
+
+def _row(load, all_ns, parts_ns):
+    cells = [_cell(parts_ns.get(part), all_ns) for part in PARTS]
+    return [load.title, f"{all_ns:,.0f}", *cells, f"{ceiling(parts_ns) / 1e6:,.2f}"]
 
 
 def _cell(ns, all_ns):
@@ -186,7 +200,7 @@ class _Node:
         """Returns the server's processor ns for a request, and those of each serial part."""
         cpu_s, threads_ns, paused_ns = self.server.cpu_s(), self._threads_ns(), self._paused_ns()
         requests = self.play(load, seconds)
-        parts = busiest((name, ns) for (_, name), ns in (self._threads_ns() - threads_ns).items())
+        parts = serial_times([(name, ns) for (_, name), ns in (self._threads_ns() - threads_ns).items()])
         parts[PAUSES] = self._paused_ns() - paused_ns
         return (self.server.cpu_s() - cpu_s) * 1e9 / requests, {part: ns / requests for part, ns in parts.items()}
 

@@ -21,26 +21,31 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
     private static final int SHARDS_MAX = 1_000;
     private static final int MACHINES_MAX = 100_000;
 
+    /** Most primaries on a machine that a plan chooses by itself. */
+    private static final int PRIMARIES_MAX = 16;
+
     /** The resources that can run out, in the order of the printed table. */
     enum Resource {
         MEMORY,
         PROCESSOR,
         NETWORK,
+        SERIAL_PARTS,
         SSD_SPACE,
         SSD_READS;
 
         /** Returns the resources that a machine has. */
         static List<Resource> of(Machine machine) {
-            return machine.ssd().isOn() ? List.of(values()) : List.of(MEMORY, PROCESSOR, NETWORK);
+            return machine.ssd().isOn() ? List.of(values()) : List.of(MEMORY, PROCESSOR, NETWORK, SERIAL_PARTS);
         }
 
         String title() {
-            return name().toLowerCase(Locale.ROOT).replace("ssd_", "SSD ");
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ').replace("ssd", "SSD");
         }
     }
 
     /**
-     * @param primaries on each machine; 0 for the least number with which the cluster survives the loss of a machine
+     * @param primaries on each machine; 0 for the least number with which the cluster survives the loss of a machine,
+     *     and the shards' ceilings are not the limit
      */
     static ClusterPlan of(Demand demand, Machine machine, Costs costs, int primaries) {
         ClusterPlan one = of(demand, machine, costs, primaries, 1);
@@ -52,13 +57,12 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
     }
 
     static ClusterPlan of(Demand demand, Machine machine, Costs costs, int primaries, int machines) {
-        return new ClusterPlan(
-                demand,
-                machine,
-                costs,
-                Needs.of(demand, costs, machine.ssd()),
-                machines,
-                primaries > 0 ? primaries : fewest(demand, machine));
+        Needs needs = Needs.of(demand, costs, machine.ssd());
+        int each = primaries > 0
+                ? primaries
+                : new ClusterPlan(demand, machine, costs, needs, machines, fewest(demand, machine))
+                        .primariesForCeilings();
+        return new ClusterPlan(demand, machine, costs, needs, machines, each);
     }
 
     /**
@@ -70,7 +74,18 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
                 demand.replicas() == 0 ? 1 : (int) Math.ceil((1 - machine.headroom()) / machine.headroom() - 1e-9);
         int forMemory =
                 (int) Math.ceil(machine.memoryBytes() * Machine.MEMORY_USED / (1 + demand.replicas()) / NODE_BYTES_MAX);
-        return Math.clamp(Math.max(forLoss, forMemory), 1, 16);
+        return Math.clamp(Math.max(forLoss, forMemory), 1, PRIMARIES_MAX);
+    }
+
+    /** Returns the least number of primaries on each machine with which another resource runs out before they do. */
+    private int primariesForCeilings() {
+        double forOthers = Resource.of(machine).stream()
+                .filter(resource -> resource != Resource.SERIAL_PARTS)
+                .mapToDouble(this::machinesFor)
+                .max()
+                .orElseThrow();
+        double wanted = Math.ceil(primaries * machinesFor(Resource.SERIAL_PARTS) / forOthers);
+        return (int) Math.clamp(wanted, primaries, PRIMARIES_MAX);
     }
 
     /** Returns the machines that a resource requires, not rounded. */
@@ -79,6 +94,7 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
             case MEMORY -> usableBytes() <= 0 ? MACHINES_MAX : needs.memoryBytes() / usableBytes();
             case PROCESSOR -> needs.cores() / (machine.cores() * (1 - machine.headroom()));
             case NETWORK -> needs.bitsPerSecond() / (machine.bitsPerSecond() * (1 - machine.headroom()));
+            case SERIAL_PARTS -> needs.shards() / (primaries * (1 - machine.headroom()));
             case SSD_SPACE -> machine.ssd().neededBytes(demand) / machine.ssd().bytes();
             case SSD_READS ->
                 machine.ssd().neededReadsPerSecond(demand)
@@ -100,6 +116,11 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
 
     int shards() {
         return machines * primaries;
+    }
+
+    /** Returns the most requests a second of the demand's kind that one shard serves, with any number of cores. */
+    double shardCeiling() {
+        return (demand.reads() + demand.writes()) / needs.shards();
     }
 
     int nodesEach() {
@@ -154,6 +175,9 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
                     Plural.of(machines, "machine is too few: it serves", "machines are too few: they serve"),
                     100 * reserve(),
                     limit().title()));
+        }
+        if (limit() == Resource.SERIAL_PARTS) {
+            warnings.add("The shards reach their ceiling while cores are free. Use more primaries on each machine.");
         }
         if (shards() > SHARDS_MAX) {
             warnings.add(String.format(

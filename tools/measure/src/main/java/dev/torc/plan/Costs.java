@@ -1,10 +1,5 @@
 package dev.torc.plan;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Properties;
-
 /**
  * The measured costs of one operation on a node. {@code bench/capacity} measures them and prints the file that they are
  * read from.
@@ -21,6 +16,7 @@ import java.util.Properties;
  * @param loops factor for all costs if a node has several event loops; 1 for no difference
  * @param entryBytes memory of an entry beside key and value
  * @param processBytes memory of a node's process without data
+ * @param ceilings of one shard
  */
 record Costs(
         double packet,
@@ -31,36 +27,20 @@ record Costs(
         double apply,
         double loops,
         double entryBytes,
-        double processBytes) {
-    private static final String FILE = "costs.properties";
-
+        double processBytes,
+        Ceilings ceilings) {
     static Costs measured() {
-        Properties values = new Properties();
-        try (InputStream file = Costs.class.getResourceAsStream(FILE)) {
-            if (file == null) {
-                throw new IllegalStateException(FILE + " is missing");
-            }
-            values.load(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Figures figures = Figures.read("costs.properties");
         return new Costs(
-                number(values, "packet-us"),
-                number(values, "read-us"),
-                number(values, "write-us"),
-                number(values, "kilobyte-us"),
-                number(values, "send-us"),
-                number(values, "apply-us"),
-                number(values, "loops-factor"),
-                number(values, "entry-bytes"),
-                number(values, "process-bytes"));
-    }
-
-    private static double number(Properties values, String name) {
-        String text = values.getProperty(name);
-        if (text == null) {
-            throw new IllegalStateException(FILE + " has no " + name);
-        }
-        return Double.parseDouble(text);
+                figures.number("packet-us"),
+                figures.number("read-us"),
+                figures.number("write-us"),
+                figures.number("kilobyte-us"),
+                figures.number("send-us"),
+                figures.number("apply-us"),
+                figures.number("loops-factor"),
+                figures.number("entry-bytes"),
+                figures.number("process-bytes"),
+                Ceilings.computed());
     }
 }

@@ -6,8 +6,9 @@ package dev.torc.plan;
  * @param cores number of fully busy cores
  * @param memoryBytes data on primaries and replicas
  * @param bitsPerSecond traffic in the busier direction
+ * @param shards number of shards that are at their {@linkplain Ceilings ceiling}
  */
-record Needs(double cores, double memoryBytes, double bitsPerSecond) {
+record Needs(double cores, double memoryBytes, double bitsPerSecond, double shards) {
     /** Bytes that each packet adds on the wire: Ethernet with its gaps, IP, TCP with time stamps. */
     private static final int HEADER_BYTES = 90;
 
@@ -39,7 +40,10 @@ record Needs(double cores, double memoryBytes, double bitsPerSecond) {
                 + changes;
         double out = packets * HEADER_BYTES + demand.reads() * value + changes;
         return new Needs(
-                micros * costs.loops() / 1e6, demand.keys() * entry * (1 + demand.replicas()), 8 * Math.max(in, out));
+                micros * costs.loops() / 1e6,
+                demand.keys() * entry * (1 + demand.replicas()),
+                8 * Math.max(in, out),
+                costs.ceilings().shardsFor(demand));
     }
 
     private static double onTheWire(double bytes) {

@@ -7,6 +7,8 @@ import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
 import dev.torc.text.Plural;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -25,7 +27,9 @@ import picocli.CommandLine.Option;
             "  torc plan --machines 4 --reads 90k --writes 10k     how much of such a load four machines serve at most",
             "",
             "The costs of an operation were measured on one kind of machine with nothing but GET and SET. Yours may be",
-            "twice as fast or half as fast: bench/capacity in Torc's sources measures them there."
+            "twice as fast or half as fast: bench/capacity in Torc's sources measures them there.",
+            "A shard has a ceiling that more cores do not raise. It is computed from the work that event loops do not",
+            "share (bench/cores serial), and was not measured on a large machine."
         })
 public final class PlanCommand extends TerminalCommand {
     @Option(
@@ -136,7 +140,8 @@ public final class PlanCommand extends TerminalCommand {
     @Option(
             names = "--primaries",
             paramLabel = "N",
-            description = "on each machine (default: as few as allow for the loss of a machine)")
+            description =
+                    "on each machine (default: as few as allow for the loss of a machine and for a shard's ceiling)")
     private int primaries;
 
     @Option(names = "--json", description = "for programs")
@@ -199,6 +204,10 @@ public final class PlanCommand extends TerminalCommand {
         return Plural.grouped(Math.round(count), noun);
     }
 
+    private static double roughly(double number) {
+        return new BigDecimal(number, new MathContext(2)).doubleValue();
+    }
+
     private static void print(ClusterPlan plan, PrintWriter out) {
         Demand demand = plan.demand();
         Machine machine = plan.machine();
@@ -247,6 +256,10 @@ public final class PlanCommand extends TerminalCommand {
         if (plan.demand().replicas() > 0 && plan.afterLoss() * plan.reserve() > 1) {
             out.println("With that much to do they could not bear the loss of one of them.");
         }
+        out.printf(
+                Locale.ROOT,
+                "One shard serves at most %s a second, however many cores it has. That is computed, not measured.%n",
+                rounded(roughly(plan.shardCeiling()), "request"));
         plan.warnings().forEach(warning -> out.println("WARNING: " + warning));
     }
 
@@ -256,6 +269,7 @@ public final class PlanCommand extends TerminalCommand {
             case MEMORY -> bytes(needs.memoryBytes() / machines);
             case PROCESSOR -> String.format(Locale.ROOT, "%,.1f cores", needs.cores() / machines);
             case NETWORK -> bits(needs.bitsPerSecond() / machines) + "/s";
+            case SERIAL_PARTS -> String.format(Locale.ROOT, "%,.2f shards", needs.shards() / machines);
             case SSD_SPACE -> bytes(plan.machine().ssd().neededBytes(plan.demand()) / machines);
             case SSD_READS ->
                 String.format(
@@ -290,6 +304,7 @@ public final class PlanCommand extends TerminalCommand {
                 .put("readsPerSecondMost", Math.round(most.reads()))
                 .put("writesPerSecondMost", Math.round(most.writes()))
                 .put("keysMost", Math.round(most.keys()))
+                .put("shardCeilingPerSecond", Math.round(plan.shardCeiling()))
                 .put("warnings", plan.warnings());
     }
 }

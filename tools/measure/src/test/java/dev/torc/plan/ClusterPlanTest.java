@@ -3,6 +3,7 @@ package dev.torc.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.torc.plan.Ceilings.Writes;
 import dev.torc.plan.ClusterPlan.Resource;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,10 +13,15 @@ import picocli.CommandLine;
 class ClusterPlanTest {
     private static final double GB = 1L << 30;
 
+    /** A shard takes four million writes a second of any size, and a replica applies one million. */
+    private static final Ceilings CEILINGS = new Ceilings(1e8, new Writes(4e6, 4e6), new Writes(1e6, 1e6));
+
     /** Ten µs a packet and one a request; nothing else costs. */
-    private static final Costs COSTS = new Costs(10, 1, 1, 0, 1, 1, 1, 0, 0);
+    private static final Costs COSTS = new Costs(10, 1, 1, 0, 1, 1, 1, 0, 0, CEILINGS);
 
     private static final Machine MACHINE = new Machine(10, 100 * GB, 10e9, 0.5, Tiering.NONE);
+
+    private static final Machine MANY_CORES = new Machine(128, 100 * GB, 1e12, 0.5, Tiering.NONE);
 
     private static Demand demand(double reads, double writes, double keys, int replicas) {
         return new Demand(reads, writes, keys, 24, 1_000, replicas, 1);
@@ -47,6 +53,23 @@ class ClusterPlanTest {
         ClusterPlan plan = ClusterPlan.of(large, MACHINE, COSTS, 0);
         assertThat(plan.limit()).isEqualTo(Resource.NETWORK);
         assertThat(plan.needs().bitsPerSecond()).isBetween(80e9, 90e9);
+    }
+
+    @Test
+    void moreCoresDoNotRaiseWhatAReplicaApplies() {
+        ClusterPlan plan = ClusterPlan.of(new Demand(0, 10_000_000, 1_000, 24, 100, 1, 100), MANY_CORES, COSTS, 2);
+        assertThat(plan.shardCeiling()).isCloseTo(1e6, within(1.0));
+        assertThat(plan.limit()).isEqualTo(Resource.SERIAL_PARTS);
+        assertThat(plan.shards()).isEqualTo(20); // each at half of its ceiling; the cores of one machine would do
+        assertThat(plan.warnings()).singleElement().asString().contains("Use more primaries on each machine");
+    }
+
+    @Test
+    void largeMachinesGetEnoughPrimariesToUseTheirCores() {
+        ClusterPlan plan = ClusterPlan.of(new Demand(0, 10_000_000, 1_000, 24, 100, 0, 1), MANY_CORES, COSTS, 0);
+        assertThat(plan.primaries()).isEqualTo(3); // a machine's cores take 11.6 million writes, a shard 4
+        assertThat(plan.limit()).isEqualTo(Resource.PROCESSOR);
+        assertThat(plan.machines()).isEqualTo(2);
     }
 
     @Test
@@ -97,7 +120,8 @@ class ClusterPlanTest {
         assertThat(run("--reads", "5m", "--writes", "500k", "--data", "10tb", "--value-size", "1kb", "--replicas", "2"))
                 .contains("5,000,000 reads and 500,000 writes a second")
                 .contains("(10 TB); 2 replicas of each")
-                .contains("the limit");
+                .contains("the limit")
+                .contains("That is computed, not measured.");
         assertThat(run("--json")).contains("\"limit\": \"").contains("\"warnings\": []");
         assertThat(new CommandLine(new PlanCommand())
                         .setErr(new PrintWriter(new StringWriter()))
