@@ -33,7 +33,7 @@ final class TextReading {
             entry("dev.torc.member.StoredTopology", OWN),
             entry("dev.torc.member.definitions.StoredEdition", OWN),
             entry("dev.torc.replication.KnownReplicas", OWN),
-            entry("dev.torc.plan.Costs", "a resource of its jar"),
+            entry("dev.torc.plan.Figures", "a resource of its jar"),
             entry("dev.torc.coordination.FailPoints", "a file that a test writes"),
             entry("dev.torc.server.ControlGroups", KERNEL),
             entry("dev.torc.app.warmup.Priorities", KERNEL),
