@@ -4,7 +4,7 @@
  * undoes that for a whole file, and {@link dev.torc.text.TextStream} for a text of any length. What cannot be read is
  * an {@link dev.torc.text.UnreadableTextException} with file and line.
  *
- * <p>{@link dev.torc.text.Plural} writes a count for people.
+ * <p>{@link dev.torc.text.Plural} writes a count for people, and {@link dev.torc.text.Progress} how far a transfer is.
  */
 @NullMarked
 package dev.torc.text;
