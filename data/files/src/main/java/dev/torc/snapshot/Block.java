@@ -24,6 +24,15 @@ final class Block {
     /** The {@link dev.torc.store.AccessHistory} of {@link #large}. */
     int largeHistory;
 
+    /** Whether a {@link BlockFinisher} has set the two fields below. */
+    boolean isFinished;
+
+    /** Number of bytes before compression; 0 if the block as a whole is not compressed. */
+    int plain;
+
+    /** Checksum of the used bytes, of the kind that the file has. */
+    long sum;
+
     Block(long address) {
         this.address = address;
     }

@@ -47,6 +47,10 @@ final class BlockQueue implements AutoCloseable {
         full.add(block);
     }
 
+    synchronized boolean hasFull() {
+        return !full.isEmpty();
+    }
+
     /** Returns the next block to write, or null if none is ready. The caller gives it back by {@link #release}. */
     synchronized @Nullable Block poll() {
         return full.poll();
@@ -55,6 +59,7 @@ final class BlockQueue implements AutoCloseable {
     synchronized void release(Block block) {
         block.used = 0;
         block.large = null;
+        block.isFinished = false;
         unused.push(block);
     }
 

@@ -28,6 +28,7 @@ final class BlockWriter {
     private final boolean asEntries;
     private final RdbWriter rdb;
     private final PackedValue packed;
+    private final BlockFinisher finisher;
     private @Nullable Block block;
     private int blockDb;
     private long saved;
@@ -41,6 +42,7 @@ final class BlockWriter {
         this.rdb = RdbWriter.forFile(options.compress());
         this.asEntries = options.asEntries();
         this.packed = new PackedValue(pages);
+        this.finisher = new BlockFinisher(pages, options);
     }
 
     /** Entries serialised so far. */
@@ -156,13 +158,21 @@ final class BlockWriter {
     /** Frees the memory, and ends the use of the SSD. */
     void close() {
         packed.close();
+        finisher.close();
         if (ssdReader != null) {
             ssdReader.close();
         }
     }
 
-    /** Hands the current block to the file's writer. */
-    void seal() {
+    private void seal() {
+        if (block != null) {
+            finisher.finish(block);
+        }
+        handOver();
+    }
+
+    /** Hands the current block to the file's writer as it is. Takes no time, so the caller may hold a lock. */
+    void handOver() {
         Block full = block;
         if (full != null) {
             blocks.seal(full);

@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** Turns a snapshot's blocks into the bytes of a file, in order. One thread uses it. */
 sealed interface Encoder extends AutoCloseable permits FileEncoder, EntryEncoder {
-    /** Writes a block and the large entry that follows it. The block's memory may be overwritten. */
+    /** Writes a finished block and the large entry that follows it. The block's memory may be overwritten. */
     void write(Block block, SnapshotSink sink) throws IOException;
 
     /**

@@ -57,7 +57,7 @@ final class EntryEncoder implements Encoder {
     @Override
     public void write(Block block, SnapshotSink to) throws IOException {
         EntryFileWriter file = writer(to);
-        file.addBlock(block.address, block.used);
+        file.addBlock(block);
         Cut.Large large = block.large;
         if (large == null) {
             return;

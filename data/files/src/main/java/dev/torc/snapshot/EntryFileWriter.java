@@ -6,7 +6,7 @@ import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
-import dev.torc.snapshot.rdb.FastLzf;
+import dev.torc.snapshot.rdb.ThriftyLzf;
 import dev.torc.store.Change;
 import java.io.IOException;
 import java.util.Map;
@@ -14,10 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes an {@link EntryFile} from its beginning to its end. One thread at a time uses it. */
 public final class EntryFileWriter implements AutoCloseable {
+    /** Compression must save a block's length divided by this. */
+    private static final int SAVED_SHARE_MIN = 8;
+
     private final SnapshotSink sink;
     private final NativeBuffer head = NativeBuffer.automatic(EntryFile.HEAD_BYTES);
     private final Checksum checksum = new Checksum();
-    private final @Nullable FastLzf lzf;
+    private final @Nullable ThriftyLzf lzf;
     private final Scratch effects;
     private final Scratch other;
     private long filled;
@@ -34,7 +37,7 @@ public final class EntryFileWriter implements AutoCloseable {
         this.sink = sink;
         this.effects = new Scratch(pages);
         this.other = new Scratch(pages);
-        this.lzf = compress ? new FastLzf() : null;
+        this.lzf = compress ? new ThriftyLzf() : null;
         StringBuilder lines = new StringBuilder();
         facts.forEach(
                 (name, value) -> lines.append(name).append('=').append(value).append('\n'));
@@ -63,29 +66,40 @@ public final class EntryFileWriter implements AutoCloseable {
     }
 
     void flush() throws IOException {
-        if (filled > 0) {
-            addBlock(effects.room(filled), (int) filled);
-            filled = 0;
+        if (filled == 0) {
+            return;
         }
+        long address = effects.room(filled);
+        int stored = lzf == null ? 0 : compress(lzf, address, (int) filled, other.room(EntryFile.BLOCK_BYTES));
+        if (stored > 0) {
+            block(EntryFile.EFFECTS, other.room(stored), stored, filled);
+        } else {
+            block(EntryFile.EFFECTS, address, filled, 0);
+        }
+        filled = 0;
     }
 
-    /**
-     * Writes at most {@link EntryFile#BLOCK_BYTES} of effects as a block, before those that wait for {@link #flush}.
-     */
-    void addBlock(long address, int length) throws IOException {
-        int stored = lzf == null ? 0 : lzf.compress(address, length, other.room(EntryFile.BLOCK_BYTES), length - 1);
-        if (stored > 0) {
-            block(EntryFile.EFFECTS, other.room(stored), stored, length);
-        } else if (length > 0) {
-            block(EntryFile.EFFECTS, address, length, 0);
+    /** Returns the length of a block's compressed form, or 0 if that saves too little to be worth a reader's time. */
+    static int compress(ThriftyLzf lzf, long from, int length, long to) {
+        return lzf.compress(from, length, to, length - 1 - length / SAVED_SHARE_MIN);
+    }
+
+    /** Writes a finished block of effects, before those that wait for {@link #flush}. */
+    void addBlock(Block block) throws IOException {
+        if (block.used > 0) {
+            block(EntryFile.EFFECTS, block.address, block.used, block.plain, (int) block.sum);
         }
     }
 
     private void block(int kind, long content, long stored, long plain) throws IOException {
+        block(kind, content, stored, plain, checksum.of(content, stored));
+    }
+
+    private void block(int kind, long content, long stored, long plain, int sum) throws IOException {
         head.putInt(EntryFile.STORED, (int) stored);
         head.putInt(EntryFile.PLAIN, (int) plain);
         head.putInt(EntryFile.KIND, kind);
-        head.putInt(EntryFile.CONTENT_SUM, checksum.of(content, stored));
+        head.putInt(EntryFile.CONTENT_SUM, sum);
         new MemoryRange().set(head).putLong(head.address() + EntryFile.OFFSET, offset);
         head.putInt(EntryFile.HEAD_SUM, checksum.of(head.address(), EntryFile.HEAD_SUM));
         put(head.address(), EntryFile.HEAD_BYTES);

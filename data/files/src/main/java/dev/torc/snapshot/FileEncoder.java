@@ -53,7 +53,8 @@ final class FileEncoder implements Encoder {
     @Override
     public void write(Block block, SnapshotSink to) throws IOException {
         begin(block, to);
-        put(block.address, block.used);
+        crc = Crc64.combine(crc, block.sum, block.used);
+        sink.write(block.address, block.used);
         Cut.Large large = block.large;
         if (large == null) {
             return;

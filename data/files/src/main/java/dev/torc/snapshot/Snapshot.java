@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Steps.</b> Call {@link #begin} with all partitions locked: this moment is the cut. Then any threads call
  * {@link #copy}, which copies a slice of the records under their partition's lock. Any threads call {@link #serialise},
- * which encodes the copies. One thread calls {@link #write} until the file is complete. {@link #cancel} ends a snapshot
- * early, also after a failure.
+ * which encodes, compresses and sums the copies. One thread calls {@link #write} until the file is complete.
+ * {@link #cancel} ends a snapshot early, also after a failure.
  *
  * <p><b>Memory.</b> Copies and encoded bytes use a fixed number of blocks. When all are in use, the walk pauses and
  * {@code copy} does nothing. A command that changes a record ahead of the walk neither waits nor copies: the snapshot
@@ -95,6 +95,10 @@ public final class Snapshot {
     private final long retiredMax;
     private final BlockQueue blocks;
     private final Encoder file;
+
+    /** Finishes the first and the last blocks, on the thread that writes the file. */
+    private final BlockFinisher finisher;
+
     private final Cut cut;
 
     /** The SSD that keeps its values until the snapshot ends, or null. */
@@ -138,6 +142,7 @@ public final class Snapshot {
         this.file = options.asEntries
                 ? new EntryEncoder(keyspace, options)
                 : new FileEncoder(keyspace.pages(), keyspace.ssd(), options);
+        this.finisher = new BlockFinisher(keyspace.pages(), options);
         this.cut = new Cut(keyspace);
         this.tier = keyspace.ssd();
         if (tier != null) {
@@ -365,6 +370,11 @@ public final class Snapshot {
         return !copied.isEmpty();
     }
 
+    /** Returns whether {@link #write} has something to do. */
+    public boolean isWritable() {
+        return walkComplete || blocks.hasFull() || failure() != null;
+    }
+
     /** Returns whether records are left to copy and at least half of the memory for copies is free. */
     public synchronized boolean wantsCopies() {
         return !waiting.isEmpty() && 2 * unused.size() >= copies;
@@ -384,7 +394,7 @@ public final class Snapshot {
 
     private void endIfComplete() {
         if (unfinished == 0 && copying == 0 && serialising == 0 && copied.isEmpty()) {
-            idle.forEach(BlockWriter::seal);
+            idle.forEach(BlockWriter::handOver);
             walkComplete = true;
         }
     }
@@ -408,6 +418,7 @@ public final class Snapshot {
         };
         Block block = blocks.poll();
         if (block != null) {
+            finisher.finish(block);
             file.write(block, counting);
             finish(block);
             return Written.SOME;
@@ -443,6 +454,7 @@ public final class Snapshot {
         }
         blocks.close();
         file.close();
+        finisher.close();
         while (!idle.isEmpty()) {
             idle.pop().close();
         }

@@ -65,8 +65,23 @@ final class CopySlices {
         if (!copied) {
             called = false;
         }
-        LockSupport.unpark(waiting);
+        wakeSaver();
         return copied;
+    }
+
+    /** Ends {@link #await}, because there may be something to serialise or to write. */
+    void wakeSaver() {
+        LockSupport.unpark(waiting);
+    }
+
+    /** Gets more copies for {@link Serialisers}, from a loop or on the calling thread. Returns whether it copied. */
+    boolean fetch() {
+        if (callLoop != null) {
+            wish();
+            return false;
+        }
+        long startNs = System.nanoTime();
+        return !snapshot.hasCopies() && took(snapshot.copy(size.units()), startNs);
     }
 
     private boolean took(long bytes, long startNs) {
@@ -77,7 +92,7 @@ final class CopySlices {
         return bytes >= 0;
     }
 
-    /** Calls a loop if there is much room to copy into. Called by the thread that serialises. */
+    /** Calls a loop if there is much room to copy into. Called by threads that serialise. */
     void wish() {
         Runnable call = callLoop;
         if (call != null && !called && snapshot.wantsCopies()) {
@@ -86,13 +101,13 @@ final class CopySlices {
         }
     }
 
-    /** Waits until something has been copied, or for a moment. Called by the thread that serialises. */
+    /** Waits until there is something to serialise or to write, or for a moment. Called by the thread that saves. */
     void await() {
         waiting = Thread.currentThread();
         if (callLoop != null) {
             awaitLoop();
         }
-        if (!snapshot.hasCopies()) {
+        if (!hasWork()) {
             copyHere();
         }
         waiting = null;
@@ -101,7 +116,7 @@ final class CopySlices {
     private void awaitLoop() {
         long endNs = System.nanoTime() + patienceNs;
         long leftNs = patienceNs;
-        while (leftNs > 0 && !snapshot.hasCopies() && !Thread.currentThread().isInterrupted()) {
+        while (leftNs > 0 && !hasWork() && !Thread.currentThread().isInterrupted()) {
             wish();
             LockSupport.parkNanos(this, leftNs);
             leftNs = endNs - System.nanoTime();
@@ -114,9 +129,13 @@ final class CopySlices {
             long startNs = System.nanoTime();
             more = took(snapshot.copy(size.units()), startNs);
         }
-        if (!snapshot.hasCopies()) {
+        if (!hasWork()) {
             LockSupport.parkNanos(this, OTHERS_NS);
         }
+    }
+
+    private boolean hasWork() {
+        return snapshot.hasCopies() || snapshot.isWritable();
     }
 
     /** Lets the commands go on that wait for room in the snapshot's buffer, if there is some. */

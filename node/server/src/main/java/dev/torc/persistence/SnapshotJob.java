@@ -3,16 +3,18 @@ package dev.torc.persistence;
 import dev.torc.snapshot.Snapshot;
 import dev.torc.snapshot.Snapshot.Written;
 import dev.torc.storage.Storage;
-import dev.torc.storage.StorageFile;
 import dev.torc.store.Keyspace;
+import dev.torc.text.Progress;
 import java.io.IOException;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Writes one snapshot to a file on the calling thread: serialise, write, sync. Event loops make the cut
- * ({@link Cutting}) and copy the records ({@link CopySlices}). When {@link #run} returns, the file is on the disk under
- * a temporary name, which the caller changes.
+ * ({@link Cutting}) and copy the records ({@link CopySlices}). On a large machine, {@link Serialisers} serialise. When
+ * {@link #run} returns, the file is on the disk under a temporary name, which the caller changes.
  */
 final class SnapshotJob {
     /** Thrown when a snapshot was cancelled before it was complete. */
@@ -22,15 +24,14 @@ final class SnapshotJob {
         }
     }
 
-    /** After how many bytes the file is synced, so that the last sync does not take seconds. */
-    private static final long SYNC_BYTES = 32 << 20;
-
     private static final long SECOND_NS = 1_000_000_000;
 
     private final Keyspace keyspace;
     private final Snapshot.Options options;
     private final @Nullable Runnable callLoop;
     private final Speed speed;
+    private final Means means;
+    private final Serialisers serialisers;
     private final Runnable onRoom;
     private final Throttle throttle = new Throttle();
     private volatile boolean cancelled;
@@ -38,7 +39,6 @@ final class SnapshotJob {
     private volatile @Nullable Snapshot underWay;
     private volatile @Nullable CopySlices slices;
 
-    private long unsynced;
     private long pacedBytes;
     private long pacedKeys;
 
@@ -53,16 +53,32 @@ final class SnapshotJob {
     }
 
     /**
+     * What a job gets from its server.
+     *
+     * @param serialisers number of {@link Serialisers}
+     * @param isDirect whether the file bypasses the page cache
+     * @param log gets the progress of a long snapshot
+     */
+    record Means(int serialisers, boolean isDirect, LongSupplier wallMs, Logger log) {}
+
+    /**
      * @param callLoop has an event loop call {@link #copySlice} until there is nothing to do; null if loops take no
      *     part
      * @param onRoom called repeatedly while the snapshot's buffer has room, so that waiting commands go on
      */
     SnapshotJob(
-            Keyspace keyspace, Snapshot.Options options, @Nullable Runnable callLoop, Speed speed, Runnable onRoom) {
+            Keyspace keyspace,
+            Snapshot.Options options,
+            @Nullable Runnable callLoop,
+            Speed speed,
+            Means means,
+            Runnable onRoom) {
         this.keyspace = keyspace;
         this.options = options;
         this.callLoop = callLoop;
         this.speed = speed;
+        this.means = means;
+        this.serialisers = new Serialisers(means.serialisers);
         this.onRoom = onRoom;
     }
 
@@ -89,7 +105,11 @@ final class SnapshotJob {
     boolean copySlice() {
         CopySlices copying = slices;
         if (copying != null) {
-            return copying.copyOne();
+            boolean copied = copying.copyOne();
+            if (copied) {
+                serialisers.wake();
+            }
+            return copied;
         }
         Cutting<Snapshot> cut = cutting;
         return callLoop != null && cut != null && cut.cutIfFirst();
@@ -107,11 +127,11 @@ final class SnapshotJob {
         if (storage.list().contains(name)) {
             storage.delete(name);
         }
-        try (StorageFile file = storage.create(name)) {
+        try (SnapshotFile file = new SnapshotFile(storage, name, keyspace.pages(), means.isDirect)) {
             Cutting<Snapshot> cut = new Cutting<>(() -> cut(nowMs, atCut));
             cutting = cut;
             Snapshot snapshot = cut.await(callLoop);
-            CopySlices copying = new CopySlices(snapshot, callLoop, onRoom);
+            CopySlices copying = new CopySlices(snapshot, callCopiers(), onRoom);
             slices = copying;
             boolean complete = false;
             try {
@@ -123,8 +143,7 @@ final class SnapshotJob {
                     snapshot.cancel();
                 }
             }
-            file.sync();
-            return file.size();
+            return file.finish();
         } catch (IOException | RuntimeException | Error e) {
             deleteQuietly(storage, name);
             throw e;
@@ -151,27 +170,42 @@ final class SnapshotJob {
         }
     }
 
-    private void write(Snapshot snapshot, CopySlices copying, StorageFile file) throws IOException {
-        Written written;
-        do {
-            boolean serialised = snapshot.serialise();
-            copying.wish();
-            pace(snapshot);
-            requireWanted();
-            written = snapshot.write((address, length) -> append(file, address, length));
-            if (!serialised && written == Written.NOTHING_YET) {
-                copying.await();
-            }
-            copying.letWrite();
-        } while (written != Written.ALL);
+    /** Calls one loop, or as many as it takes to keep the serialisers busy. */
+    private @Nullable Runnable callCopiers() {
+        Runnable call = callLoop;
+        return call == null
+                ? null
+                : () -> {
+                    for (int i = 0; i <= means.serialisers / 2; i++) {
+                        call.run();
+                    }
+                };
     }
 
-    private void append(StorageFile file, long address, long length) throws IOException {
-        file.appendAll(address, length);
-        unsynced += length;
-        if (unsynced >= SYNC_BYTES) {
-            file.sync();
-            unsynced = 0;
+    private void write(Snapshot snapshot, CopySlices copying, SnapshotFile file) throws IOException {
+        Progress keys = new Progress(snapshot.keysAtCut(), means.wallMs);
+        Consumer<String> tell = _ -> means.log.info(
+                "Saving: {} %, {} MB so far, {} s left",
+                (int) keys.percent(), snapshot.bytesWritten() >> 20, keys.secondsLeft());
+        try (serialisers) {
+            serialisers.start(snapshot, copying);
+            Written written;
+            do {
+                boolean onlyWrites = means.serialisers > 0 && snapshot.isWritable();
+                boolean serialised = !onlyWrites && snapshot.serialise();
+                copying.wish();
+                pace(snapshot);
+                requireWanted();
+                serialisers.requireIntact();
+                written = snapshot.write(file);
+                if (written == Written.SOME) {
+                    serialisers.wake();
+                    keys.reached(snapshot.keysSaved(), tell);
+                } else if (!serialised && written == Written.NOTHING_YET) {
+                    copying.await();
+                }
+                copying.letWrite();
+            } while (written != Written.ALL);
         }
     }
 

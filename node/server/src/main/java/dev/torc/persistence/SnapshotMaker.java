@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ final class SnapshotMaker {
     /** Calls for each of the event loops; they take turns. */
     private final List<Runnable> loops = new CopyOnWriteArrayList<>();
 
-    private int nextLoop;
+    private final AtomicInteger nextLoop = new AtomicInteger();
 
     /**
      * Whether the announced job was cancelled, which may not exist yet. A canceller writes this and then looks for the
@@ -108,7 +109,15 @@ final class SnapshotMaker {
         Snapshot.Options options = isBase
                 ? new Snapshot.Options(true, settings.rdbCompression.isOn(), true, Map.of(JournalLoad.EXACT, "1"))
                 : new Snapshot.Options(settings.rdbCompression.isOn(), settings.rdbChecksum.isOn(), aux);
-        return new SnapshotJob(keyspace, options, callLoop, speed, onRoom);
+        return new SnapshotJob(keyspace, options, callLoop, speed, means(callLoop != null), onRoom);
+    }
+
+    private SnapshotJob.Means means(boolean inBackground) {
+        long dataBytes = keyspace.memory().usedBytesNow();
+        long machineBytes = server.process().machineMemoryBytes();
+        boolean exceedsPageCache = machineBytes > 0 && dataBytes > machineBytes / 2;
+        int serialisers = Serialisers.countFor(server.process().eventLoops(), inBackground, dataBytes);
+        return new SnapshotJob.Means(serialisers, exceedsPageCache, server::wallMs, server.log());
     }
 
     private void makeSnapshot(SnapshotJob made) throws IOException {
@@ -157,8 +166,7 @@ final class SnapshotMaker {
     private void callLoop() {
         int count = loops.size();
         if (count > 0) {
-            nextLoop = (nextLoop + 1) % count;
-            loops.get(nextLoop).run();
+            loops.get(Math.floorMod(nextLoop.incrementAndGet(), count)).run();
         }
     }
 

@@ -103,6 +103,29 @@ class CopySlicesTest {
     }
 
     @Test
+    void serialisersDoAllButTheWriting() throws IOException {
+        Snapshot snapshot = begin();
+        try (Serialisers serialisers = new Serialisers(3)) {
+            serialisers.start(snapshot, new CopySlices(snapshot, null, this::noteCopier));
+            while (snapshot.write((address, bytes) -> {}) != Snapshot.Written.ALL) {
+                serialisers.requireIntact();
+                serialisers.wake();
+                Thread.yield();
+            }
+        }
+        assertThat(snapshot.keysSaved()).isEqualTo(KEYS);
+        assertThat(copiers).isNotEmpty().allMatch(name -> name.startsWith("torc-save-"));
+    }
+
+    @Test
+    void aSmallMachineHasNoSerialisersInTheBackground() {
+        assertThat(Serialisers.countFor(2, true, 1L << 30)).isZero();
+        assertThat(Serialisers.countFor(2, false, 1L << 30)).isEqualTo(1);
+        assertThat(Serialisers.countFor(64, true, 1L << 30)).isEqualTo(8);
+        assertThat(Serialisers.countFor(64, false, 1L << 20)).isZero();
+    }
+
+    @Test
     void whoSavesCopiesAtOnceIfThatIsALoop() throws IOException {
         Snapshot snapshot = begin();
         save(snapshot, new CopySlices(snapshot, null, this::noteCopier));
