@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * The replication stream: a server's changes from a position on, with a copy first if needed. Replicas, slot moves,
  * tools, relays and CLIENT MISSED all read it. They differ only in the messages that they make of it.
  *
- * <p><b>Why the copy is right.</b> The copy walks the keys in the order of their hashes. {@link RangeSource} reads a
- * slice and the journal's end under the same lock. So the journal before that position has all changes of the slice's
- * keys, and none behind it is in the slice. The feed hands out exactly the frames before the position, and then the
- * slice. The target makes their changes as far as they concern keys that it has already. After the last slice it has
- * everything as of the last position.
+ * <p><b>Why the copy is right.</b> The copy walks the keys in the order of their hashes, or in another
+ * {@link CopyOrder}. {@link RangeSource} reads a slice and the journal's end under the same lock. So the journal before
+ * that position has all changes of the slice's keys, and none behind it is in the slice. The feed hands out exactly the
+ * frames before the position, and then the slice. The target makes their changes as far as they concern keys that it
+ * has already. After the last slice it has everything as of the last position.
  *
  * <p>A feed never delays a write. If the journal has gone on without it, it throws {@link PositionGoneException}, and
  * its reader needs a new copy.
@@ -134,7 +134,8 @@ public final class Feed implements AutoCloseable {
      * Hands out the keys of some ranges in slices, and the journal's frames between them.
      *
      * @param slots the home slots whose keys are wanted
-     * @param ranges in ascending order; the target has the keys before the first one already, or does not want them
+     * @param ranges in the order of the copy, which must ascend for {@link #select}; the target has the keys before the
+     *     first one already, or does not want them
      */
     public void copy(Keyspace keyspace, SlotSet slots, List<HashRange> ranges, Frames frames, Slices slices)
             throws IOException, PositionGoneException {

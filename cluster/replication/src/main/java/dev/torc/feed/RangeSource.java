@@ -66,7 +66,7 @@ public final class RangeSource implements AutoCloseable {
     RangeSource(Keyspace keyspace, SlotSet slots, List<HashRange> ranges) {
         this.slots = slots;
         this.keyspace = keyspace;
-        this.walk = new RangeWalk(keyspace);
+        this.walk = RangeWalk.forValues(keyspace);
         this.ranges = new ArrayDeque<>(ranges);
         this.entry = new EntryPieces(keyspace.pages());
     }
@@ -85,7 +85,7 @@ public final class RangeSource implements AutoCloseable {
         return partials.isEmpty() && collections.isEmpty();
     }
 
-    /** Returns the highest hash that the slices have reached. */
+    /** Returns the last hash that the slices have reached. */
     long done() {
         return done;
     }
@@ -104,7 +104,7 @@ public final class RangeSource implements AutoCloseable {
     long next(Buffer to, LongSupplier position) {
         to.extend(HEADER);
         if (!collections.isEmpty()) {
-            if (!collections.element().next(effect -> write(to, effect))) {
+            if (!collections.element().next(writerTo(to))) {
                 collections.remove().close();
             }
         } else if (!partials.isEmpty()) {
@@ -136,12 +136,13 @@ public final class RangeSource implements AutoCloseable {
                 begun = true;
                 keyspace.invalidations().notesOfCopy().forEach(note -> write(to, note));
             }
+            EntryPieces.Taker<RuntimeException> writer = writerTo(to);
             done = walk(range, (db, hash, record) -> {
                 keys++;
                 if (EntryPieces.isLargeCollection(record)) {
                     collections.add(new EntryPieces(keyspace.pages()).freeze(partition, db, record));
                 } else if (open(partition, db, record)) {
-                    add(to, db, record);
+                    add(writer, db, record);
                 }
             });
             if (done != range.last()) {
@@ -206,8 +207,8 @@ public final class RangeSource implements AutoCloseable {
     }
 
     /** Writes the open entry. Of a long string it writes one piece, and notes the rest for later. */
-    private void add(Buffer to, int db, long record) {
-        while (entry.next(effect -> write(to, effect))) {
+    private void add(EntryPieces.Taker<RuntimeException> writer, int db, long record) {
+        while (entry.next(writer)) {
             if (Record.type(record) == Record.STRING) {
                 partials.addFirst(new Partial(db, Record.keyToArray(record), entry.offset()));
                 return;
@@ -244,7 +245,7 @@ public final class RangeSource implements AutoCloseable {
             Change lost = new Change().begin(Change.Effect.DELETE, Change.Cause.EVICTED, partial.db, key.slot());
             write(to, lost.key(key.address(), key.length()));
         } else if (partial.offset == 0 || entry.resume(partial.offset)) {
-            add(to, partial.db, record);
+            add(writerTo(to), partial.db, record);
         }
     }
 
@@ -266,6 +267,10 @@ public final class RangeSource implements AutoCloseable {
         try (NativeBuffer text = NativeBuffer.copyOf(note.text())) {
             write(to, new Change().ofNote(note, text));
         }
+    }
+
+    private static EntryPieces.Taker<RuntimeException> writerTo(Buffer to) {
+        return effect -> write(to, effect);
     }
 
     private static void write(Buffer to, Change what) {

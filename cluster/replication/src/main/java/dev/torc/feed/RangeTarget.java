@@ -24,7 +24,29 @@ public final class RangeTarget {
         void make(Change change, long nowMs);
     }
 
-    private final Maker maker;
+    /** Applies checked effects behind all earlier ones. Their memory is valid only during the call. */
+    @FunctionalInterface
+    public interface Store {
+        void store(long effects, long length, long nowMs);
+
+        /** Returns a store that applies effects to a keyspace at once. */
+        static Store of(Keyspace keyspace) {
+            Key key = new Key();
+            return by((change, nowMs) -> ChangeReplay.apply(keyspace, change, key, nowMs));
+        }
+
+        private static Store by(Maker maker) {
+            Effects effects = new Effects();
+            return (address, length, nowMs) -> {
+                for (effects.of(address, length); effects.hasNext(); ) {
+                    maker.make(effects.next(), nowMs);
+                }
+            };
+        }
+    }
+
+    private final Store store;
+    private final CopyOrder order;
     private final Hasher source;
     private final FrameCheck check;
     private final Effects effects = new Effects();
@@ -35,7 +57,7 @@ public final class RangeTarget {
 
     /** @param seed seed of the source's hash */
     public RangeTarget(Keyspace keyspace, long seed) {
-        this(keyspace, seed, replay(keyspace));
+        this(keyspace, seed, CopyOrder.ASCENDING, Store.of(keyspace));
     }
 
     /**
@@ -44,14 +66,15 @@ public final class RangeTarget {
      * @param maker applies changes, and knows what FLUSH means for this keyspace
      */
     public RangeTarget(Keyspace keyspace, long seed, Maker maker) {
-        this.maker = maker;
-        this.source = new Hasher(seed);
-        this.check = new FrameCheck(keyspace.databases());
+        this(keyspace, seed, CopyOrder.ASCENDING, Store.by(maker));
     }
 
-    private static Maker replay(Keyspace keyspace) {
-        Key key = new Key();
-        return (change, nowMs) -> ChangeReplay.apply(keyspace, change, key, nowMs);
+    /** @param order the order in which the source walks */
+    public RangeTarget(Keyspace keyspace, long seed, CopyOrder order, Store store) {
+        this.order = order;
+        this.store = store;
+        this.source = new Hasher(seed);
+        this.check = new FrameCheck(keyspace.databases());
     }
 
     /** Returns whether another link can continue the copy after {@link #lastHash}. */
@@ -59,7 +82,7 @@ public final class RangeTarget {
         return started && resumable;
     }
 
-    /** Returns the highest hash that is copied, unsigned and with the source's seed. */
+    /** Returns the last hash that is copied, unsigned and with the source's seed. */
     public long lastHash() {
         return last;
     }
@@ -77,15 +100,14 @@ public final class RangeTarget {
         check.effects(address + HEADER, length - HEADER);
         MemoryRange header = new MemoryRange().set(address, HEADER);
         long upTo = header.getLong(address);
-        if (started && Long.compareUnsigned(upTo, last) < 0) {
+        if (started && order.isBefore(upTo, last)) {
             throw new BadFrameException(
                     "slice up to " + Long.toHexString(upTo) + " (expected: at least " + Long.toHexString(last) + ")");
         }
-        effects.of(address + HEADER, length - HEADER);
-        while (effects.hasNext()) {
-            maker.make(effects.next(), nowMs);
-            keys++;
+        for (effects.of(address + HEADER, length - HEADER); effects.hasNext(); ) {
+            keys += effects.next().effect() == Change.Effect.SET ? 1 : 0;
         }
+        store.store(address + HEADER, length - HEADER, nowMs);
         started = true;
         last = upTo;
         resumable = header.getLong(address + 8) == 0;
@@ -106,14 +128,15 @@ public final class RangeTarget {
 
     private void makeWhatIsThere(long nowMs) {
         while (effects.hasNext()) {
+            long effect = effects.address();
             Change change = effects.next();
             if (ChangeReplay.concernsAllKeys(change) || has(change)) {
-                maker.make(change, nowMs);
+                store.store(effect, effects.address() - effect, nowMs);
             }
         }
     }
 
     private boolean has(Change change) {
-        return started && Long.compareUnsigned(source.hash(change.key(), change.keyLength()), last) <= 0;
+        return started && !order.isBefore(last, source.hash(change.key(), change.keyLength()));
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * more than twice what was sent. Not thread-safe.
  */
 public final class Inbox implements AutoCloseable {
-    private static final int PIECE = 64 << 10;
+    private static final int PIECE = 128 << 10;
 
     private final InputStream in;
     private final Buffer body;

@@ -30,7 +30,7 @@ public final class Outbox implements AutoCloseable {
     private static final int WAITING_MAX = 1 << 20;
 
     /** Number of bytes that an event loop copies at a time. */
-    private static final int CHUNK = 64 << 10;
+    private static final int CHUNK = 128 << 10;
 
     private static final int CHUNKS = 4;
     private static final long REFUSAL_NS = 5_000_000_000L;

@@ -10,7 +10,7 @@ import java.util.List;
  * The primary's first message: how the link goes on.
  *
  * <pre>
- *  0   8  mode: 1 continue, 2 copy, 3 resume the copy
+ *  0   8  mode: 1 continue, 2 copy, 3 resume the copy, 4 copy in spread order
  *  8   8  process: names this run of the primary and its epoch
  * 16   8  seed of the primary's hash, by which a copy is ordered; 0 to continue
  * 24   8  position of the first frame to come
@@ -28,7 +28,11 @@ public record Start(Mode mode, long process, long seed, long position, long keys
         /** A full copy from its beginning. */
         COPY,
         /** The rest of an interrupted copy. */
-        RESUME
+        RESUME,
+        /**
+         * A full copy from its beginning, which jumps between the slots so that the replica can store it in parallel.
+         */
+        SPREAD_COPY
     }
 
     /** Maximum number of an epoch, and maximum position. Later ones need numbers, too. */

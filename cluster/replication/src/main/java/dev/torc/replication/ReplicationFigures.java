@@ -1,6 +1,7 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.Replication.Copy;
 import dev.torc.commands.call.environment.Replication.Counts;
 import dev.torc.commands.call.environment.Replication.History;
 import dev.torc.commands.call.environment.Replication.Link;
@@ -31,7 +32,7 @@ record ReplicationFigures(
         }
         PrimaryLink current = role.link();
         if (current == null) {
-            return new Primary(wanted.host(), wanted.port(), Link.CONNECT, -1, -1, 0, -1, 0, "");
+            return new Primary(wanted.host(), wanted.port(), Link.CONNECT, -1, -1, 0, -1, Copy.NONE, "");
         }
         return current.shownAs(wanted);
     }

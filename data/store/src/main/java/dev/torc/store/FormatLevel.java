@@ -34,6 +34,9 @@ public final class FormatLevel {
     /** The level from which scripts and functions have Valkey's library {@code server}. */
     public static final int SERVER_LIBRARY = BOUNDED_READS;
 
+    /** The level from which a replica takes a full copy whose slots do not ascend. */
+    public static final int SPREAD_COPIES = BOUNDED_READS;
+
     /** The level of this version. */
     public static final int CURRENT = BOUNDED_READS;
 

@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.Memory;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.WholeDatabases;
@@ -18,10 +19,24 @@ public final class RangeWalk {
     /** Maximum number of buckets of one database in a slice. A large index may be almost empty. */
     private static final int BUCKETS_MAX = 512;
 
+    /** Beyond so many bytes of a record, the processor reads ahead by itself. */
+    private static final int PRELOADED_MAX = 2 << 10;
+
     private final Keyspace keyspace;
+    private final Preload preload;
 
     public RangeWalk(Keyspace keyspace) {
+        this(keyspace, 0);
+    }
+
+    private RangeWalk(Keyspace keyspace, int preloadedBytes) {
         this.keyspace = keyspace;
+        this.preload = new Preload(preloadedBytes);
+    }
+
+    /** Returns a walk for a visitor that reads the values too. */
+    public static RangeWalk forValues(Keyspace keyspace) {
+        return new RangeWalk(keyspace, PRELOADED_MAX);
     }
 
     /**
@@ -67,6 +82,54 @@ public final class RangeWalk {
         return last;
     }
 
+    /**
+     * Loads the records of some buckets into the processor's cache. The loads overlap, whereas a walk would wait for
+     * one record after the other.
+     */
+    private static final class Preload implements LongConsumer {
+        static final int BUCKETS = 4;
+        private static final int LINE = 64;
+
+        private final long[] records = new long[2 * BUCKETS * Segment.SLOTS];
+        private final int bytesMax;
+        private int count;
+
+        /** Keeps the compiler from dropping the loads. */
+        @SuppressWarnings("unused")
+        private long read;
+
+        Preload(int bytesMax) {
+            this.bytesMax = bytesMax;
+        }
+
+        void from(Index index, long from, long last) {
+            count = 0;
+            long next = from;
+            int buckets = 0;
+            do {
+                next = index.scanBucket(next, this);
+            } while (++buckets < BUCKETS && !isBehind(next, last));
+            long sum = 0;
+            for (int i = 0; i < count; i++) {
+                sum += Memory.getByte(records[i]);
+            }
+            for (int i = 0; i < count; i++) {
+                long end = records[i] + Math.min(Record.size(Record.layout(records[i])), bytesMax);
+                for (long at = (records[i] & -LINE) + LINE; at < end; at += LINE) {
+                    sum += Memory.getByte(at);
+                }
+            }
+            read = sum;
+        }
+
+        @Override
+        public void accept(long slot) {
+            if (count < records.length) {
+                records[count++] = Index.recordAt(slot);
+            }
+        }
+    }
+
     /** Sums up the sizes of the records that it visits. */
     private static final class Budget implements LongConsumer {
         private final int largest;
@@ -84,7 +147,7 @@ public final class RangeWalk {
     }
 
     /** Returns the hash at which the slice must end, so that this database adds about {@code bytes} bytes. */
-    private static long lastWithin(@Nullable Index index, long from, long last, long bytes, Budget budget) {
+    private long lastWithin(@Nullable Index index, long from, long last, long bytes, Budget budget) {
         if (index == null) {
             return last;
         }
@@ -92,6 +155,9 @@ public final class RangeWalk {
         long next = from;
         int buckets = 0;
         do {
+            if (buckets % Preload.BUCKETS == 0) {
+                preload.from(index, next, last);
+            }
             next = index.scanBucket(next, budget);
             if (isBehind(next, last)) {
                 return last;

@@ -1,6 +1,7 @@
 package dev.torc.replication.primary;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.feed.CopyOrder;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
 import dev.torc.feed.RangeSource;
@@ -40,6 +41,9 @@ final class ReplicaSender implements AutoCloseable {
     /** Time between two log lines about a copy. */
     private static final long PROGRESS_NS = 5_000_000_000L;
 
+    /** A smaller copy gains less from a replica's workers than its many short slices cost. */
+    private static final long SPREAD_BYTES_MIN = 16 << 20;
+
     private static final long NOT_WANTED = -1;
 
     private final ConnectedReplica replica;
@@ -72,6 +76,7 @@ final class ReplicaSender implements AutoCloseable {
     private volatile long nextHeartbeatNs;
     private long nextProgressNs;
     private long copiedKeys;
+    private CopyOrder order = CopyOrder.ASCENDING;
 
     /** Creates a sender that must be run by the calling thread. */
     ReplicaSender(ConnectedReplica replica, ConnectedReplicas connectedReplicas, Journal journal, ServerState server) {
@@ -138,7 +143,9 @@ final class ReplicaSender implements AutoCloseable {
         FollowRequest request = replica.request();
         long keys = keyspace.size();
         long end = journal.endIfOpen();
-        if (request.copy().process() == copyOf && canSendFrom(request.position())) {
+        CopyOrder begun = request.copy().process() == nameOf(CopyOrder.SPREAD) ? CopyOrder.SPREAD : CopyOrder.ASCENDING;
+        if (request.copy().process() == nameOf(begun) && canSendFrom(request.position())) {
+            order = begun;
             connectedReplicas.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + replica);
             server.log().info("Replica {} goes on with its copy", replica);
             return start(Mode.RESUME, request.position(), keys);
@@ -161,11 +168,21 @@ final class ReplicaSender implements AutoCloseable {
             out.pause(delayNs);
         }
         server.log().info("Replica {} copies everything, {}", replica, Plural.of(keys, "key"));
-        return start(Mode.COPY, journal.endIfOpen(), keys);
+        if (replica.formatLevel() < FormatLevel.SPREAD_COPIES
+                || keyspace.memory().usedBytesNow() < SPREAD_BYTES_MIN) {
+            return start(Mode.COPY, journal.endIfOpen(), keys);
+        }
+        order = CopyOrder.SPREAD;
+        return start(Mode.SPREAD_COPY, journal.endIfOpen(), keys);
+    }
+
+    /** Returns the number by which a replica asks for the rest of a copy. It tells the order in which that began. */
+    private long nameOf(CopyOrder copy) {
+        return copy == CopyOrder.SPREAD ? ~copyOf : copyOf;
     }
 
     private Start start(Mode mode, long position, long keys) {
-        return new Start(mode, copyOf, keyspace.hasher().seed(), position, keys, epochs);
+        return new Start(mode, nameOf(order), keyspace.hasher().seed(), position, keys, epochs);
     }
 
     /** Returns whether the journal has all changes from a position on, and the replica can hold them. */
@@ -177,9 +194,8 @@ final class ReplicaSender implements AutoCloseable {
     // ---- a full copy
 
     private void copy(Feed feed, Mode mode) throws IOException, PositionGoneException {
-        List<HashRange> ranges = mode == Mode.RESUME
-                ? HashRange.after(replica.request().copy().lastHash(), SlotSet.ALL)
-                : HashRange.of(SlotSet.ALL);
+        List<HashRange> ranges =
+                mode == Mode.RESUME ? order.after(replica.request().copy().lastHash()) : order.ranges();
         long startNs = System.nanoTime();
         nextProgressNs = startNs + PROGRESS_NS;
         feed.copy(keyspace, SlotSet.ALL, ranges, onFrame, (slice, keys) -> {

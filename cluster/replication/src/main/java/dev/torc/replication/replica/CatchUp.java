@@ -6,45 +6,24 @@ import dev.torc.journal.ReplicaAppender;
 import dev.torc.links.Inbox;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which messages a replica applies in parallel, and has the threads for that. A replica that keeps up gains
- * nothing by them, so only one that is behind uses a {@link FrameBatch}. Only the link's thread calls this.
+ * Decides which messages a replica applies in parallel. A replica that keeps up gains nothing by workers, so only one
+ * that is behind uses a {@link FrameBatch}. Only the link's thread calls this.
  */
 final class CatchUp implements AutoCloseable {
-    /** More workers would only wait for the link's thread. */
-    private static final int WORKERS_MAX = 16;
-
     /** A shorter message is applied before a worker is awake. */
     private static final long MESSAGE_MIN = 16 << 10;
 
     /** If so many more bytes have arrived, the network is faster than the replica. */
     private static final long WAITING_MIN = 64 << 10;
 
-    private static final long IDLE_SECONDS = 60;
-
     private final boolean isOn;
-    private final ThreadPoolExecutor threads;
     private final FrameBatch batch;
 
-    CatchUp(Keyspace keyspace, int eventLoops, Target primary) {
-        int workers = Math.clamp(Math.min(eventLoops, Runtime.getRuntime().availableProcessors()), 1, WORKERS_MAX);
-        this.isOn = workers > 1;
-        this.threads = new ThreadPoolExecutor(
-                workers,
-                workers,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                Thread.ofPlatform()
-                        .name("torc-lane-" + primary + "-", 1)
-                        .daemon()
-                        .factory());
-        threads.allowCoreThreadTimeOut(true);
-        this.batch = new FrameBatch(keyspace, threads, workers);
+    CatchUp(Keyspace keyspace, LaneThreads workers) {
+        this.isOn = workers.count() > 1;
+        this.batch = new FrameBatch(keyspace, workers, workers.count());
     }
 
     /** Applies a message's frames behind all earlier ones, or keeps them until the next message or {@link #finish}. */
@@ -73,10 +52,9 @@ final class CatchUp implements AutoCloseable {
         }
     }
 
-    /** Drops the frames that were kept, and ends the threads. */
+    /** Drops the frames that were kept. */
     @Override
     public void close() {
         batch.close();
-        threads.close();
     }
 }

@@ -238,7 +238,7 @@ public final class PrimaryLink {
                 broken == -1 ? -1 : secondsSince(broken),
                 lag.bytes(),
                 link == Link.CONNECTED && lag.isCaughtUp(applied()) ? 0 : lag.millis(server.wallMs()),
-                data.copiedKeys(),
+                data.shownCopy(),
                 problem);
     }
 
@@ -350,13 +350,11 @@ public final class PrimaryLink {
             }
             primarysProcess.connected();
             try (Inbox messages = Login.link(open, server, "FOLLOW", request().arguments());
-                    CatchUp catchUp =
-                            new CatchUp(server.keyspace(), server.process().eventLoops(), primary)) {
+                    LaneThreads workers = new LaneThreads(server.process().eventLoops(), primary);
+                    CatchUp catchUp = new CatchUp(server.keyspace(), workers)) {
                 inbox = messages;
                 acknowledgeTo(open.getOutputStream());
-                while (!isStopped()) {
-                    receive(messages, catchUp);
-                }
+                receiveAll(messages, workers, catchUp);
             } finally {
                 bytesBefore = receivedBytes();
                 inbox = null;
@@ -403,7 +401,19 @@ public final class PrimaryLink {
         }
     }
 
-    private void receive(Inbox messages, CatchUp catchUp) throws IOException, PositionGoneException {
+    private void receiveAll(Inbox messages, LaneThreads workers, CatchUp catchUp)
+            throws IOException, PositionGoneException {
+        try {
+            while (!isStopped()) {
+                receive(messages, workers, catchUp);
+            }
+        } finally {
+            data.settleCopy(); // its failure outweighs that of the link, because the copy cannot go on then
+        }
+    }
+
+    private void receive(Inbox messages, LaneThreads workers, CatchUp catchUp)
+            throws IOException, PositionGoneException {
         MessageType type = next(messages, catchUp);
         if (messages.epoch() < epoch) {
             throw new LinkException("epoch " + messages.epoch() + " (expected: at least " + epoch
@@ -415,7 +425,7 @@ public final class PrimaryLink {
         switch (type) {
             case START -> begin(Start.read(messages.body(), messages.length()));
             case FRAMES -> data.frames(messages, catchUp);
-            case SLICE -> data.slice(messages);
+            case SLICE -> data.slice(messages, workers);
             case COPIED -> {
                 data.copied(primary.toString());
                 follows();

@@ -1,6 +1,7 @@
 package dev.torc.replication.replica;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.Replication;
 import dev.torc.journal.EpochTable;
 import dev.torc.journal.FrameBatch;
 import dev.torc.journal.FrameCheck;
@@ -97,10 +98,10 @@ final class ReplicaData {
         return state == State.PARTIAL;
     }
 
-    /** Returns the number of keys that the unfinished copy has. */
-    long copiedKeys() {
+    /** Returns how far the unfinished copy is. */
+    Replication.Copy shownCopy() {
         PartialCopy now = copy;
-        return now == null ? 0 : now.target.keys();
+        return now == null ? Replication.Copy.NONE : now.shown();
     }
 
     /** Returns the position before which all of the primary's changes are applied. */
@@ -158,13 +159,14 @@ final class ReplicaData {
 
     /** Follows the instructions in the primary's first message. */
     void begin(Start start, String primary) throws IOException, PositionGoneException {
+        settleCopy();
         switch (start.mode()) {
             case CONTINUE -> goOn(start, primary);
             case RESUME -> {
                 required(copy, "the rest of a copy that nobody began");
                 server.log().info("Copying from primary {} goes on", primary);
             }
-            case COPY -> {
+            case COPY, SPREAD_COPY -> {
                 if (start.keys() == 0 && wasComplete && hasKeys()) {
                     throw new IOException("it has lost its data, and this server keeps what it has (expected: REPLICAOF"
                             + " again to be empty too, or REPLICAOF NO ONE to go on from here)");
@@ -230,7 +232,7 @@ final class ReplicaData {
         log.beginCopy();
         appender = null;
         enter(State.PARTIAL);
-        copy = new PartialCopy(keyspace, start);
+        copy = new PartialCopy(keyspace, start, server::wallMs);
         empty();
         beginBulk();
     }
@@ -277,13 +279,32 @@ final class ReplicaData {
         }
     }
 
-    void slice(Inbox message) throws IOException {
-        required(copy, "a slice without a copy").target.slice(message.body(), message.length(), server.wallMs());
+    /** Stores a slice. It may wait for {@link #settleCopy}, and so may the frames behind it. */
+    void slice(Inbox message, LaneThreads workers) throws IOException {
+        PartialCopy partial = required(copy, "a slice without a copy");
+        partial.use(workers);
+        partial.slice(message.body(), message.length(), server.wallMs(), this::tell);
+    }
+
+    private void tell(Replication.Copy progress) {
+        server.log()
+                .info(
+                        "Copying from the primary: {} %, {} MB so far, {} s left",
+                        (int) progress.percent(), progress.readBytes() >> 20, progress.secondsLeft());
+    }
+
+    /** Waits until the keyspace has all of a copy that has arrived. */
+    void settleCopy() {
+        PartialCopy partial = copy;
+        if (partial != null) {
+            partial.settle();
+        }
     }
 
     /** Called when the full copy is complete. */
     void copied(String primary) throws IOException {
         PartialCopy partial = required(copy, "the end of a copy that nobody began");
+        partial.settle();
         ReplicaAppender next = log.endCopy(partial.position, partial.epochs);
         next.epochs(partial.epochs);
         endBulk();

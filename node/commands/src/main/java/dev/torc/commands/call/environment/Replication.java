@@ -26,7 +26,6 @@ public interface Replication {
      * @param downSeconds since the link broke, -1 while it is up or before the first one
      * @param lagBytes how far this server was behind when the primary last told its position
      * @param lagMs age of the newest state that is known to be complete here; -1 if unknown
-     * @param copiedKeys keys of the current full copy
      * @param problem why the last attempt failed; empty if none did
      */
     record Primary(
@@ -37,8 +36,18 @@ public interface Replication {
             long downSeconds,
             long lagBytes,
             long lagMs,
-            long copiedKeys,
+            Copy copy,
             String problem) {}
+
+    /**
+     * How far a replica's full copy is.
+     *
+     * @param totalBytes an estimate; -1 until the first key has come
+     * @param percent share of the primary's keys that have come, 0 to 100
+     */
+    record Copy(long keys, long readBytes, long totalBytes, double percent, long secondsLeft) {
+        public static final Copy NONE = new Copy(0, 0, -1, 0, 1);
+    }
 
     /**
      * A replica of this server.

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.server.info;
 
 import dev.torc.commands.call.environment.Replication;
+import dev.torc.commands.call.environment.Replication.Copy;
 import dev.torc.commands.call.environment.Replication.History;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.call.environment.Replication.Primary;
@@ -47,7 +48,7 @@ final class ReplicationSection {
         if (primary != null) {
             out.field("master_lag_bytes", primary.lagBytes())
                     .field("master_lag_ms", primary.lagMs())
-                    .field("master_sync_keys_copied", primary.copiedKeys())
+                    .field("master_sync_keys_copied", primary.copy().keys())
                     .field("master_link_problem", primary.problem());
         }
     }
@@ -62,6 +63,14 @@ final class ReplicationSection {
                 .field("master_sync_in_progress", copying ? 1 : 0)
                 .field("slave_read_repl_offset", history.offset())
                 .field("slave_repl_offset", history.offset());
+        if (copying) {
+            Copy copy = primary.copy();
+            out.field("master_sync_total_bytes", copy.totalBytes())
+                    .field("master_sync_read_bytes", copy.readBytes())
+                    .field("master_sync_left_bytes", copy.totalBytes() < 0 ? -1 : copy.totalBytes() - copy.readBytes())
+                    .decimal("master_sync_perc", copy.percent())
+                    .field("master_sync_eta_seconds", copy.secondsLeft());
+        }
         if (!up) {
             out.field("master_link_down_since_seconds", primary.downSeconds());
         }
