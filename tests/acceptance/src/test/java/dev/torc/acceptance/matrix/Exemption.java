@@ -45,7 +45,7 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
             new Exemption("user.*", "reload", STAYS, "a single server's users are settings, and no data"),
             new Exemption(
                     "user.*",
-                    "save|journal|rewrite|replica|promotion|diverged writes",
+                    "save|journal|.*rewrite|replica|parallel copy|catch-up|promotion|diverged writes",
                     LEFT_BEHIND,
                     "a single server's users are settings, which only ACL SAVE and CONFIG REWRITE keep"),
             new Exemption(

@@ -12,10 +12,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /** Paths through a server's files and to its replicas. */
 final class ServerPaths {
+    /** Makes the data large enough for parallel work. Its database has no row. */
+    private static final String PADDING = "SELECT 7; DEBUG POPULATE 3400 padding 10000; SELECT 0";
+
+    private static final long PADDING_BYTES = 34_000_000;
+    private static final String NO_PADDING = "SELECT 7; FLUSHDB; SELECT 0";
+
     private ServerPaths() {}
 
     static Arrival save(Play play) throws IOException {
@@ -36,6 +44,17 @@ final class ServerPaths {
         Server server = play.fill(play.server("appendonly yes"));
         writeDuring(play, server, "BGREWRITEAOF", "aof_rewrite_in_progress");
         assertThat(server.info("persistence", "aof_last_bgrewrite_status")).isEqualTo("ok");
+        server.restart();
+        return Arrival.at(server);
+    }
+
+    /** Several threads serialise the base. */
+    static Arrival parallelRewrite(Play play) throws IOException {
+        Server server = play.fill(play.server("appendonly yes", "event-loops 8"));
+        server.expect(PADDING);
+        writeDuring(play, server, "BGREWRITEAOF", "aof_rewrite_in_progress");
+        assertThat(server.info("persistence", "aof_last_bgrewrite_status")).isEqualTo("ok");
+        server.expect(NO_PADDING);
         server.restart();
         return Arrival.at(server);
     }
@@ -71,6 +90,53 @@ final class ServerPaths {
         play.useSsd(replica);
         play.write(primary, 1);
         return arrival;
+    }
+
+    /** Workers store a full copy, and the changes that come between its slices. */
+    static Arrival parallelCopy(Play play) throws IOException {
+        Server primary = play.fill(play.server());
+        primary.expect(PADDING);
+        double total = play.story.bytes + PADDING_BYTES;
+        Gate gate = play.keep(new Gate(primary, bytes -> play.write(primary, 0.7 * Math.min(1, bytes / total))));
+        Server replica = play.server("event-loops 2", "replicaof " + Server.HOST + " " + gate.port());
+        Arrival arrival = new Arrival(primary, replica);
+        arrival.awaitReader();
+        assertLanes(gate);
+        primary.expect(NO_PADDING);
+        play.write(primary, 1);
+        return arrival;
+    }
+
+    /** The replica gets everything as changes, after its link has stood still. */
+    static Arrival catchUp(Play play) throws IOException {
+        Server primary = play.server("repl-backlog-size 256mb", "repl-timeout 900");
+        Lock passage = new ReentrantLock();
+        Gate gate = play.keep(new Gate(primary, _ -> {
+            passage.lock();
+            passage.unlock();
+        }));
+        Server replica =
+                play.server("event-loops 2", "repl-timeout 900", "replicaof " + Server.HOST + " " + gate.port());
+        Arrival arrival = new Arrival(primary, replica);
+        arrival.awaitReader();
+        passage.lock();
+        try {
+            play.write(play.fill(primary), 1);
+        } finally {
+            passage.unlock();
+        }
+        arrival.awaitReader();
+        assertLanes(gate);
+        assertThat(primary.info("stats", "sync_full")).as("full copies").isEqualTo("1");
+        return arrival;
+    }
+
+    private static void assertLanes(Gate toPrimary) {
+        if (Runtime.getRuntime().availableProcessors() > 1) {
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .as("the replica's workers")
+                    .anyMatch(thread -> thread.getName().startsWith("torc-lane-" + toPrimary.address() + "-"));
+        }
     }
 
     /** A primary writes on after its replica has taken over. It saves these writes, and they go to the new primary. */
