@@ -35,24 +35,22 @@ def fill(server, megabytes):
 
 
 class Meter:
-    """Processor time of a server's threads and child processes from now on. One that ends counts until its last look."""
+    """Processor time of a server's threads and children from now on. One that ends counts until the last look."""
 
     def __init__(self, server):
         self.server = server
         self.threads = {}
+        self.children = set()
         self.look()
         self.before = dict(self.threads)
-        self.before_s = self.total_s()
-
-    def total_s(self):
-        fields = Path(f"/proc/{self.server.process.pid}/stat").read_text().rsplit(")", 1)[1].split()
-        return self.server.cpu_s() + (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
+        self.before_s = server.cpu_s()
 
     def look(self):
         pid = self.server.process.pid
         tasks = list(Path(f"/proc/{pid}/task").iterdir())
         with suppress(OSError):  # not every kernel lists children
-            tasks += [Path("/proc", child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
+            self.children.update(Path(f"/proc/{pid}/task/{pid}/children").read_text().split())
+        tasks += [Path("/proc", child) for child in self.children]
         for task in tasks:
             with suppress(OSError):  # it has just ended
                 seconds = int((task / "schedstat").read_text().split()[0]) / 1e9
@@ -62,7 +60,8 @@ class Meter:
         """Seconds of all threads, and the seconds of each by its name, the busiest first."""
         self.look()
         used = [(now - self.before.get(task, (0,))[0], name) for task, (now, name) in self.threads.items()]
-        return self.total_s() - self.before_s, sorted(used, reverse=True)
+        children_s = sum(self.threads.get(child, (0,))[0] for child in self.children - self.before.keys())
+        return self.server.cpu_s() - self.before_s + children_s, sorted(used, reverse=True)
 
 
 def measure(servers, begin, is_done):
@@ -94,7 +93,8 @@ def full_copy(kind, primary, settings):
 
 
 def snapshot(server, command, is_running):
-    return measure([server], lambda: server.call(command), lambda: f"{is_running}:0" in server.call("INFO", "persistence"))[0]
+    idle = f"{is_running}:0"
+    return measure([server], lambda: server.call(command), lambda: idle in server.call("INFO", "persistence"))[0]
 
 
 def row(name, rounds, megabytes):
@@ -103,7 +103,7 @@ def row(name, rounds, megabytes):
     serial_s, thread = statistics.median_low(
         next(each for each in threads if COMPILER not in each[1]) for *_, threads in rounds
     )
-    warm_s = statistics.median(total - sum(s for s, its in threads if COMPILER in its) for _, total, threads in rounds)
+    warm_s = statistics.median(sum_s - sum(s for s, its in each if COMPILER in its) for _, sum_s, each in rounds)
     rates = (f"{gigabytes / seconds:.2f}" for seconds in (total_s, warm_s))
     return [name, f"{wall_s:.2f}", *rates, thread, f"{serial_s:.2f}", f"{gigabytes / serial_s:.1f}"]
 
