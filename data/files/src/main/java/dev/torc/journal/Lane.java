@@ -73,8 +73,6 @@ final class Lane {
     private void begin() {
         if (isLocked) {
             partitions.takeOverLocks();
-        } else {
-            keyspace.pages().prepareBulk();
         }
     }
 

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Any worker reads a {@link Part} of a file into an {@link EffectChunk}, checks it, and sorts its effects.
- *   <li>The {@link Lanes} apply the chunks in the order of the file.
+ *   <li>The {@link Lanes} apply the chunks in the order of the file. Each lane needs a task for a group of chunks. More
+ *       workers have more lanes and larger groups, so the calling thread's work for a byte does not grow with them.
  * </ol>
  *
  * <p>Between two calls, a group may be applied only in part. So nobody may read before {@link #finish}. After a failure
@@ -80,11 +81,17 @@ public final class Replay implements AutoCloseable {
     private final Keyspace keyspace;
     private final Executor executor;
     private final int workers;
+    private final int groupSize;
+    private final long heldMax;
     private final Lanes lanes;
     private final long nowMs;
     private final List<EffectChunk> chunks = new ArrayList<>();
     private final ArrayDeque<EffectChunk> free = new ArrayDeque<>();
     private final ArrayDeque<Work> reading = new ArrayDeque<>();
+
+    /** Chunks that are read, and that the lanes get together. */
+    private final List<Work> gathered = new ArrayList<>();
+
     private final ArrayDeque<Work> applying = new ArrayDeque<>();
     private long heldBytes;
     private @Nullable Throwable failure;
@@ -98,6 +105,8 @@ public final class Replay implements AutoCloseable {
         this.keyspace = keyspace;
         this.executor = executor;
         this.workers = Math.min(workers, WORKERS_MAX);
+        this.groupSize = Math.max(1, this.workers / 2);
+        this.heldMax = (4L * this.workers + 2) * CHUNK_BYTES;
         this.lanes = Lanes.ofLoad(keyspace, applier, executor, this.workers);
         this.nowMs = nowMs;
     }
@@ -119,12 +128,16 @@ public final class Replay implements AutoCloseable {
 
     /** Returns an empty chunk for the next part. Waits until there is room for a part of this size. */
     public EffectChunk take(long bytes) throws IOException {
-        while (reading.size() > workers) {
-            startApplying();
+        if (reading.size() >= workers + groupSize) {
+            // The group's last part is mostly read last, so this thread wakes up only once.
+            awaitQuietly(reading.stream().skip(groupSize - 1).findFirst().orElseThrow());
+            for (int i = 0; i < groupSize; i++) {
+                endReading();
+            }
         }
-        while (heldBytes > 0 && heldBytes + bytes > (4L * workers + 2) * CHUNK_BYTES) {
+        while (heldBytes > 0 && heldBytes + bytes > heldMax) {
             if (applying.isEmpty()) {
-                startApplying();
+                finishReading();
             }
             endApplying();
         }
@@ -148,6 +161,7 @@ public final class Replay implements AutoCloseable {
         heldBytes += held;
         reading.add(new Work(chunk, part, held, inWorker(() -> {
             part.read(chunk);
+            keyspace.pages().prepareBulk(heldMax);
             return chunk;
         })));
     }
@@ -177,8 +191,9 @@ public final class Replay implements AutoCloseable {
     /** Waits until all parts are read, and accepted or not. */
     void finishReading() throws IOException {
         while (!reading.isEmpty()) {
-            startApplying();
+            endReading();
         }
+        startApplying();
     }
 
     /** Waits until everything is applied. */
@@ -194,17 +209,24 @@ public final class Replay implements AutoCloseable {
         }
     }
 
-    /** Waits until the oldest part is read, and hands it to its lanes. */
-    private void startApplying() throws IOException {
+    /** Waits until the oldest part is read. */
+    private void endReading() throws IOException {
         Work work = reading.element();
         await(work.done);
-        EffectChunk chunk = work.chunk;
         if (!accept(work.part)) {
-            chunk.clear();
+            work.chunk.clear();
         }
-        CompletableFuture<?> applied = lanes.apply(List.of(chunk), nowMs);
-        reading.remove();
-        applying.add(new Work(chunk, work.part, work.bytes, applied));
+        gathered.add(reading.remove());
+        if (gathered.size() == groupSize) {
+            startApplying();
+        }
+    }
+
+    private void startApplying() {
+        CompletableFuture<?> applied =
+                lanes.apply(gathered.stream().map(Work::chunk).toList(), nowMs);
+        gathered.forEach(work -> applying.add(new Work(work.chunk, work.part, work.bytes, applied)));
+        gathered.clear();
     }
 
     private boolean accept(Part part) {
@@ -234,6 +256,11 @@ public final class Replay implements AutoCloseable {
         }
     }
 
+    /** Waits without throwing, because the failure of an earlier part is the one to report. */
+    private static void awaitQuietly(Work work) {
+        work.done.handle((_, _) -> true).join();
+    }
+
     private void rethrow() throws IOException {
         switch (failure) {
             case null -> {}
@@ -248,8 +275,9 @@ public final class Replay implements AutoCloseable {
     @Override
     public void close() {
         for (ArrayDeque<Work> stage : List.of(reading, applying)) {
-            stage.forEach(work -> work.done.handle((_, _) -> true).join());
+            stage.forEach(Replay::awaitQuietly);
         }
         chunks.forEach(EffectChunk::free);
+        keyspace.pages().endBulk();
     }
 }

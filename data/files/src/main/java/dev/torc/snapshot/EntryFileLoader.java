@@ -41,7 +41,7 @@ final class EntryFileLoader implements Replay.Applier {
             expectKeys(reader, fileBytes / ENTRY_BYTES_MIN);
             reader.replay(replay);
         } finally {
-            keyspace.endBulk();
+            keyspace.endBulk(executor);
         }
     }
 

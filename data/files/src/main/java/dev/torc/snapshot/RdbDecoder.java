@@ -118,7 +118,6 @@ final class RdbDecoder implements AutoCloseable {
 
     /** Decodes all entries in the reader's window. */
     void decode(EffectChunk chunk) {
-        keyspace.pages().prepareBulk();
         effects = chunk.spare().room(EFFECTS_BYTES);
         effectBytes = 0;
         for (Item item = reader.next(); item != Item.NEED_MORE && item != Item.END; item = reader.next()) {
@@ -229,7 +228,7 @@ final class RdbDecoder implements AutoCloseable {
         unpreparedBytes += bytes;
         if (unpreparedBytes >= PREPARED_BYTES) {
             unpreparedBytes = 0;
-            keyspace.pages().prepareBulk();
+            keyspace.pages().prepareBulk(PREPARED_BYTES);
         }
     }
 

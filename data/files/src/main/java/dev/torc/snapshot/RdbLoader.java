@@ -62,7 +62,7 @@ final class RdbLoader {
             replay.finish();
         } finally {
             decoders.forEach(RdbDecoder::close);
-            keyspace.endBulk();
+            keyspace.endBulk(executor);
         }
         SnapshotLoader.checkSum(reader.checksum(), sum, reader.offset());
         notes.forEach(this::note);

@@ -158,6 +158,54 @@ class LanesTest {
         copy.check();
     }
 
+    /** One thread hands out all tasks through one queue. A task for each lane and part would limit a large machine. */
+    @Large
+    @ParameterizedTest
+    @CsvSource({"2", "16", "64"})
+    void moreWorkersNeedNoMoreTasks(int workers) throws IOException {
+        write(CHANGES, 0);
+        List<byte[]> messages = messages();
+        Keyspace copy = keyspace(256);
+        int[] tasks = new int[1];
+        Executor counting = task -> {
+            tasks[0]++;
+            task.run();
+        };
+        try (Replay replay = new Replay(copy, applier(copy, true), counting, workers, NOW_MS)) {
+            for (byte[] message : messages) {
+                replay.submit(replay.take(message.length), message.length, chunk -> addFrames(message, chunk));
+            }
+            replay.finish();
+        }
+        int lastGroup = 2 * workers + 1;
+        assertThat(tasks[0]).isLessThanOrEqualTo(6 * messages.size() + lastGroup);
+        assertThat(RandomOrigin.digest(copy)).isEqualTo(byOneThread());
+    }
+
+    @Test
+    void eachPartitionsIndexIsTrimmedByATaskOfItsOwn() {
+        Keyspace copy = keyspace(16);
+        long empty = copy.memory().usedBytes();
+        copy.beginBulk();
+        copy.expect(0, 1_000_000);
+        List<Long> used = new ArrayList<>();
+        copy.endBulk(task -> {
+            task.run();
+            used.add(copy.memory().usedBytes());
+        });
+        assertThat(used).hasSize(16);
+        assertThat(used.getLast()).isLessThan(empty + (64 << 10));
+    }
+
+    private static void addFrames(byte[] message, EffectChunk chunk) {
+        long start = chunk.memory().copyOf(message);
+        for (long frame = start; frame < start + message.length; ) {
+            long length = Frame.length(Memory.getLong(frame));
+            chunk.add(frame + Frame.HEADER, length - Frame.HEADER - Frame.TRAILER);
+            frame += Frame.padded(length);
+        }
+    }
+
     /** Threads seldom let a lane fall far behind. Here the newest task mostly runs first. */
     @Large
     @Test

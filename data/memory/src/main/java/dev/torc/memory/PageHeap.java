@@ -1,5 +1,6 @@
 package dev.torc.memory;
 
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,7 +46,7 @@ public final class PageHeap implements AutoCloseable {
 
     private static final long RESERVE_MAX = 8 * Regions.PAGES;
 
-    /** Regions of one step of {@link #prepareBulk}: 32 MiB. */
+    /** Regions that {@link #prepareBulk} sets aside at a time: 32 MiB. */
     private static final int BULK_REGIONS = 16;
 
     private static final AtomicInteger ids = new AtomicInteger();
@@ -61,6 +62,12 @@ public final class PageHeap implements AutoCloseable {
 
     /** Pages that large values have taken since the last {@link #trimSettled}. */
     private long runPagesTaken;
+
+    /** Busy regions that {@link #prepareBulk} has set aside. They may be huge pages, and have no memory yet. */
+    private final ArrayDeque<Integer> untouched = new ArrayDeque<>();
+
+    /** Pages that {@link #prepareBulk} keeps ready beyond the reserve. */
+    private long bulkPages;
 
     /** The sizes of the buffers that have guard words, by address. */
     private final Map<Long, Long> guarded = new HashMap<>();
@@ -317,25 +324,61 @@ public final class PageHeap implements AutoCloseable {
     }
 
     /**
-     * As {@link #prepare}, for who fills a lot of memory while nobody is served: has regions ready by allowing them
-     * huge pages, many in one system call, and leaves it to the first access to each to get its page, which takes some
-     * milliseconds. That is less work than any other way to the same pages, and threads that fill memory do not wait
-     * for each other in the system.
+     * Keeps huge pages ready for threads that fill a lot of memory. Each of them calls this between its pieces of work,
+     * with no partition locked. {@link #endBulk} must follow the last call.
+     *
+     * <p>A thread touches a region before any page of it is handed out. Otherwise all threads would fault in the same
+     * region, and the system would clear a huge page for each of them and keep one.
+     *
+     * @param aheadBytes how much the threads together may take between two calls
      */
-    public void prepareBulk() {
+    public void prepareBulk(long aheadBytes) {
+        while (true) {
+            Integer region;
+            synchronized (lock) {
+                bulkPages = Math.max(bulkPages, Math.min(aheadBytes >>> Reservation.PAGE_SHIFT, heldPages));
+                boolean isFull = heldPages + regions.idlePages() + Regions.PAGES > limitPages;
+                if (closed || isFull || regions.readyPages() >= reserve() + bulkPages) {
+                    return;
+                }
+                region = untouched.poll();
+            }
+            if (region != null) {
+                Memory.putLong(Region.address(region), 0);
+                synchronized (lock) {
+                    regions.end(region, true, true);
+                }
+            } else if (!addUntouched()) {
+                return;
+            }
+        }
+    }
+
+    /** Allows huge pages for many regions in one system call, because that call makes faults wait. */
+    private boolean addUntouched() {
         int first;
         synchronized (lock) {
-            boolean enough = regions.readyPages() >= BULK_REGIONS / 2 * Regions.PAGES;
-            boolean full = heldPages + regions.idlePages() + BULK_REGIONS * Regions.PAGES > limitPages;
-            first = closed || enough || full ? -1 : regions.beginBulk(BULK_REGIONS);
+            first = regions.beginBulk(BULK_REGIONS);
         }
         if (first < 0) {
-            return;
+            return false;
         }
         SystemMemory.allowHugePages(Region.address(first), (long) BULK_REGIONS << Reservation.REGION_SHIFT);
         synchronized (lock) {
             for (int region = first; region < first + BULK_REGIONS; region++) {
-                regions.end(region, true, true);
+                untouched.add(region);
+            }
+        }
+        return true;
+    }
+
+    /** Frees the regions that {@link #prepareBulk} has set aside and not needed. */
+    public void endBulk() {
+        synchronized (lock) {
+            bulkPages = 0;
+            for (Integer region = untouched.poll(); region != null; region = untouched.poll()) {
+                SystemMemory.forbidHugePages(Region.address(region), Reservation.REGION_SIZE);
+                regions.end(region, false, false);
             }
         }
     }
@@ -374,7 +417,7 @@ public final class PageHeap implements AutoCloseable {
             int region;
             int mask;
             synchronized (lock) {
-                region = regions.toTrim(2 * reserve(), parts);
+                region = regions.toTrim(2 * (reserve() + bulkPages), parts);
                 if (region < 0) {
                     break;
                 }
@@ -415,6 +458,7 @@ public final class PageHeap implements AutoCloseable {
                     guarded.forEach(Guards::verifyBehind);
                 } finally {
                     guarded.clear();
+                    untouched.clear();
                     regions.close();
                     heldPages = 0;
                     uncountedPages = 0;

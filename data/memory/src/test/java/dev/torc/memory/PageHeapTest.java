@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,7 @@ class PageHeapTest {
                 } else if (choice < 4) {
                     pages.prepare();
                 } else if (choice == 4) {
-                    pages.prepareBulk();
+                    pages.prepareBulk(4 * MIB);
                 } else if (choice < 55 && held < 18_000) {
                     int n = random.nextInt(10) == 0 ? 1 + random.nextInt(200) : 1 + random.nextInt(16);
                     long address = random.nextBoolean() ? pages.allocate(n) : pages.allocateRun((n - 1L) * PAGE + 5);
@@ -150,29 +152,51 @@ class PageHeapTest {
     }
 
     @Test
-    void pagesPreparedInBulkAreReadyAndTakeNoMemoryUntilTheyAreUsed() {
+    void pagesPreparedInBulkAreReadyAndFewOfThemAhead() {
         assumeTrue(Resident.isKnown());
         try (PageHeap pages = new PageHeap(1L << 30)) {
             long before = Resident.bytes();
-            pages.prepareBulk();
-            assertThat(pages.idleBytes()).isEqualTo(32 * MIB);
-            assertThat(pages.hugeBytes()).isEqualTo(32 * MIB);
-            assertThat(Resident.bytes() - before).isLessThan(4 * MIB);
-            pages.prepareBulk();
-            assertThat(pages.idleBytes()).as("enough are ready").isEqualTo(32 * MIB);
+            pages.prepareBulk(8 * MIB);
+            assertThat(pages.idleBytes()).as("a small load needs little").isEqualTo(2 * MIB);
 
             for (int i = 0; i < 10_000; i++) {
-                pages.prepareBulk();
+                pages.prepareBulk(8 * MIB);
                 Memory.fill(pages.allocate(1), PAGE, 1);
             }
+            assertThat(pages.idleBytes()).isBetween(10 * MIB, 13 * MIB);
+            assertThat(pages.trim(1_000)).as("the load is about to need them").isZero();
+            assertThat(pages.hugeBytes()).isEqualTo(pages.residentBytes());
             // 625 MiB; what else the process holds goes up and down a little meanwhile.
             assertThat(Resident.bytes() - before).isBetween(615 * MIB, 680 * MIB);
+            pages.endBulk();
+            assertThat(pages.trim(1_000)).isPositive();
             pages.check();
         }
-        try (PageHeap pages = new PageHeap(40 * MIB)) {
+        try (PageHeap pages = new PageHeap(16 * MIB)) {
             pages.allocate(200);
-            pages.prepareBulk();
-            assertThat(pages.idleBytes()).as("the limit counts what is ready").isLessThan(32 * MIB);
+            pages.prepareBulk(8 * MIB);
+            assertThat(pages.residentBytes())
+                    .as("the limit counts what is ready")
+                    .isLessThanOrEqualTo(16 * MIB);
+        }
+    }
+
+    /** Threads that fault in one region at once would each have the system clear a huge page. */
+    @Test
+    void aRegionOfABulkLoadIsTouchedBeforeItsPagesAreHandedOut() throws IOException {
+        assumeTrue(Resident.isKnown());
+        try (PageHeap pages = new PageHeap(1L << 30);
+                RandomAccessFile map = new RandomAccessFile("/proc/self/pagemap", "r")) {
+            for (int i = 0; i < 20 * Regions.PAGES; i++) {
+                pages.prepareBulk(MIB);
+                long region = Region.address(Region.of(pages.allocate(1)));
+                byte[] entry = new byte[Long.BYTES];
+                map.seek(region / PageHeap.SYSTEM_PAGE * Long.BYTES);
+                map.readFully(entry);
+                assertThat(entry[7] & 0xC0)
+                        .as("in memory or swapped, page %d", i)
+                        .isNotZero();
+            }
         }
     }
 

@@ -16,7 +16,10 @@ import dev.torc.store.notes.NotesEditor;
 import dev.torc.store.notes.PassingNotes;
 import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -279,10 +282,24 @@ public final class Keyspace {
      * indexes.
      */
     public void endBulk() {
-        forEachPartition(partition -> {
+        endBulk(Runnable::run);
+    }
+
+    /** Ends a bulk load like {@link #endBulk()} with a task for each partition, and waits for them. */
+    public void endBulk(Executor executor) {
+        CompletableFuture<?>[] ended = new CompletableFuture<?>[partitions.length];
+        Arrays.setAll(ended, number -> CompletableFuture.runAsync(() -> endBulk(partitions[number]), executor));
+        CompletableFuture.allOf(ended).join();
+    }
+
+    private static void endBulk(Partition partition) {
+        partition.lock();
+        try {
             partition.databases.endBulk();
             partition.memory().publishNow();
-        });
+        } finally {
+            partition.unlock();
+        }
     }
 
     /** Runs an action on one partition after the other, each under its lock. */

@@ -40,17 +40,18 @@ final class JournalLoad {
         FrameHandler checkDatabases = (frame, _, position, _) ->
                 UnknownDatabaseException.check(effects.of(frame), keyspace.databases(), position);
         int workers = Runtime.getRuntime().availableProcessors();
-        keyspace.beginBulk();
-        try (ExecutorService threads = Recovery.loadThreads(workers);
-                Replay replay = new Replay(keyspace, misfits, threads, workers, nowMs)) {
-            try {
-                return JournalScan.replay(storage, from, voidFrom, replay, checkDatabases, progress);
+        try (ExecutorService threads = Recovery.loadThreads(workers)) {
+            keyspace.beginBulk();
+            try (Replay replay = new Replay(keyspace, misfits, threads, workers, nowMs)) {
+                try {
+                    return JournalScan.replay(storage, from, voidFrom, replay, checkDatabases, progress);
+                } finally {
+                    replay.finish();
+                    misfits.finish();
+                }
             } finally {
-                replay.finish();
-                misfits.finish();
+                keyspace.endBulk(threads);
             }
-        } finally {
-            keyspace.endBulk();
         }
     }
 
