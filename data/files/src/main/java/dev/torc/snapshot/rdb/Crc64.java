@@ -8,15 +8,15 @@ import dev.torc.memory.Memory;
  *
  * <p>Eight tables process eight bytes a step (Kounavis and Berry: <i>A systematic approach to building high performance
  * software-based CRC generators</i>, 2005). Each step waits for the table reads of the step before. So longer ranges
- * are cut into two halves that are summed side by side. The first sum is then shifted by the length of the second half
- * ({@link #shift}), and the two are added. {@link #combine} does the same with sums that several threads computed of
+ * are cut into four quarters that are summed side by side. Each sum is then shifted by the length of a quarter
+ * ({@link #shift}), and the next is added. {@link #combine} does the same with sums that several threads computed of
  * neighbouring ranges.
  */
 public final class Crc64 {
     private static final long POLYNOMIAL = Long.reverse(0xad93d23594c935a9L);
 
-    /** Size in bytes of each half that is summed side by side. */
-    private static final int HALF = 4 << 10;
+    /** Size in bytes of each quarter that is summed side by side. */
+    private static final int QUARTER = 2 << 10;
 
     /** {@code TABLES[k * 256 + b]}: how byte b changes the sum k bytes later. */
     private static final long[] TABLES = tables();
@@ -24,7 +24,7 @@ public final class Crc64 {
     /** {@code POWERS[i]}: x to the power of 8 * 2^i, modulo the polynomial. */
     private static final long[] POWERS = powers();
 
-    /** {@code CARRIED[k * 256 + b]}: byte k of a sum, with value b, shifted by the length of a half. */
+    /** {@code CARRIED[k * 256 + b]}: byte k of a sum, with value b, shifted by the length of a quarter. */
     private static final long[] CARRIED = carried();
 
     private Crc64() {}
@@ -34,10 +34,10 @@ public final class Crc64 {
         long sum = crc;
         long at = address;
         long left = length;
-        while (left >= 2 * HALF) {
-            sum = halves(sum, at);
-            at += 2 * HALF;
-            left -= 2 * HALF;
+        while (left >= 4 * QUARTER) {
+            sum = quarters(sum, at);
+            at += 4 * QUARTER;
+            left -= 4 * QUARTER;
         }
         while (left >= 8) {
             sum = step(sum ^ Memory.getLong(at));
@@ -50,13 +50,22 @@ public final class Crc64 {
         return sum;
     }
 
-    private static long halves(long crc, long address) {
+    private static long quarters(long crc, long address) {
         long first = crc;
         long second = 0;
-        for (int i = 0; i < HALF; i += 8) {
-            first = step(first ^ Memory.getLong(address + i));
-            second = step(second ^ Memory.getLong(address + HALF + i));
+        long third = 0;
+        long fourth = 0;
+        for (long at = address; at < address + QUARTER; at += 8) {
+            first = step(first ^ Memory.getLong(at));
+            second = step(second ^ Memory.getLong(at + QUARTER));
+            third = step(third ^ Memory.getLong(at + 2 * QUARTER));
+            fourth = step(fourth ^ Memory.getLong(at + 3 * QUARTER));
         }
+        return join(join(join(first, second), third), fourth);
+    }
+
+    /** Returns the checksum of a range and the quarter that follows it. */
+    private static long join(long first, long second) {
         long[] t = CARRIED;
         return second
                 ^ t[(int) first & 0xFF]
@@ -141,7 +150,7 @@ public final class Crc64 {
     private static long[] carried() {
         long[] t = new long[8 * 256];
         for (int i = 0; i < t.length; i++) {
-            t[i] = shift((long) (i & 0xFF) << 8 * (i >>> 8), HALF);
+            t[i] = shift((long) (i & 0xFF) << 8 * (i >>> 8), QUARTER);
         }
         return t;
     }
