@@ -35,6 +35,18 @@ public final class JournalFiles {
         return bytes;
     }
 
+    /** Returns about how many bytes of the files lie behind a position. */
+    public static long bytesFrom(Storage storage, long position) throws IOException {
+        long bytes = 0;
+        for (LogSegment file : list(storage).reversed()) {
+            bytes += Math.max(0, storage.size(file.name()) - Math.max(0, position - file.firstPosition()));
+            if (file.firstPosition() <= position) {
+                break;
+            }
+        }
+        return bytes;
+    }
+
     /** Returns a position after all frames in the files. A frame never takes more positions than bytes. */
     public static long positionBehind(Storage storage) throws IOException {
         long position = 0;

@@ -9,17 +9,19 @@ import java.util.function.LongConsumer;
 final class FileSource implements SnapshotSource {
     private final StorageFile file;
     private final LongConsumer reached;
+    private final long size;
     private long offset;
 
     /** @param reached hears after each piece how many bytes have been read */
-    FileSource(StorageFile file, LongConsumer reached) {
+    FileSource(StorageFile file, LongConsumer reached) throws IOException {
         this.file = file;
         this.reached = reached;
+        this.size = file.size();
     }
 
     @Override
-    public long length() throws IOException {
-        return file.size();
+    public long length() {
+        return size;
     }
 
     @Override
@@ -31,9 +33,9 @@ final class FileSource implements SnapshotSource {
     }
 
     @Override
-    public Read beginRead(long address, long bytes) throws IOException {
+    public Read beginRead(long address, long bytes) {
         long from = offset;
-        long there = Math.clamp(file.size() - from, 0, bytes);
+        long there = Math.clamp(size - from, 0, bytes);
         offset += there;
         reached.accept(offset);
         return () -> file.read(from, address, there);

@@ -2,6 +2,7 @@ package dev.torc.persistence;
 
 import dev.torc.commands.call.environment.Persistence.Loading;
 import dev.torc.store.Keyspace;
+import dev.torc.text.Progress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.LongSupplier;
@@ -10,24 +11,23 @@ import org.slf4j.Logger;
 
 /**
  * Whether data is being loaded, so that commands are refused. Keeps the progress of the load and the result of the last
- * one for INFO, and logs the progress every two seconds.
+ * one for INFO, and logs the progress every two seconds. A base snapshot and its journal count as one load.
  *
  * <p><b>Threads.</b> There is no lock: fields that others read are volatile, and one thread loads at a time.
  */
 final class LoadingState {
-    private static final long LINE_NS = 2_000_000_000;
-    private static final double MB = 1 << 20;
-
     private final Keyspace keyspace;
     private final LongSupplier wallMs;
     private final Logger log;
-    private volatile @Nullable Loading now;
+    private volatile @Nullable Progress progress;
     private volatile boolean givenUp;
     private volatile boolean hasLoaded;
     private volatile long loadedKeys;
     private volatile long loadedExpired;
     private String what = "";
-    private long nextLineNs;
+
+    /** Bytes of the load that were done when the current file began. */
+    private long bytesBefore;
 
     LoadingState(Keyspace keyspace, LongSupplier wallMs, Logger log) {
         this.keyspace = keyspace;
@@ -37,20 +37,26 @@ final class LoadingState {
 
     /** Returns the progress, or null if nothing is being loaded. */
     @Nullable Loading now() {
-        return now;
+        Progress now = progress;
+        return now == null ? null : new Loading(now.startedMs(), now.bytesTotal(), now.bytesDone());
     }
 
     /** Refuses commands from now on. */
     void begin() {
         keyspace.hold(Keyspace.Hold.LOADING, true);
-        now = new Loading(wallMs.getAsLong(), 0, 0);
+        expect(0);
     }
 
-    /** Begins a file, or several that count as one. */
-    void next(String name, long bytesTotal) {
+    /** Starts to count the progress of a load whose files have so many bytes. */
+    void expect(long bytesTotal) {
+        progress = new Progress(bytesTotal, wallMs);
+    }
+
+    /** Begins the next file of the load, or several that count as one. */
+    void next(String name) {
+        Progress now = progress;
         what = name;
-        nextLineNs = System.nanoTime() + LINE_NS;
-        now = new Loading(wallMs.getAsLong(), bytesTotal, 0);
+        bytesBefore = now == null ? 0 : now.bytesDone();
     }
 
     /** Makes loading fail soon, because the server ends. */
@@ -71,27 +77,15 @@ final class LoadingState {
         if (givenUp) {
             throw new UncheckedIOException(new IOException("the server ends"));
         }
-        Loading before = now;
-        if (before == null) {
-            return;
-        }
-        now = new Loading(before.startedMs(), before.bytesTotal(), bytes);
-        long nowNs = System.nanoTime();
-        if (nowNs - nextLineNs >= 0) {
-            nextLineNs = nowNs + LINE_NS;
-            long elapsedMs = Math.max(1, wallMs.getAsLong() - before.startedMs());
-            log.info(
-                    "Loading {}: {} % of {} MB, {} MB/s",
-                    what,
-                    before.bytesTotal() == 0 ? 0 : 100 * bytes / before.bytesTotal(),
-                    Math.round(before.bytesTotal() / MB),
-                    Math.round(bytes / MB * 1000 / elapsedMs));
+        Progress now = progress;
+        if (now != null) {
+            now.reached(bytesBefore + bytes, line -> log.info("Loading {}: {}", what, line));
         }
     }
 
     /** Runs commands again. */
     void end() {
-        now = null;
+        progress = null;
         keyspace.hold(Keyspace.Hold.LOADING, false);
     }
 

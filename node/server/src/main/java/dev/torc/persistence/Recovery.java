@@ -72,9 +72,10 @@ final class Recovery {
             loadSnapshot(snapshots, nowMs);
             return null;
         }
+        long journalBytes = JournalFiles.bytesFrom(directory.storage(), base.getAsLong());
+        String name = JournalDirectory.baseName(base.getAsLong());
         // Expired keys too: the journal behind it may say that they live longer.
-        SnapshotLoader.Result first = loadSnapshot(
-                directory.storage(), JournalDirectory.baseName(base.getAsLong()), false, nowMs, Long.MIN_VALUE);
+        SnapshotLoader.Result first = load(directory.storage(), name, false, nowMs, Long.MIN_VALUE, journalBytes);
         JournalLoad load = new JournalLoad(
                 keyspace, first, (change, key, atMs) -> ChangeReplay.apply(keyspace, change, key, atMs));
         JournalCheck check = replay(load, directory.storage(), base.getAsLong(), nowMs);
@@ -102,8 +103,8 @@ final class Recovery {
     }
 
     private @Nullable JournalCheck replay(JournalLoad load, Storage storage, long from, long nowMs) throws IOException {
-        loading.next("the journal", JournalFiles.bytes(storage));
-        long startNs = System.nanoTime();
+        loading.next("the journal");
+        LoadTime time = new LoadTime();
         long[] replayed = new long[1];
         try {
             JournalCheck check = load.run(storage, from, Long.MAX_VALUE, nowMs, (groups, _, bytes) -> {
@@ -117,10 +118,10 @@ final class Recovery {
                 tellOfTorn(check);
             }
             log.info(
-                    "Journal replayed: {} in {}, {} ms",
+                    "Journal replayed: {} in {}, {}",
                     Plural.of(check.effects(), "change"),
                     Plural.of(check.frames(), "group"),
-                    (System.nanoTime() - startNs) / 1_000_000);
+                    time);
             return check;
         } catch (UnknownDatabaseException e) {
             throw new IOException("journal in " + storage.location() + ": " + e.getMessage(), e);
@@ -158,12 +159,20 @@ final class Recovery {
      */
     SnapshotLoader.Result loadSnapshot(Storage storage, String name, boolean merge, long nowMs, long expiredBeforeMs)
             throws IOException {
-        long startNs = System.nanoTime();
+        return load(storage, name, merge, nowMs, expiredBeforeMs, 0);
+    }
+
+    /** @param bytesAfter size of the files that the same load reads after the snapshot */
+    private SnapshotLoader.Result load(
+            Storage storage, String name, boolean merge, long nowMs, long expiredBeforeMs, long bytesAfter)
+            throws IOException {
+        LoadTime time = new LoadTime();
         int workers = Runtime.getRuntime().availableProcessors();
         try (StorageFile file = storage.open(name);
                 ExecutorService threads = loadThreads(workers)) {
             long size = file.size();
-            loading.next(name, size);
+            loading.expect(size + bytesAfter);
+            loading.next(name);
             SnapshotLoader loader = new SnapshotLoader(keyspace, threads, workers, nowMs, expiredBeforeMs, this::delay);
             if (expiredBeforeMs == Long.MIN_VALUE) {
                 loader.takeAsBase();
@@ -173,12 +182,12 @@ final class Recovery {
             requireAll(result, name, storage);
             loading.loaded(result.loaded(), result.expired());
             log.info(
-                    "{} loaded: {}, {} expired, {} bytes in {} ms",
+                    "{} loaded: {}, {} expired, {} bytes in {}",
                     name,
                     Plural.of(result.loaded(), "key"),
                     result.expired(),
                     size,
-                    (System.nanoTime() - startNs) / 1_000_000);
+                    time);
             return result;
         } catch (RdbFormatException e) {
             throw new IOException("snapshot '" + name + "' in " + storage.location() + ": " + e.getMessage(), e);

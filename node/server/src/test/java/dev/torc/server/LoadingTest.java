@@ -270,6 +270,30 @@ class LoadingTest extends PersistenceFixture {
         loadsSlowlyUntilTold(JOURNAL);
     }
 
+    @Test
+    void theProgressOfAStartCountsTheJournalWhileTheBaseLoads() throws Exception {
+        try (RunningServer server = start(SNAPSHOT);
+                TestClient client = server.connect()) {
+            client.ask("set a " + "x".repeat(20_000));
+            client.ask("save");
+        }
+        try (RunningServer server = start(JOURNAL, SNAPSHOT, "rdbcompression no");
+                TestClient client = server.connect()) {
+            client.ask("set b " + "x".repeat(40_000));
+        }
+        TorcServer server = RunningServer.create(directory, Surroundings.none(), JOURNAL, "key-load-delay 60000000");
+        CompletableFuture<Void> start = startInBackground(server);
+        try (TestClient client = new TestClient(server.port())) {
+            await().until(() -> Long.parseLong(client.info("loading_loaded_bytes")) > 20_000);
+            assertThat(Long.parseLong(client.info("loading_total_bytes"))).isBetween(60_000L, 70_000L);
+            assertThat(Double.parseDouble(client.info("loading_loaded_perc"))).isBetween(28.0, 35.0);
+            client.ask("config set key-load-delay 0");
+            start.join();
+        } finally {
+            server.close();
+        }
+    }
+
     private void loadsSlowlyUntilTold(String from) throws IOException {
         TorcServer server = RunningServer.create(directory, Surroundings.none(), from, "key-load-delay 60000000");
         CompletableFuture<Void> start = startInBackground(server);
