@@ -287,12 +287,14 @@ public final class Keyspace {
 
     /** Ends a bulk load like {@link #endBulk()} with a task for each partition, and waits for them. */
     public void endBulk(Executor executor) {
-        CompletableFuture<?>[] ended = new CompletableFuture<?>[partitions.length];
-        Arrays.setAll(ended, number -> CompletableFuture.runAsync(() -> endBulk(partitions[number]), executor));
-        CompletableFuture.allOf(ended).join();
+        CompletableFuture.allOf(Arrays.stream(partitions)
+                        .map(CompletableFuture::completedFuture)
+                        .map(partition -> partition.thenAcceptAsync(Keyspace::endBulkOf, executor))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
     }
 
-    private static void endBulk(Partition partition) {
+    private static void endBulkOf(Partition partition) {
         partition.lock();
         try {
             partition.databases.endBulk();
