@@ -16,7 +16,10 @@ import dev.torc.store.notes.NotesEditor;
 import dev.torc.store.notes.PassingNotes;
 import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -279,10 +282,26 @@ public final class Keyspace {
      * indexes.
      */
     public void endBulk() {
-        forEachPartition(partition -> {
+        endBulk(Runnable::run);
+    }
+
+    /** Ends a bulk load like {@link #endBulk()} with a task for each partition, and waits for them. */
+    public void endBulk(Executor executor) {
+        CompletableFuture.allOf(Arrays.stream(partitions)
+                        .map(CompletableFuture::completedFuture)
+                        .map(partition -> partition.thenAcceptAsync(Keyspace::endBulkOf, executor))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
+    }
+
+    private static void endBulkOf(Partition partition) {
+        partition.lock();
+        try {
             partition.databases.endBulk();
             partition.memory().publishNow();
-        });
+        } finally {
+            partition.unlock();
+        }
     }
 
     /** Runs an action on one partition after the other, each under its lock. */
