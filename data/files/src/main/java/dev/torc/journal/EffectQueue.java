@@ -1,6 +1,7 @@
 package dev.torc.journal;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.PageHeap;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
 import java.util.ArrayDeque;
@@ -22,6 +23,8 @@ public final class EffectQueue implements AutoCloseable {
 
     private record Sent(EffectChunk chunk, CompletableFuture<?> applied) {}
 
+    private final PageHeap pages;
+    private final Executor executor;
     private final Lanes lanes;
     private final int chunksMax;
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
@@ -35,6 +38,8 @@ public final class EffectQueue implements AutoCloseable {
     public EffectQueue(Keyspace keyspace, Executor executor, int workers) {
         Replay.Applier applier = Replay.Applier.withoutBarriers(
                 (change, key, nowMs) -> ChangeReplay.apply(keyspace, change, key, nowMs));
+        this.pages = keyspace.pages();
+        this.executor = executor;
         this.lanes = Lanes.ofLoad(keyspace, applier, executor, workers);
         this.chunksMax = CHUNKS_PER_WORKER * workers;
     }
@@ -62,9 +67,14 @@ public final class EffectQueue implements AutoCloseable {
     private void send() {
         EffectChunk full = open;
         if (full != null) {
-            sent.add(new Sent(full, lanes.apply(List.of(full), lastMs)));
+            CompletableFuture<?> prepared = CompletableFuture.runAsync(this::preparePages, executor);
+            sent.add(new Sent(full, CompletableFuture.allOf(prepared, lanes.apply(List.of(full), lastMs))));
             open = null;
         }
+    }
+
+    private void preparePages() {
+        pages.prepareBulk((long) chunksMax * Replay.CHUNK_BYTES);
     }
 
     private EffectChunk begin(long bytes) {
@@ -111,6 +121,7 @@ public final class EffectQueue implements AutoCloseable {
                 dropped.applied.exceptionally(_ -> null).join();
                 dropped.chunk.free();
             }
+            pages.endBulk();
         }
     }
 }

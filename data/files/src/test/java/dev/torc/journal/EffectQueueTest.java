@@ -64,7 +64,7 @@ class EffectQueueTest {
             long storedByCaller = keyspace.size();
             runsAtOnce[0] = true;
             tasks.forEach(Runnable::run);
-            assertThat(ready).as("tasks that can run side by side").isEqualTo(8);
+            assertThat(ready).as("eight lanes, and pages for five chunks").isEqualTo(8 + 5);
             assertThat(storedByCaller).isZero();
             set(queue, 300, Record.STRING, 2 * Replay.CHUNK_BYTES);
             set(queue, 301, Record.STRING, 1);
