@@ -107,7 +107,7 @@ public final class JournalScan {
             if (end == position) {
                 continue;
             }
-            try (SegmentCursor cursor = new SegmentCursor(storage, file, pages, StorageFile::size)) {
+            try (SegmentCursor cursor = new SegmentCursor(open(file), file, pages, StorageFile::size)) {
                 position = read(cursor, position, end);
                 if (last && !cursor.problem().isEmpty()) {
                     return torn(cursor, i - first + 1, position);
@@ -115,6 +115,10 @@ public final class JournalScan {
             }
         }
         return result(files.size() - first, position);
+    }
+
+    private StorageFile open(LogSegment file) throws IOException {
+        return replay == null ? storage.open(file.name()) : storage.openToLoad(file.name(), pages);
     }
 
     /** Returns the epochs in the last complete header, which also has all earlier ones. */

@@ -56,10 +56,15 @@ final class SegmentCursor implements Closeable {
 
     /** @param size number of valid bytes, which may grow; later bytes are ignored */
     SegmentCursor(Storage storage, LogSegment segment, PageHeap pages, Size size) throws IOException {
+        this(storage.open(segment.name()), segment, pages, size);
+    }
+
+    /** Closing the cursor closes the segment's file. */
+    SegmentCursor(StorageFile file, LogSegment segment, PageHeap pages, Size size) throws IOException {
         this.segment = segment;
         this.memory = new Scratch(pages);
         this.size = size;
-        file = storage.open(segment.name());
+        this.file = file;
         fileBytes = size.of(file);
         bufferBytes = Math.clamp(fileBytes, LogSegment.HEADER, BUFFER);
         buffer = memory.room(bufferBytes);

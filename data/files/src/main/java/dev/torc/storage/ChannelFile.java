@@ -61,7 +61,7 @@ final class ChannelFile implements StorageFile {
         channel.close();
     }
 
-    private static ByteBuffer view(long address, long length) {
+    static ByteBuffer view(long address, long length) {
         return MemorySegment.ofAddress(address).reinterpret(length).asByteBuffer();
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.storage;
 
 import dev.torc.filelock.LockedFile;
+import dev.torc.memory.PageHeap;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -15,6 +16,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +30,15 @@ public final class FileStorage implements Storage {
     public static final String LOCK = "torc.lock";
 
     /**
-     * The JDK's option for writes that bypass the page cache, or null. Its package is not part of the Java standard, so
-     * it may be missing.
+     * The JDK's option for reads and writes that bypass the page cache, or null. Its package is not part of the Java
+     * standard, so it may be missing.
      */
     private static final @Nullable OpenOption DIRECT = directOption();
+
+    private static final long READ_AHEAD_BYTES_MIN = 8 << 20;
+
+    /** Number of reads that a disk gets at a time during a load. */
+    private static final int READS_AT_ONCE = 8;
 
     private final Path directory;
     private final @Nullable LockedFile lockFile;
@@ -161,6 +169,25 @@ public final class FileStorage implements Storage {
     @Override
     public StorageFile open(String name) throws IOException {
         return open(name, StandardOpenOption.READ);
+    }
+
+    @Override
+    public StorageFile openToLoad(String name, PageHeap pages) throws IOException {
+        StorageFile plain = open(name);
+        try {
+            long size = plain.size();
+            if (DIRECT == null || size < READ_AHEAD_BYTES_MIN) {
+                return plain;
+            }
+            UncachedPieces disk = new UncachedPieces(directory.resolve(name), DIRECT);
+            ExecutorService threads = Executors.newFixedThreadPool(
+                    READS_AT_ONCE,
+                    Thread.ofPlatform().name("torc-read-", 1).daemon().factory());
+            int behind = Math.clamp(2L * Runtime.getRuntime().availableProcessors(), 4, 128);
+            return new ReadAheadFile(plain, size, disk, threads, pages, behind);
+        } catch (IOException | UnsupportedOperationException e) {
+            return plain; // some file systems cannot be read directly
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.torc.storage;
 
+import dev.torc.memory.PageHeap;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -33,6 +34,16 @@ public interface Storage extends Closeable {
 
     /** Opens an existing file for reading. */
     StorageFile open(String name) throws IOException;
+
+    /**
+     * Opens an existing file that several threads will read once, from its beginning to its end, and that nobody
+     * changes meanwhile.
+     *
+     * @param pages has the memory for reading ahead, until the file is closed
+     */
+    default StorageFile openToLoad(String name, PageHeap pages) throws IOException {
+        return open(name);
+    }
 
     /** Returns a file's size in bytes. */
     long size(String name) throws IOException;

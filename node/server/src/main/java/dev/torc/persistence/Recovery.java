@@ -4,6 +4,7 @@ import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalDamagedException;
 import dev.torc.journal.JournalFiles;
 import dev.torc.journal.Misfits;
+import dev.torc.memory.PageHeap;
 import dev.torc.settings.PersistenceSettings;
 import dev.torc.snapshot.SnapshotLoader;
 import dev.torc.snapshot.UnsupportedKeys;
@@ -168,7 +169,8 @@ final class Recovery {
             throws IOException {
         LoadTime time = new LoadTime();
         int workers = Runtime.getRuntime().availableProcessors();
-        try (StorageFile file = storage.open(name);
+        try (PageHeap readAhead = new PageHeap(PageHeap.RANGE);
+                StorageFile file = storage.openToLoad(name, readAhead);
                 ExecutorService threads = loadThreads(workers)) {
             long size = file.size();
             loading.expect(size + bytesAfter);
