@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Few chunks of a size are not worth a slab.</b> With steps of 4 bytes a chunk wastes 1.5 bytes on average, but a
  * sparsely used size would hold a page in every partition. So the first {@value #SHARE} bytes of a size go to a pool
  * that all such sizes share (one-page blocks, 4 bytes of tag, steps of 8), and only what exceeds this share opens
- * slabs: when the room in all slabs stays below 1/16 of what is used, or when the size makes up a quarter of it.
+ * slabs: when the room in all slabs stays below 1/16 of what is used, or when the size makes up a quarter of it. Chunks
+ * in slabs count towards the share, so a busy size leaves the pool as its chunks are replaced. That helps eviction: it
+ * asks for many sizes, and in a pool each costs a cache miss.
  *
  * <p><b>Compaction.</b> {@link #compact} empties the sparsest page of a size, or the sparsest block of a pool, where
  * the others have room for its chunks: so each page's worth of moves gives one page back, and nothing moves where
@@ -267,12 +269,9 @@ public final class Heap {
     }
 
     private boolean isSlabWorthIt(int index, @Nullable SlabClass slabs) {
-        long bytes = pooled[index];
+        long bytes = pooled[index] + (slabs == null ? 0 : (long) slabs.live * slabs.size);
         if (bytes < SHARE) {
             return false;
-        }
-        if (slabs != null) {
-            bytes += (long) slabs.live * slabs.size;
         }
         return bytes >= used >>> 2 || roomInSlabs() + PageHeap.PAGE_SIZE <= used >>> 4;
     }
