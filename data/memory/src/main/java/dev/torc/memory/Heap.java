@@ -260,7 +260,11 @@ public final class Heap {
             if (slabs == null) {
                 slabs = newClass(index, kind);
             }
-            slabs.addSlab(pages.allocate(1));
+            try {
+                slabs.addSlab(pages.allocate(1));
+            } catch (MemoryExhaustedException e) {
+                return allocatePooled(size, kind, true); // the pool may have room that this size has left
+            }
             slabPages++;
             address = slabs.take();
         }

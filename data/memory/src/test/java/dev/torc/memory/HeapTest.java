@@ -84,6 +84,23 @@ class HeapTest {
     }
 
     @Test
+    void busySizeLeavesThePoolAsItsChunksAreReplaced() {
+        int count = 8 * Heap.SHARE / 120;
+        Owner owner = new Owner(heap, Heap.RECORDS);
+        for (int i = 0; i < count; i++) {
+            owner.add(120);
+        }
+        assertThat(heap.mixed.used()).isPositive();
+
+        for (int i = 0; i < count; i++) {
+            owner.replace(i, 120);
+        }
+
+        assertThat(heap.mixed.used()).isZero();
+        owner.verify();
+    }
+
+    @Test
     void exhaustionLeavesTheHeapIntact() {
         try (PageHeap few = new PageHeap(40L * PageHeap.PAGE_SIZE)) {
             Heap tight = new Heap(few);
