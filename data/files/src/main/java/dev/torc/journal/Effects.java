@@ -8,8 +8,10 @@ import dev.torc.store.Extension;
 import dev.torc.store.Keyspace;
 import dev.torc.store.ReadAhead;
 import dev.torc.store.hashing.Slots;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
+import dev.torc.values.opaque.Patch;
 
 /**
  * The effects in a frame, one after the other: writes them, and reads them back into a {@link Change}. A reader is a
@@ -361,6 +363,9 @@ public final class Effects {
         }
         if (kind == EDIT) {
             int type = detail & 15;
+            if (OpaqueTypes.exists(type)) {
+                return Patch.isWellFormed(at + HEADER + keyLength, valueLength) ? "" : "a patch that makes no sense";
+            }
             if (!Kind.exists(type)) {
                 return "change of a collection of type " + type + " (expected: one that this version knows)";
             }

@@ -24,11 +24,13 @@ import dev.torc.store.types.BuildCommands;
 import dev.torc.store.types.CollectionType;
 import dev.torc.store.types.Dialect;
 import dev.torc.store.types.ExpiringHashType;
+import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.StringType;
 import dev.torc.store.types.ValueDigest;
 import dev.torc.store.types.ValueType;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
+import dev.torc.values.opaque.OpaqueBytes;
 import dev.torc.values.stream.Stream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -286,6 +288,10 @@ public final class HeldValue implements AutoCloseable {
             case StringType type ->
                 type.build(Record.valueAddress(record, layout), Record.valueLength(layout), commands);
             case CollectionType type -> type.build(view.open(partition, record), commands);
+            case OpaqueType type ->
+                type.build(
+                        new OpaqueBytes().of(Record.valueAddress(record, layout), Record.valueLength(layout)),
+                        commands);
         }
         commands.finish().forEach(leftOut);
         if (extensionAddress() != 0) {

@@ -27,7 +27,7 @@ public final class Change {
         /**
          * The {@link dev.torc.values.Operations} at {@link Change#value} changed the key's collection. A missing key
          * counts as an empty collection, and a collection that becomes empty is removed. Apply this effect only once,
-         * because positions in a list change.
+         * because positions in a list change. For an opaque type, the value is a {@link dev.torc.values.opaque.Patch}.
          */
         EDIT,
         /** The key's {@link Extension} is now {@link Change#extension}, or none if that is 0. */

@@ -8,6 +8,7 @@ import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
+import dev.torc.values.opaque.Patch;
 import dev.torc.values.stream.StreamCheck;
 
 /**
@@ -186,13 +187,25 @@ public final class ChangeReplay {
                 }
             }
             case SET_RANGE -> setRange(partition, db, key, change, nowMs);
-            case EDIT -> edit(partition, db, key, change, nowMs);
+            case EDIT -> {
+                if (change.type() >= Record.FIRST_OPAQUE) {
+                    patch(partition, db, key, change);
+                } else {
+                    edit(partition, db, key, change, nowMs);
+                }
+            }
             case FLUSH, SWAP, INVALIDATE, NOTE -> throw new IllegalArgumentException("not a change of a key");
         }
     }
 
     private static void requireValue(Change change) {
         int type = change.type();
+        if (type >= Record.FIRST_OPAQUE) {
+            if (change.valueLength() == 0 || Memory.getUnsignedByte(change.value()) != type) {
+                throw new MisfitException("value of type " + type + " (expected: one that begins with this number)");
+            }
+            return;
+        }
         if (type != Record.STRING && !Kind.exists(type)) {
             throw new MisfitException("type " + type + " (expected: one that this version knows)");
         }
@@ -222,6 +235,20 @@ public final class ChangeReplay {
         requireType(record, Record.STRING);
         change.requireSizeBefore(record == 0 ? Change.MISSING : Record.stringLength(record));
         partition.strings().setRange(db, key, record, change.offset(), change.value(), change.valueLength(), nowMs);
+    }
+
+    private static void patch(Partition partition, int db, Key key, Change change) {
+        if (!partition.hasValue(db, key)) {
+            return; // the SSD has lost the value, so the key counts as missing
+        }
+        long record = partition.find(db, key, NO_EXPIRY, Partition.Access.PEEK);
+        requireType(record, change.type());
+        change.requireSizeBefore(record == 0 ? Change.MISSING : Record.stringLength(record));
+        if (record == 0 || Patch.valueLength(change.value()) < Record.stringLength(record)) {
+            throw new MisfitException("a patch for " + Patch.valueLength(change.value())
+                    + " bytes (expected: a value of at most this length)");
+        }
+        partition.strings().patch(db, key, record, change.value(), change.valueLength());
     }
 
     private static void edit(Partition partition, int db, Key key, Change change, long nowMs) {

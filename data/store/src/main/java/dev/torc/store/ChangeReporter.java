@@ -236,6 +236,19 @@ final class ChangeReporter {
         }
     }
 
+    /** Reports that a command patched an opaque value. */
+    void patch(int db, Key key, long record, int sizeBefore, long patch, int length) {
+        count(db, key);
+        sampled.changed(db, key);
+        reportIfLarge(db, key, Record.stringLength(record));
+        stats.partialWrites++;
+        ChangeSink sink = keyspace.sink();
+        if (sink != null) {
+            Change c = describe(Effect.EDIT, Cause.COMMAND, db, key.hash(), key.address(), key.length());
+            sink.changed(c.value(Record.type(record), 0, patch, length).sizeBefore(sizeBefore));
+        }
+    }
+
     /** Reports that a collection was changed: by a command, or because fields have expired. */
     void edit(int db, Key key, int type, int sizeBefore, Operations operations, Collection edited, Cause cause) {
         if (cause == Cause.COMMAND) {

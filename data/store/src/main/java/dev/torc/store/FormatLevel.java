@@ -37,6 +37,9 @@ public final class FormatLevel {
     /** The level from which a replica takes a full copy whose slots do not ascend. */
     public static final int SPREAD_COPIES = BOUNDED_READS;
 
+    /** The level from which there are opaque values: JSON documents and Bloom filters. */
+    public static final int OPAQUE_VALUES = BOUNDED_READS;
+
     /** The level of this version. */
     public static final int CURRENT = BOUNDED_READS;
 

@@ -32,7 +32,7 @@ final class LargeCollections {
 
     /** Returns whether a record contains only the head of a collection. */
     static boolean isLarge(long record) {
-        return Record.type(record) != Record.STRING
+        return Record.hasCollection(record)
                 && CollectionHead.isLarge(Record.valueAddress(record, Record.layout(record)));
     }
 
@@ -61,7 +61,7 @@ final class LargeCollections {
      * a broken invariant.
      */
     long check(Partition partition, long record) {
-        if (Record.type(record) != Record.STRING) {
+        if (Record.hasCollection(record)) {
             new CollectionView().open(partition, record).check();
         }
         return nodeBytes(record);

@@ -272,7 +272,7 @@ public final class Partition extends PartitionCounters {
         long record = Index.recordAt(slot);
         boolean isPlain = !Record.isExpired(record, nowMs)
                 && !Record.hasMore(record)
-                && Record.type(record) != Record.EXPIRING_HASH
+                && Record.typeInHeader(record) != Record.EXPIRING_HASH
                 && !keyspace.notes().hasPatterns();
         record = isPlain ? record : living(db, key, slot, nowMs, access);
         if (record == 0) {
@@ -423,7 +423,7 @@ public final class Partition extends PartitionCounters {
             long expireAtMs,
             long extension,
             long nowMs) {
-        if (type != Record.STRING && !CollectionHead.staysPacked(Kind.of(type), value, valueLength)) {
+        if (Record.isCollectionType(type) && !CollectionHead.staysPacked(Kind.of(type), value, valueLength)) {
             return largeWriter.set(db, key, type, encoding, value, valueLength, expireAtMs, extension, nowMs);
         }
         if (type == Record.SORTED_SET && ShortScores.wouldFit(value, valueLength)) {

@@ -142,7 +142,7 @@ public final class ReadAhead {
             int key = namedKeys[i];
             long record = slots[key] == 0 ? 0 : recordIn(slots[key]);
             Memory.putLong(header.address(), record == 0 ? 0 : Memory.peekLong(record));
-            int type = Record.type(header.address());
+            int type = Record.typeInHeader(header.address());
             if (type == Record.SET || type == Record.HASH) {
                 long head = Record.valueAddress(record, Record.layout(header.address()));
                 if (LeavesAhead.isWorthwhile(head)) {

@@ -24,6 +24,9 @@ import dev.torc.values.Varints;
  * A string that is on the SSD may also be in memory. If it is not, it is <em>offloaded</em>: the record has four bytes
  * with its length in place of the value.
  *
+ * <p>An {@linkplain dev.torc.values.opaque opaque value} has the bits of a string with encoding 3. The number of its
+ * type is the value's first byte.
+ *
  * <p>Records of at least {@value #ROOMY} bytes always have an expiry field, so EXPIRE never copies a large value.
  */
 public final class Record {
@@ -42,7 +45,7 @@ public final class Record {
      */
     public static final int EMBEDDED = 2;
 
-    /** Encoding that earlier releases gave to an integer that COPY has made. It counts as the usual one. */
+    /** Encoding that earlier releases gave to an integer that COPY has made. A record gets the usual one for it. */
     public static final int COPIED = 3;
 
     public static final int LIST = 2;
@@ -58,6 +61,9 @@ public final class Record {
 
     /** A hash of which some fields expire or did: see {@link dev.torc.values.Kind#EXPIRING_HASH}. */
     public static final int EXPIRING_HASH = 7;
+
+    /** Types from this number up to 15 are {@linkplain dev.torc.values.opaque opaque}. Their encoding is 0. */
+    public static final int FIRST_OPAQUE = 8;
 
     /** Encoding of a collection that Redis would store in a compact form. */
     public static final int COMPACT = 0;
@@ -80,6 +86,12 @@ public final class Record {
     static final int ROOMY = 1024;
     private static final int TYPE = 7;
     private static final int EXTENDED = 8;
+
+    /** The bits of the first byte that only collections have. */
+    private static final int COLLECTION = 6;
+
+    /** The first byte's encoding bits of an opaque value. */
+    private static final int OPAQUE = 0x30;
 
     /** The first byte's type and extension bits of a string that is on the SSD. */
     private static final int ON_SSD = 8;
@@ -288,7 +300,8 @@ public final class Record {
             boolean wasRead) {
         boolean isOffloaded = value == 0;
         int length = isOffloaded ? OFFLOADED_LENGTH : valueLength;
-        long layout = write(record, ON_SSD, encoding, key, keyLength, length, expireAtMs);
+        long layout = write(record, STRING, encoding, key, keyLength, length, expireAtMs);
+        Memory.putByte(record, Memory.getByte(record) & ~TYPE | ON_SSD);
         if (isOffloaded) {
             Memory.putInt(valueAddress(record, layout), valueLength);
         } else {
@@ -322,10 +335,32 @@ public final class Record {
 
     /**
      * Returns the record's type: {@link #STRING}, {@link #LIST}, {@link #SET}, {@link #SORTED_SET}, {@link #HASH},
-     * {@link #STREAM} or {@link #EXPIRING_HASH}.
+     * {@link #STREAM}, {@link #EXPIRING_HASH}, or one from {@link #FIRST_OPAQUE} on.
      */
     public static int type(long record) {
+        return isOpaque(record) ? opaqueType(record) : typeInHeader(record);
+    }
+
+    /** Returns the type like {@link #type}, but {@link #STRING} for an opaque value. Reads only the first byte. */
+    static int typeInHeader(long record) {
         return Math.max(Memory.getByte(record) & TYPE, STRING);
+    }
+
+    public static boolean isOpaque(long record) {
+        return (Memory.getByte(record) & OPAQUE) == OPAQUE;
+    }
+
+    private static int opaqueType(long record) {
+        return Memory.getByte(valueAddress(record, layout(record))) & 15;
+    }
+
+    /** Returns whether a record has a collection. Strings and opaque values are plain bytes. */
+    public static boolean hasCollection(long record) {
+        return (Memory.getByte(record) & COLLECTION) != 0;
+    }
+
+    public static boolean isCollectionType(int type) {
+        return type > STRING && type < FIRST_OPAQUE;
     }
 
     /** The type as users know it: a hash is a hash, whether its fields expire or not. */
@@ -334,9 +369,9 @@ public final class Record {
         return type == EXPIRING_HASH ? HASH : type;
     }
 
-    /** Returns the record's encoding, 0 to 3. Its meaning depends on the type. */
+    /** Returns the record's encoding, 0 to 2. Its meaning depends on the type. */
     public static int encoding(long record) {
-        return Memory.getByte(record) >>> 4 & 3;
+        return isOpaque(record) ? 0 : Memory.getByte(record) >>> 4 & 3;
     }
 
     public static boolean hasExpiry(long record) {
@@ -374,14 +409,14 @@ public final class Record {
     }
 
     /**
-     * Writes a record's header and key. The caller writes the value's bytes.
+     * Writes a record's header and key, and the first byte of an opaque value. The caller writes the value's bytes.
      *
      * @return the new record's layout
      */
     static long write(long record, int type, int encoding, long key, int keyLength, int valueLength, long expireAtMs) {
         long bare = 1L + Varints.size(keyLength) + Varints.size(valueLength) + keyLength + valueLength;
         int field = expiryField(bare, expireAtMs);
-        Memory.putByte(record, type | encoding << 4 | field << 6);
+        Memory.putByte(record, (type >= FIRST_OPAQUE ? STRING | OPAQUE : type | bitsOf(encoding)) | field << 6);
         long at = Varints.put(record + 1, keyLength);
         at = Varints.put(at, valueLength);
         if (field == EXPIRY_SHORT) {
@@ -394,7 +429,14 @@ public final class Record {
             at += 8;
         }
         Memory.copy(key, at, keyLength);
+        if (type >= FIRST_OPAQUE) {
+            Memory.putByte(at + keyLength, type);
+        }
         return pack((int) (at - record), keyLength, valueLength);
+    }
+
+    private static int bitsOf(int encoding) {
+        return encoding < COPIED ? encoding << 4 : 0;
     }
 
     /**
@@ -425,8 +467,11 @@ public final class Record {
         return valueLength(layout(record)) >= Loans.BYTES_MIN && Loans.isLent(record);
     }
 
+    /** Sets the encoding of a string or a collection. An opaque value stays as it is. */
     static void setEncoding(long record, int encoding) {
-        Memory.putByte(record, Memory.getByte(record) & ~0x30 | encoding << 4);
+        if (!isOpaque(record)) {
+            Memory.putByte(record, Memory.getByte(record) & ~OPAQUE | bitsOf(encoding));
+        }
     }
 
     /**

@@ -3,10 +3,12 @@ package dev.torc.store;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.store.hashing.Key;
+import dev.torc.values.opaque.Patch;
 
 /**
- * Changes strings in place if their chunks allow it. APPEND and SETRANGE write into a string, INCR and similar commands
- * replace its value. If a snapshot or a reply still needs the record, it stays unchanged and the key gets another one.
+ * Changes strings and opaque values in place if their chunks allow it. APPEND and SETRANGE write into a string, INCR
+ * and similar commands replace its value. If a snapshot or a reply still needs the record, it stays unchanged and the
+ * key gets another one.
  *
  * <p>Guarded by the partition's lock. Records passed to these methods must come from a {@link Partition#find} under the
  * same lock.
@@ -55,6 +57,24 @@ public final class StringEditor {
         Memory.copy(bytes, value + offset, length);
         Extension.forgetUnique(Record.extension(target, Record.layout(target)));
         partition.reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
+        return target;
+    }
+
+    /**
+     * Applies a {@link Patch} to an opaque value.
+     *
+     * @param record result of {@link Partition#find}, not 0
+     * @param patch address of a well-formed patch that does not shorten the value
+     * @return the record
+     */
+    public long patch(int db, Key key, long record, long patch, int length) {
+        int oldLength = Record.valueLength(Record.layout(record));
+        int newLength = Patch.valueLength(patch);
+        long target = own(db, key, record, newLength);
+        long value = Record.valueAddress(target, Record.layout(target));
+        Memory.fill(value + oldLength, newLength - oldLength, 0);
+        Patch.apply(patch, length, value);
+        partition.reporter.patch(db, key, target, oldLength, patch, length);
         return target;
     }
 

@@ -3,16 +3,17 @@ package dev.torc.store.types;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Record;
 import dev.torc.values.Kind;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type of value: the string, or a {@link CollectionType}. Each type has one object, which any thread may use.
+ * A type of value: the string, a {@link CollectionType} or an {@link OpaqueType}. Each type has one object, which any
+ * thread may use.
  *
  * <p>A type does not read or write RDB. Most of that code is for the encodings of other programs, of which hashes alone
  * have 13. The plain RDB form follows from a collection's {@code Kind}.
  */
-public abstract sealed class ValueType permits StringType, CollectionType {
+public abstract sealed class ValueType permits StringType, CollectionType, OpaqueType {
     private final int number;
     private final String name;
     private final String description;
@@ -29,11 +30,14 @@ public abstract sealed class ValueType permits StringType, CollectionType {
 
     /** Returns whether a number from a file or from the network stands for a type. */
     public static boolean exists(int number) {
-        return number == Record.STRING || Kind.exists(number);
+        return number == Record.STRING || Kind.exists(number) || OpaqueTypes.exists(number);
     }
 
     /** @throws IllegalArgumentException if no type has this {@link #number} */
     public static ValueType of(int number) {
+        if (number >= Record.FIRST_OPAQUE) {
+            return OpaqueTypes.of(number);
+        }
         return number == Record.STRING ? StringType.TYPE : CollectionType.of(Kind.of(number));
     }
 
@@ -41,7 +45,7 @@ public abstract sealed class ValueType permits StringType, CollectionType {
         return of(Record.type(record));
     }
 
-    /** Returns the plain type that has a {@link #name}, or null for one that Torc lacks, such as a module's. */
+    /** Returns the plain type that has a {@link #name}, or null for one that Torc lacks, such as a time series. */
     public static @Nullable ValueType named(String name) {
         for (int number = Record.STRING; exists(number); number++) {
             if (of(number).name().equals(name)) {
@@ -53,8 +57,8 @@ public abstract sealed class ValueType permits StringType, CollectionType {
 
     /** Returns the first {@link FormatLevel} that can hold all types. */
     public static int levelOfAll() {
-        return Stream.of(Kind.values())
-                .mapToInt(kind -> CollectionType.of(kind).formatLevel())
+        return IntStream.iterate(Record.STRING, ValueType::exists, number -> number + 1)
+                .map(number -> of(number).formatLevel())
                 .max()
                 .orElseThrow();
     }

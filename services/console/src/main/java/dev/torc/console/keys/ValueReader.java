@@ -10,6 +10,7 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.HashType;
 import dev.torc.store.types.ListType;
+import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.SetType;
 import dev.torc.store.types.SortedSetType;
 import dev.torc.store.types.StreamType;
@@ -83,6 +84,7 @@ final class ValueReader {
             case HashType _, ExpiringHashType _ -> hash();
             case SortedSetType _ -> sortedSet();
             case StreamType _ -> stream();
+            case OpaqueType _ -> {}
             case null -> {} // a module's type, which has no value that others can read
         }
         return data;

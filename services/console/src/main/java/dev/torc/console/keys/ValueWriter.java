@@ -10,6 +10,7 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.HashType;
 import dev.torc.store.types.ListType;
+import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.SetType;
 import dev.torc.store.types.SortedSetType;
 import dev.torc.store.types.StreamType;
@@ -107,6 +108,7 @@ record ValueWriter(Commands commands, boolean isNew) {
                 write(key, Bytes.fromJson(value, "the value"), options);
                 return;
             }
+            case OpaqueType _ -> throw Problem.badRequest("type " + wanted + " (expected: one that can be written)");
             case null ->
                 throw Problem.badRequest("type " + wanted + " (expected: string, list, set, hash, zset or stream)");
         }

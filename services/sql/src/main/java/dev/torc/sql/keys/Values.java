@@ -5,6 +5,7 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.HashType;
 import dev.torc.store.types.ListType;
+import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.SetType;
 import dev.torc.store.types.SortedSetType;
 import dev.torc.store.types.StreamType;
@@ -32,7 +33,7 @@ final class Values {
             case SetType _ -> NodeClient.words("SMEMBERS", key);
             case SortedSetType _ -> NodeClient.words("ZRANGE", key, 0, -1, "WITHSCORES");
             case StreamType _ -> NodeClient.words("XRANGE", key, "-", "+");
-            case StringType _ -> NodeClient.words("GET", key);
+            case StringType _, OpaqueType _ -> NodeClient.words("GET", key);
             case null -> NodeClient.words("GET", key);
         };
     }
@@ -50,7 +51,7 @@ final class Values {
                 }
                 yield entries.toString();
             }
-            case StringType _ -> reply.isNull() ? null : reply.text();
+            case StringType _, OpaqueType _ -> reply.isNull() ? null : reply.text();
             case null -> reply.isNull() ? null : reply.text();
         };
     }

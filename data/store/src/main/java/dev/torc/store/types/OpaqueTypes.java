@@ -1,0 +1,33 @@
+package dev.torc.store.types;
+
+import dev.torc.store.Record;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** All {@link OpaqueType}s. */
+public final class OpaqueTypes {
+    /** The types in the order of their numbers, which begin at {@link Record#FIRST_OPAQUE} and are stored in files. */
+    public static final List<OpaqueType> ALL = List.of();
+
+    private OpaqueTypes() {}
+
+    public static boolean exists(int number) {
+        return number >= Record.FIRST_OPAQUE && number < Record.FIRST_OPAQUE + ALL.size();
+    }
+
+    /** @throws IllegalArgumentException if no opaque type has this number */
+    public static OpaqueType of(int number) {
+        if (!exists(number)) {
+            throw new IllegalArgumentException("type " + number + " (expected: one that this version knows)");
+        }
+        return ALL.get(number - Record.FIRST_OPAQUE);
+    }
+
+    /** Returns the type that has a name in RDB, or null for a module that Torc lacks. */
+    public static @Nullable OpaqueType ofModule(String moduleName) {
+        return ALL.stream()
+                .filter(type -> type.moduleName().equals(moduleName))
+                .findFirst()
+                .orElse(null);
+    }
+}

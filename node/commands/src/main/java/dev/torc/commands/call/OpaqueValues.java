@@ -1,0 +1,125 @@
+package dev.torc.commands.call;
+
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.memory.PageHeap;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Partition;
+import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
+import dev.torc.store.types.OpaqueType;
+import dev.torc.values.opaque.DamagedValueException;
+import dev.torc.values.opaque.OpaqueBuffer;
+import dev.torc.values.opaque.OpaqueBytes;
+import dev.torc.values.opaque.Patch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds, stores and patches opaque values for the handlers of one event loop. It serves one key after another:
+ * {@link #store} and {@link #apply} change the key that {@link #find} has looked up last.
+ */
+public final class OpaqueValues {
+    private static final StateKey<Call, OpaqueValues> KEY = new StateKey<>(OpaqueValues::new);
+
+    private final Call call;
+    private final OpaqueBytes found = new OpaqueBytes();
+    private final OpaqueBuffer value;
+    private final OpaqueBuffer scratch;
+    private final Patch patch;
+    private long record;
+
+    private OpaqueValues(Call call) {
+        PageHeap pages = call.keyspace().pages();
+        this.call = call;
+        this.value = new OpaqueBuffer(pages);
+        this.scratch = new OpaqueBuffer(pages);
+        this.patch = new Patch(pages);
+    }
+
+    public static OpaqueValues of(Call call) {
+        return call.states().get(KEY);
+    }
+
+    /** Wraps a handler that uses this class. A damaged value becomes an error reply, and large buffers are freed. */
+    public static CommandHandler handler(CommandHandler handler) {
+        return call -> {
+            long mark = call.reply().mark();
+            try {
+                handler.run(call);
+            } catch (DamagedValueException e) {
+                call.reply().truncate(mark);
+                throw new CommandException("ERR the value is damaged, so delete its key: " + e.getMessage());
+            } finally {
+                of(call).clear();
+            }
+        };
+    }
+
+    /**
+     * Returns a key's value, or null if the key is missing. Each call returns the same object.
+     *
+     * @throws CommandException if the key has another type
+     */
+    public @Nullable OpaqueBytes find(Key key, OpaqueType type, Partition.Access access) {
+        record = call.find(key, access);
+        if (record != 0 && Record.type(record) != type.number()) {
+            throw new CommandException(Errors.WRONG_TYPE);
+        }
+        return record == 0 ? null : select(record);
+    }
+
+    /** Returns the value of a record that has an opaque type and is not offloaded, as {@link #find} does. */
+    public OpaqueBytes select(long of) {
+        record = of;
+        long layout = Record.layout(of);
+        return found.of(Record.valueAddress(of, layout), Record.valueLength(layout));
+    }
+
+    /** Begins a value for {@link #store}. Each call returns the same buffer. */
+    public OpaqueBuffer newValue(OpaqueType type) {
+        return value.begin(type.number());
+    }
+
+    /** Returns an empty buffer for any other bytes, such as a reply's text. Each call returns the same one. */
+    public OpaqueBuffer scratch() {
+        scratch.truncate(0);
+        return scratch;
+    }
+
+    /** Gives a key a whole value, and returns it. A key that exists keeps its expiry time and its tags. */
+    public OpaqueBytes store(Key key, OpaqueBuffer whole) {
+        Partition partition = call.partition(key);
+        long address = whole.address(0, whole.length());
+        return select(
+                record == 0
+                        ? partition.set(
+                                call.db(),
+                                key,
+                                whole.getByte(0),
+                                0,
+                                address,
+                                whole.length(),
+                                Record.NEVER,
+                                call.nowMs())
+                        : partition.strings().setValue(call.db(), key, record, 0, address, whole.length()));
+    }
+
+    /** Begins a patch of the present value. Each call returns the same object. */
+    public Patch newPatch() {
+        return patch.begin(found.length());
+    }
+
+    /** Changes a key that exists, and returns its value. An empty patch is no change. */
+    public OpaqueBytes apply(Key key, Patch change) {
+        if (change.isEmpty()) {
+            return found;
+        }
+        return select(call.partition(key).strings().patch(call.db(), key, record, change.address(), change.length()));
+    }
+
+    private void clear() {
+        record = 0;
+        value.clear();
+        scratch.clear();
+        patch.clear();
+    }
+}
