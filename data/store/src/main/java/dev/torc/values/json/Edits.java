@@ -34,7 +34,7 @@ public interface Edits {
 
     void remove(Place place);
 
-    /** Removes all children of a container. */
+    /** Removes all children of a container. Like {@link #removeRange}, it holds over any other edit of them. */
     void clear(Place container);
 
     /** Removes an array's elements from one index up to another, which stays. */

@@ -21,7 +21,7 @@ final class RawAddresses {
     /** Those who may read and write through {@code Memory}. */
     static final List<String> MEMORY_USERS = names("""
             # The store.
-            memory values values.stream store store.eviction store.hashing tier
+            memory values values.json values.stream store store.eviction store.hashing tier
             # A request's way from the socket to its handler and back, in a server and in the proxy.
             transport.epoll transport.netty protocol.request protocol.reply protocol.text protocol.memcached
             protocol.client server.session proxy.client proxy.link proxy.topology

@@ -1,0 +1,101 @@
+package dev.torc.values.json;
+
+import dev.torc.values.opaque.OpaqueBuffer;
+import dev.torc.values.opaque.Patch;
+
+/** Gathers edits as a tree of {@link Change}s, and lets a {@link Rewrite} carry them out. */
+final class Editor implements Edits {
+    private final Document document;
+    private final Change root = new Change();
+
+    Editor(Document document) {
+        this.document = document;
+    }
+
+    private Change changeOf(Place place) {
+        Place parent = place.parent();
+        return parent == null ? root : changeOf(parent).child(place.index());
+    }
+
+    private static Change.Value copyOf(Nodes from, long value) {
+        return new Change.Copy((Document) from, value);
+    }
+
+    private void replace(Place place, Change.Value value) {
+        Change change = changeOf(place);
+        change.replacement = value;
+        change.isRemoved = false;
+    }
+
+    @Override
+    public void replace(Place place, Nodes from, long value) {
+        replace(place, copyOf(from, value));
+    }
+
+    @Override
+    public void replace(Place place, boolean value) {
+        replace(place, new Change.Bool(value));
+    }
+
+    @Override
+    public void replace(Place place, long value) {
+        replace(place, new Change.Whole(value));
+    }
+
+    @Override
+    public void replace(Place place, double value) {
+        if (!Double.isFinite(value)) {
+            throw new IllegalArgumentException("number, " + value + " (expected: a finite one)");
+        }
+        replace(place, new Change.Real(value));
+    }
+
+    @Override
+    public void remove(Place place) {
+        changeOf(place).isRemoved = true;
+    }
+
+    @Override
+    public void clear(Place container) {
+        removeRange(container, 0, document.size(container.node()));
+    }
+
+    @Override
+    public void removeRange(Place array, int from, int to) {
+        if (from < to) {
+            changeOf(array).removeRange(from, to);
+        }
+    }
+
+    @Override
+    public void insert(Place array, int index, Nodes from, long value) {
+        changeOf(array).child(index).insert(copyOf(from, value));
+    }
+
+    @Override
+    public void add(Place object, byte[] name, Nodes from, long value) {
+        changeOf(object).add(utf8(name), copyOf(from, value));
+    }
+
+    @Override
+    public void append(Place string, byte[] text) {
+        changeOf(string).append(utf8(text));
+    }
+
+    private static byte[] utf8(byte[] text) {
+        if (!Words.isUtf8(text)) {
+            throw new JsonException("invalid unicode code point (expected: UTF-8)");
+        }
+        return text;
+    }
+
+    @Override
+    public Result finish(Patch patch, OpaqueBuffer whole) {
+        if (root.isRemoved) {
+            return Result.GONE;
+        } else if (root.replacement == null && !root.reachesInside()) {
+            return Result.UNCHANGED;
+        }
+        return new Rewrite(document, patch, whole).run(root);
+    }
+}
