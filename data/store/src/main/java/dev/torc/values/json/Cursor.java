@@ -68,7 +68,7 @@ final class Cursor {
         }
         enter(tag, Format.payload(leaf), count);
         index = first;
-        weightLeft = Pages.weight(value, entry) - (end - page);
+        weightLeft = (long) Pages.weight(value, entry) - (end - page);
         if (weightLeft < 0 || (weightLeft > 0 && kind == JsonKind.STRING)) {
             throw Format.damaged("leaf", page, "the weight that its entry states");
         }

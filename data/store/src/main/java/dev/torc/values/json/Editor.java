@@ -5,16 +5,38 @@ import dev.torc.values.opaque.Patch;
 
 /** Gathers edits as a tree of {@link Change}s, and lets a {@link Rewrite} carry them out. */
 final class Editor implements Edits {
+    /** Maximum number of edits in a command, where each container on the way to one counts too. They take heap. */
+    static final int EDITS_MAX = 1_000_000;
+
     private final Document document;
     private final Change root = new Change();
+    private int edits;
 
     Editor(Document document) {
         this.document = document;
     }
 
+    /** Counts an edit, and returns the change of its place. */
     private Change changeOf(Place place) {
+        count();
         Place parent = place.parent();
-        return parent == null ? root : changeOf(parent).child(place.index());
+        return parent == null ? root : wayTo(parent).child(place.index());
+    }
+
+    private Change wayTo(Place container) {
+        Place parent = container.parent();
+        Change change = parent == null ? root : wayTo(parent).child(container.index());
+        if (!change.reachesInside()) {
+            count();
+        }
+        return change;
+    }
+
+    private void count() {
+        if (++edits > EDITS_MAX) {
+            throw new JsonException(
+                    "too many changes of a document (expected: at most " + EDITS_MAX + " in a command)");
+        }
     }
 
     private static Change.Value copyOf(Nodes from, long value) {

@@ -9,7 +9,7 @@ import dev.torc.values.opaque.Patch;
  *
  * <p>Edits may come in any order. One that lies within a replaced or removed node is dropped. Of two edits that replace
  * or remove the same node, the later one holds. A new value is a node of another document, which must stay as it is
- * until {@link #finish}.
+ * until {@link #finish}. An edit throws a {@link JsonException} if there are too many, or if its text is no UTF-8.
  */
 public interface Edits {
     /** What {@link #finish} has made. */

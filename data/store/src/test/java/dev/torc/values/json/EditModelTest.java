@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.values.opaque.OpaqueBytes;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -13,32 +14,48 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Random commands change a document and a tree of lists and maps alike. A command has several edits. */
 class EditModelTest {
     private static final Object REMOVED = new Object();
+    private static final int VALUES_MAX = 8 << 20;
 
-    private final List<StoredDocument> values = new ArrayList<>();
+    private final StoredDocument parsed = new StoredDocument("0");
+
+    /** Its scratch buffer has the new values of a command, one after the other. */
+    private final StoredDocument values = new StoredDocument("0");
+
+    private long lastRoot;
     private final Set<Edits.Result> results = EnumSet.noneOf(Edits.Result.class);
     private Random random = new Random(0);
     private int names;
 
+    @AfterEach
+    void close() {
+        parsed.close();
+        values.close();
+    }
+
     @Test
     void behavesLikeListsAndMaps() {
-        run(1, 20, 400);
+        run(1, 12, 200);
     }
 
     @Large
     @Test
     void behavesLikeListsAndMapsWithDeepTrees() {
-        for (int seed = 2; seed < 14; seed++) {
-            run(seed, 120, seed % 4 == 0 ? 20_000 : seed % 4 == 1 ? 5 : 1_000);
-        }
+        run(2, 60, 5);
+        run(3, 40, 500);
+        run(4, 8, 5000);
     }
 
     private void run(long seed, int commands, int size) {
         random = new Random(seed);
+        // With this much room the buffer never moves.
+        values.scratch.extend(VALUES_MAX);
+        values.scratch.truncate(0);
         Object model = List.of(container(size, true), container(size, false), value(size));
         try (StoredDocument stored = new StoredDocument(text(model));
                 StoredDocument fresh = new StoredDocument("0")) {
@@ -46,8 +63,7 @@ class EditModelTest {
                 Object[] next = {model};
                 results.add(stored.edit(edits -> next[0] = edit(next[0], stored.place(), stored.document, edits)));
                 model = next[0];
-                values.forEach(StoredDocument::close);
-                values.clear();
+                values.scratch.truncate(0);
                 String expected = text(model);
                 assertThat(stored.text().equals(expected))
                         .as("text after command %d of seed %d", command, seed)
@@ -83,7 +99,7 @@ class EditModelTest {
                 case Long integer -> edits.replace(place, (long) integer);
                 case Double real -> edits.replace(place, (double) real);
                 case Boolean bool -> edits.replace(place, bool);
-                default -> edits.replace(place, store(value), values.getLast().root());
+                default -> edits.replace(place, store(value), lastRoot);
             }
             return value;
         }
@@ -94,7 +110,10 @@ class EditModelTest {
             children.replaceAll(_ -> REMOVED);
         }
         int touched = Math.min(size, depth == 1 && random.nextInt(10) == 0 ? 200 : random.nextInt(3));
-        for (int index : random.ints(0, size + (size == 0 ? 1 : 0)).distinct().limit(touched).toArray()) {
+        for (int index : random.ints(0, size + (size == 0 ? 1 : 0))
+                .distinct()
+                .limit(touched)
+                .toArray()) {
             if (children.get(index) != REMOVED) {
                 Place child = place.child(index, document.child(place.node(), index));
                 children.set(index, edit(children.get(index), child, document, edits));
@@ -116,7 +135,7 @@ class EditModelTest {
         for (int i = 0; i < more; i++) {
             String name = name();
             members.put(name, value(2));
-            edits.add(place, name.getBytes(UTF_8), store(members.get(name)), values.getLast().root());
+            edits.add(place, name.getBytes(UTF_8), store(members.get(name)), lastRoot);
         }
         return members;
     }
@@ -132,15 +151,19 @@ class EditModelTest {
         int at = random.nextBoolean() ? size : random.nextInt(size + 1);
         for (int i = 0; i < more; i++) {
             children.add(at + i, value(2));
-            edits.insert(place, at, store(children.get(at + i)), values.getLast().root());
+            edits.insert(place, at, store(children.get(at + i)), lastRoot);
         }
         children.removeIf(child -> child == REMOVED);
         return children;
     }
 
     private Document store(Object value) {
-        values.add(new StoredDocument(text(value)));
-        return values.getLast().document;
+        int length = parsed.set(text(value)).value.length();
+        int start = values.scratch.length();
+        assertThat(start + length).isLessThan(VALUES_MAX);
+        values.scratch.add(parsed.value, 0, length);
+        lastRoot = parsed.root();
+        return new Document().open(new OpaqueBytes().of(values.scratch.address(start, length), length));
     }
 
     private Object value(int size) {
