@@ -186,7 +186,7 @@ final class Format {
     static long integer(OpaqueBytes value, int tag, int payload) {
         int width = WIDTHS[tag];
         if (width == 0) {
-            return tag - TINY_INTEGER;
+            return (long) tag - TINY_INTEGER;
         }
         int unused = Long.SIZE - Byte.SIZE * width;
         return Words.get(value.address(payload, width), width) << unused >> unused;
