@@ -329,8 +329,8 @@ public final class JsonParser {
     private int parseDigits() {
         long from = at;
         long sum = digits;
-        for (int next; from < end && isDigit(next = Memory.getByte(from)); from++) {
-            sum = 10 * sum + (next - '0');
+        for (; from < end && isDigit(Memory.getByte(from)); from++) {
+            sum = 10 * sum + (Memory.getByte(from) - '0');
         }
         int count = (int) (from - at);
         if (count == 0) {
