@@ -101,7 +101,7 @@ final class Pages {
             throw Format.damaged("page", page, "a branch");
         }
         long count = 0;
-        long weight = end - page;
+        long weight = (long) end - page;
         for (int at = page + HEAD_BYTES; at < end; at += ENTRY_BYTES) {
             count += count(value, at);
             weight += value.getInt(at + WEIGHT);
