@@ -1,0 +1,190 @@
+package dev.torc.values.json.path;
+
+import dev.torc.values.json.JsonException;
+import dev.torc.values.json.JsonKind;
+import dev.torc.values.json.Nodes;
+import dev.torc.values.json.Place;
+import dev.torc.values.json.path.Operand.Query;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Follows one path through one document, depth first, so it keeps no nodes but its results.
+ *
+ * <p>A filter's query that begins with {@code $} has the same outcome for each child. Such queries run once, before the
+ * path. All other recursion leads deeper into the document or into the path, and both have a bound.
+ */
+final class Search {
+    /** A look-up by name may pass all names of an object, so many in a step. */
+    private static final int NAMES_PER_STEP = 16;
+
+    /**
+     * What a filter's query has selected.
+     *
+     * @param node one of the nodes, or {@link Nodes#NONE}
+     */
+    record Outcome(int count, long node) {}
+
+    private final Nodes document;
+    private final Budget budget;
+    private final Filters filters;
+    private final List<Outcome> rootOutcomes = new ArrayList<>();
+
+    Search(Nodes document) {
+        this.document = document;
+        this.budget = new Budget(document);
+        this.filters = new Filters(document, budget, this);
+    }
+
+    List<Place> find(List<Segment> segments, List<Query> rootQueries) {
+        for (Query query : rootQueries) {
+            rootOutcomes.add(new Counter(query, Integer.MAX_VALUE).from(document.root()));
+        }
+        Collector collector = new Collector(segments);
+        collector.follow(0, Place.root(document));
+        return collector.results;
+    }
+
+    /** Runs a filter's query for one child. It may stop when it has counted enough nodes. */
+    Outcome run(Query query, long child, int enough) {
+        return query.rootIndex() == Query.RELATIVE
+                ? new Counter(query, enough).from(child)
+                : rootOutcomes.get(query.rootIndex());
+    }
+
+    /** Returns the position of the child that a name or an index chooses, or -1. */
+    int indexIn(long container, Selector.Single selector) {
+        if (selector instanceof Selector.Name name && document.kind(container) == JsonKind.OBJECT) {
+            budget.spend(document.size(container) / NAMES_PER_STEP);
+            budget.spendOnBytes(name.bytes().length);
+        }
+        return selector.indexIn(document, container);
+    }
+
+    /** Follows the segments of a path or a query. Its methods return false to stop. */
+    private abstract class Walk {
+        private final List<Segment> segments;
+
+        /** How many places on the way to the current node lie on no result's way yet. */
+        int newPlaces;
+
+        Walk(List<Segment> segments) {
+            this.segments = segments;
+        }
+
+        abstract boolean accept(Place selected);
+
+        /** Applies the segments from a position on to a node. */
+        final boolean follow(int position, Place place) {
+            if (position == segments.size()) {
+                return accept(place);
+            }
+            if (!isContainer(place.node())) {
+                return true;
+            }
+            Segment segment = segments.get(position);
+            for (Selector selector : segment.selectors()) {
+                budget.spend(1);
+                if (!select(selector, position + 1, place)) {
+                    return false;
+                }
+            }
+            return !segment.descends() || children(place, (index, child) -> enter(position, place, index, child));
+        }
+
+        private boolean select(Selector selector, int next, Place place) {
+            return switch (selector) {
+                case Selector.Single single -> {
+                    int index = indexIn(place.node(), single);
+                    yield index < 0 || enter(next, place, index, document.child(place.node(), index));
+                }
+                case Selector.Wildcard _ -> children(place, (index, child) -> enter(next, place, index, child));
+                case Selector.Slice slice -> document.kind(place.node()) != JsonKind.ARRAY || slice(slice, next, place);
+                case Selector.Filter(Condition condition) ->
+                    children(
+                            place,
+                            (index, child) -> !filters.holds(condition, child) || enter(next, place, index, child));
+            };
+        }
+
+        private boolean slice(Selector.Slice slice, int next, Place array) {
+            int size = document.size(array.node());
+            int step = slice.step();
+            int end = slice.endIn(size);
+            for (long at = slice.startIn(size); step != 0 && (step > 0 ? at < end : at > end); at += step) {
+                if (!enter(next, array, (int) at, document.child(array.node(), (int) at))) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private boolean children(Place container, Nodes.Visitor visitor) {
+            boolean[] goesOn = {true};
+            document.forEach(container.node(), 0, (index, child) -> {
+                goesOn[0] = visitor.visit(index, child);
+                return goesOn[0];
+            });
+            return goesOn[0];
+        }
+
+        private boolean enter(int position, Place parent, int index, long child) {
+            budget.enter();
+            newPlaces++;
+            boolean goesOn = follow(position, parent.child(index, child));
+            newPlaces = Math.max(0, newPlaces - 1);
+            budget.leave();
+            return goesOn;
+        }
+
+        private boolean isContainer(long node) {
+            JsonKind kind = document.kind(node);
+            return kind == JsonKind.ARRAY || kind == JsonKind.OBJECT;
+        }
+    }
+
+    /** Gathers the results of the path. A result keeps the places above it on the heap, so they count too. */
+    private final class Collector extends Walk {
+        private final List<Place> results = new ArrayList<>();
+        private int places;
+
+        Collector(List<Segment> segments) {
+            super(segments);
+        }
+
+        @Override
+        boolean accept(Place selected) {
+            places += newPlaces;
+            newPlaces = 0;
+            if (places > JsonPath.RESULTS_MAX) {
+                throw new JsonException("path selects too many values (expected: at most " + JsonPath.RESULTS_MAX
+                        + ", with the arrays and objects around them); select their parent, or a slice");
+            }
+            results.add(selected);
+            return true;
+        }
+    }
+
+    /** Counts what a filter's query selects. */
+    private final class Counter extends Walk {
+        private final int enough;
+        private int count;
+        private long last = Nodes.NONE;
+
+        Counter(Query query, int enough) {
+            super(query.segments());
+            this.enough = enough;
+        }
+
+        Outcome from(long start) {
+            follow(0, new Place(null, 0, start));
+            return new Outcome(count, last);
+        }
+
+        @Override
+        boolean accept(Place selected) {
+            last = selected.node();
+            return ++count < enough;
+        }
+    }
+}
