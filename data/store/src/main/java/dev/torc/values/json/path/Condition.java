@@ -12,9 +12,18 @@ sealed interface Condition {
 
     record Exists(Operand.Query query) implements Condition {}
 
-    record Equal(Operand left, Operand right) implements Condition {}
+    /** Holds if the relation does for any pair of the operands' values. Only a query can have several. */
+    record Comparison(Operand left, Relation relation, Operand right) implements Condition {}
 
-    record Less(Operand left, Operand right, boolean orEqual) implements Condition {}
-
-    record Matches(Operand text, Operand pattern, Regex.Mode mode) implements Condition {}
+    enum Relation {
+        EQUAL,
+        LESS,
+        LESS_OR_EQUAL,
+        /** Redis's {@code =~} looks for a pattern anywhere. A dot is any character but a line feed. */
+        CONTAINS,
+        /** The RFC's {@code search} looks for a pattern anywhere. A dot is no carriage return either. */
+        SEARCH,
+        /** The RFC's {@code match} is a search that must cover the whole string. */
+        MATCH
+    }
 }

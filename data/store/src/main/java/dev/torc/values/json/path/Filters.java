@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.values.json.JsonKind;
 import dev.torc.values.json.Nodes;
+import dev.torc.values.json.path.Condition.Relation;
 import dev.torc.values.json.path.Value.Constant;
 import dev.torc.values.json.path.Value.Container;
 import dev.torc.values.json.path.Value.Numeric;
@@ -12,13 +13,21 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /** Decides the conditions of filters during one search. */
 final class Filters {
     /** Patterns may come from the document, so the compiled ones are dropped when they have grown to this size. */
     private static final int REGEX_SIZE_MAX = 2 * RegexParser.STATES_MAX;
 
-    private record Source(String pattern, Regex.Mode mode) {}
+    private record Source(String pattern, Relation relation) {}
+
+    /** The values of an operand, at least one. Each is read from the document only when it is compared. */
+    private record Values(int count, IntFunction<Value> at) {
+        static Values of(Value value) {
+            return new Values(1, _ -> value);
+        }
+    }
 
     private final Nodes document;
     private final Budget budget;
@@ -40,35 +49,62 @@ final class Filters {
             case Condition.And(List<Condition> parts) -> !isAny(parts, false, child);
             case Condition.Not(Condition part) -> !holds(part, child);
             case Condition.Exists(Operand.Query query) -> search.run(query, child, 1).count() > 0;
-            case Condition.Equal(Operand left, Operand right) -> isEqual(value(left, child), value(right, child));
-            case Condition.Less(Operand left, Operand right, boolean orEqual) ->
-                isLess(value(left, child), value(right, child), orEqual);
-            case Condition.Matches matches ->
-                value(matches.text(), child) instanceof Text text
-                        && value(matches.pattern(), child) instanceof Text pattern
-                        && regex(pattern, matches.mode()).matches(text.utf8());
+            case Condition.Comparison comparison -> holdsForAnyPair(comparison, child);
+        };
+    }
+
+    private boolean holdsForAnyPair(Condition.Comparison comparison, long child) {
+        Values lefts = values(comparison.left(), child);
+        Values rights = values(comparison.right(), child);
+        for (int i = 0; i < lefts.count(); i++) {
+            Value left = lefts.at().apply(i);
+            for (int j = 0; j < rights.count(); j++) {
+                budget.spend(1);
+                if (holds(left, comparison.relation(), rights.at().apply(j))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean holds(Value left, Relation relation, Value right) {
+        return switch (relation) {
+            case EQUAL -> isEqual(left, right);
+            case LESS -> isLess(left, right, false);
+            case LESS_OR_EQUAL -> isLess(left, right, true);
+            case CONTAINS, SEARCH, MATCH ->
+                left instanceof Text text
+                        && right instanceof Text pattern
+                        && regex(pattern, relation).matches(text.utf8());
         };
     }
 
     private boolean isAny(List<Condition> parts, boolean wanted, long child) {
         for (Condition part : parts) {
-            if (holds(part, child) == wanted) {
+            if (search.holds(part, child) == wanted) {
                 return true;
             }
         }
         return false;
     }
 
-    private Value value(Operand operand, long child) {
+    private Values values(Operand operand, long child) {
         return switch (operand) {
-            case Value literal -> literal;
+            case Value literal -> Values.of(literal);
             case Operand.Query query -> {
-                Search.Outcome outcome = search.run(query, child, 2);
-                yield outcome.count() == 1 ? read(outcome.node()) : Constant.NOTHING;
+                Search.Found found = search.run(query, child, Integer.MAX_VALUE);
+                yield found.count() == 0
+                        ? Values.of(Constant.NOTHING)
+                        : new Values(found.count(), index -> read(search.node(found, index)));
+            }
+            case Operand.Only(Operand.Query query) -> {
+                Search.Found found = search.run(query, child, 2);
+                yield Values.of(found.count() == 1 ? read(search.node(found, 0)) : Constant.NOTHING);
             }
             case Operand.Count(Operand.Query query) ->
-                new Numeric((long) search.run(query, child, Integer.MAX_VALUE).count());
-            case Operand.Length(Operand of) -> length(value(of, child));
+                Values.of(new Numeric((long) search.run(query, child, Integer.MAX_VALUE).count()));
+            case Operand.Length(Operand of) -> Values.of(length(values(of, child).at().apply(0)));
         };
     }
 
@@ -96,21 +132,25 @@ final class Filters {
         };
     }
 
+    /** Only scalars of one kind have an order. As in Redis, false is less than true. */
     private boolean isLess(Value left, Value right, boolean orEqual) {
         int order;
         if (left instanceof Numeric one && right instanceof Numeric other) {
             order = one.compareTo(other);
         } else if (left instanceof Text one && right instanceof Text other) {
             order = compare(one, other);
+        } else if (left == Constant.FALSE && right == Constant.TRUE) {
+            order = -1;
         } else {
-            return orEqual && isEqual(left, right);
+            return orEqual && left instanceof Constant && isEqual(left, right);
         }
         return orEqual ? order <= 0 : order < 0;
     }
 
+    /** As in Redis, a missing value does not equal another missing one. */
     private boolean isEqual(Value left, Value right) {
         return switch (left) {
-            case Constant one -> one.equals(right);
+            case Constant one -> one != Constant.NOTHING && one == right;
             case Numeric one -> right instanceof Numeric other && one.compareTo(other) == 0;
             case Text one -> right instanceof Text other && compare(one, other) == 0;
             case Container one -> right instanceof Container other && haveEqualChildren(one.node(), other.node());
@@ -145,16 +185,16 @@ final class Filters {
         return Arrays.equals(name, otherName) ? index : search.indexIn(other, new Selector.Name(name));
     }
 
-    private Regex regex(Text pattern, Regex.Mode mode) {
+    private Regex regex(Text pattern, Relation relation) {
         budget.spendOnBytes(pattern.utf8().length);
-        Source source = new Source(new String(pattern.utf8(), UTF_8), mode);
+        Source source = new Source(new String(pattern.utf8(), UTF_8), relation);
         Regex regex = regexes.get(source);
         if (regex == null) {
             if (regexSize > REGEX_SIZE_MAX) {
                 regexes.clear();
                 regexSize = 0;
             }
-            regex = new RegexParser(source.pattern(), mode, budget).regex();
+            regex = new RegexParser(source.pattern(), relation, budget).regex();
             regexes.put(source, regex);
             regexSize += regex.size() + pattern.utf8().length;
         }

@@ -3,9 +3,9 @@ package dev.torc.values.json.path;
 import java.util.List;
 
 /** A part of a filter that has a value. */
-sealed interface Operand permits Value, Operand.Query, Operand.Length, Operand.Count {
+sealed interface Operand permits Value, Operand.Query, Operand.Length, Operand.Count, Operand.Only {
     /**
-     * A path within a filter. It has a value if it selects exactly one node.
+     * A path within a filter.
      *
      * @param rootIndex its position among the path's queries that begin with {@code $}, or {@link #RELATIVE}
      */
@@ -17,4 +17,7 @@ sealed interface Operand permits Value, Operand.Query, Operand.Length, Operand.C
     record Length(Operand of) implements Operand {}
 
     record Count(Query of) implements Operand {}
+
+    /** The function {@code value}: the value of a query that selects exactly one node. */
+    record Only(Query of) implements Operand {}
 }

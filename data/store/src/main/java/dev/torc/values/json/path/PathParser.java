@@ -1,6 +1,8 @@
 package dev.torc.values.json.path;
 
 import dev.torc.values.json.JsonException;
+import dev.torc.values.json.path.Condition.Comparison;
+import dev.torc.values.json.path.Condition.Relation;
 import dev.torc.values.json.path.Operand.Query;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.List;
  * test     = "!" test | "(" or ")" | ("match" | "search") "(" operand "," operand ")"
  *          | operand operator operand | query
  * operand  = query | literal | "length(" operand ")" | ("count" | "value") "(" query ")"
- * query    = ("$" | "@") name? segment*
+ * query    = ("$" | "@") (name | "*")? segment*
  * </pre>
  */
 final class PathParser {
@@ -35,7 +37,7 @@ final class PathParser {
         int first = tokens.ahead(0);
         int second = tokens.ahead(1);
         // A name may begin with a dollar sign, so "$a" is a member in the older form.
-        boolean legacy = first != '$' || (second != Tokens.END && second != '.' && second != '[' && second > ' ');
+        boolean legacy = first != '$' || (second > ' ' && second != '.' && second != '[');
         List<Segment> segments = new ArrayList<>();
         if (!legacy) {
             tokens.expect("$");
@@ -127,9 +129,9 @@ final class PathParser {
         } else if (tokens.take("(")) {
             test = closed(or());
         } else if (tokens.take("match(")) {
-            test = closed(matches(Regex.Mode.MATCH));
+            test = closed(matches(Relation.MATCH));
         } else if (tokens.take("search(")) {
-            test = closed(matches(Regex.Mode.SEARCH));
+            test = closed(matches(Relation.SEARCH));
         } else {
             test = comparisonOrQuery();
         }
@@ -137,49 +139,57 @@ final class PathParser {
         return test;
     }
 
-    private Condition matches(Regex.Mode mode) {
-        Operand text = operand();
+    private Condition matches(Relation relation) {
+        Operand text = argument();
         tokens.expect(",");
-        return new Condition.Matches(text, operand(), mode);
+        return new Comparison(text, relation, argument());
     }
 
     private Condition comparisonOrQuery() {
-        boolean isQuery = isAtQuery();
         Operand left = operand();
         if (tokens.take("==")) {
-            return new Condition.Equal(left, operand());
+            return new Comparison(left, Relation.EQUAL, operand());
         }
         if (tokens.take("!=")) {
-            return new Condition.Not(new Condition.Equal(left, operand()));
+            return new Condition.Not(new Comparison(left, Relation.EQUAL, operand()));
         }
         if (tokens.take("=~")) {
-            return new Condition.Matches(left, operand(), Regex.Mode.OPERATOR);
-        }
-        if (tokens.take("<=")) {
-            return new Condition.Less(left, operand(), true);
+            return new Comparison(left, Relation.CONTAINS, operand());
         }
         if (tokens.take("<")) {
-            return new Condition.Less(left, operand(), false);
-        }
-        if (tokens.take(">=")) {
-            return new Condition.Less(operand(), left, true);
+            return new Comparison(left, order(), operand());
         }
         if (tokens.take(">")) {
-            return new Condition.Less(operand(), left, false);
+            Relation order = order();
+            return new Comparison(operand(), order, left);
         }
-        if (!isQuery) {
+        if (!(left instanceof Query query)) {
             throw tokens.expected("'==', '!=', '<', '<=', '>', '>=' or '=~'");
         }
-        return new Condition.Exists((Query) left);
+        return new Condition.Exists(query);
+    }
+
+    /** Reads what may follow {@code <} or {@code >}. */
+    private Relation order() {
+        return tokens.ahead(0) == '=' && tokens.take("=") ? Relation.LESS_OR_EQUAL : Relation.LESS;
+    }
+
+    /** Reads an operand for a function that takes one value. */
+    private Operand argument() {
+        Operand argument = operand();
+        if (argument instanceof Query query && !Segment.areSingular(query.segments())) {
+            throw tokens.expected("a path of single names and indexes as the function's argument");
+        }
+        return argument;
     }
 
     private Operand operand() {
-        if (isAtQuery()) {
+        if (tokens.peek() == '@' || tokens.peek() == '$') {
             return query();
         }
         if (tokens.take("length(")) {
             enter();
-            Operand of = closed(operand());
+            Operand of = closed(argument());
             nesting--;
             return new Operand.Length(of);
         }
@@ -187,7 +197,7 @@ final class PathParser {
             return new Operand.Count(closed(query()));
         }
         if (tokens.take("value(")) {
-            return closed(query());
+            return new Operand.Only(closed(query()));
         }
         return literal();
     }
@@ -211,17 +221,13 @@ final class PathParser {
         throw tokens.expected("'@', '$', a string in quotes, a number, true, false, null or a function");
     }
 
-    private boolean isAtQuery() {
-        return tokens.peek() == '@' || tokens.peek() == '$';
-    }
-
     private Query query() {
         boolean relative = tokens.take("@");
         if (!relative && !tokens.take("$")) {
             throw tokens.expected("'@' or '$'");
         }
         List<Segment> segments = new ArrayList<>();
-        if (tokens.isAtName()) {
+        if (tokens.isAtName() || tokens.ahead(0) == '*') {
             segments.add(afterDot(false));
         }
         addSegments(segments);

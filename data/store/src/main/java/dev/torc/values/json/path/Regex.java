@@ -17,15 +17,6 @@ final class Regex {
     /** So many states are visited in one step of the budget. */
     private static final int STATES_PER_STEP = 4;
 
-    enum Mode {
-        /** Redis's {@code =~} looks for the pattern anywhere. A dot is any character but a line feed. */
-        OPERATOR,
-        /** The RFC's {@code search} looks for the pattern anywhere. A dot is no carriage return either. */
-        SEARCH,
-        /** The RFC's {@code match} is a search that must cover the whole string. */
-        MATCH
-    }
-
     /** A test of the position between two code points, such as {@code ^}. */
     interface Anchor {
         boolean holds(int before, int behind);

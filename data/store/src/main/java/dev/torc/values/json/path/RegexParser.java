@@ -3,6 +3,7 @@ package dev.torc.values.json.path;
 import static dev.torc.values.json.path.Regex.EDGE;
 
 import dev.torc.values.json.JsonException;
+import dev.torc.values.json.path.Condition.Relation;
 import dev.torc.values.json.path.Regex.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,16 +34,16 @@ final class RegexParser {
     }
 
     private final String pattern;
-    private final Regex.Mode mode;
+    private final Relation relation;
     private final Budget budget;
     private final List<State> states = new ArrayList<>();
     private int at;
     private int flags;
     private int size;
 
-    RegexParser(String pattern, Regex.Mode mode, Budget budget) {
+    RegexParser(String pattern, Relation relation, Budget budget) {
         this.pattern = pattern;
-        this.mode = mode;
+        this.relation = relation;
         this.budget = budget;
     }
 
@@ -60,7 +61,7 @@ final class RegexParser {
             budget.spend(MALFORMED_STEPS);
             whole = anchor((_, _) -> false);
         }
-        if (mode == Regex.Mode.MATCH) {
+        if (relation == Relation.MATCH) {
             whole = sequence(List.of(start(false), whole, end(false)));
         }
         int first = whole.build(add(new State.Accept()));
@@ -143,7 +144,7 @@ final class RegexParser {
             case '[' -> characters(brackets());
             case '^' -> start(has('m'));
             case '$' -> end(has('m'));
-            case '.' -> has('s') ? read(_ -> true) : read(c -> c != '\n' && (c != '\r' || mode == Regex.Mode.OPERATOR));
+            case '.' -> has('s') ? read(_ -> true) : read(c -> c != '\n' && (c != '\r' || relation == Relation.CONTAINS));
             case '\\' -> anchorOrEscape();
             default -> has('i') ? characters(literal(sign)) : read(c -> c == sign);
         };

@@ -6,6 +6,7 @@ import dev.torc.values.json.Nodes;
 import dev.torc.values.json.Place;
 import dev.torc.values.json.path.Operand.Query;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -18,17 +19,18 @@ final class Search {
     /** A look-up by name may pass all names of an object, so many in a step. */
     private static final int NAMES_PER_STEP = 16;
 
-    /**
-     * What a filter's query has selected.
-     *
-     * @param node one of the nodes, or {@link Nodes#NONE}
-     */
-    record Outcome(int count, long node) {}
+    /** What a filter's query has selected: a range of the stack. */
+    record Found(int from, int count) {}
 
     private final Nodes document;
     private final Budget budget;
     private final Filters filters;
-    private final List<Outcome> rootOutcomes = new ArrayList<>();
+    private final List<Found> foundFromRoot = new ArrayList<>();
+
+    /** The nodes that the queries of all unfinished comparisons have selected, above those of the root's queries. */
+    private long[] stack = new long[8];
+
+    private int top;
 
     Search(Nodes document) {
         this.document = document;
@@ -38,18 +40,37 @@ final class Search {
 
     List<Place> find(List<Segment> segments, List<Query> rootQueries) {
         for (Query query : rootQueries) {
-            rootOutcomes.add(new Counter(query, Integer.MAX_VALUE).from(document.root()));
+            foundFromRoot.add(new Stacker(query, Integer.MAX_VALUE).from(document.root()));
         }
         Collector collector = new Collector(segments);
         collector.follow(0, Place.root(document));
         return collector.results;
     }
 
-    /** Runs a filter's query for one child. It may stop when it has counted enough nodes. */
-    Outcome run(Query query, long child, int enough) {
+    /** Decides a filter, and forgets what its queries have selected. */
+    boolean holds(Condition condition, long child) {
+        int below = top;
+        boolean holds = filters.holds(condition, child);
+        top = below;
+        return holds;
+    }
+
+    /** Runs a filter's query for one child. It may stop when it has enough nodes. */
+    Found run(Query query, long child, int enough) {
         return query.rootIndex() == Query.RELATIVE
-                ? new Counter(query, enough).from(child)
-                : rootOutcomes.get(query.rootIndex());
+                ? new Stacker(query, enough).from(child)
+                : foundFromRoot.get(query.rootIndex());
+    }
+
+    long node(Found found, int index) {
+        return stack[found.from() + index];
+    }
+
+    private static void checkResults(int count) {
+        if (count > JsonPath.RESULTS_MAX) {
+            throw new JsonException("path selects too many values (expected: at most " + JsonPath.RESULTS_MAX
+                    + ", with the arrays and objects around them); select their parent, or a slice");
+        }
     }
 
     /** Returns the position of the child that a name or an index chooses, or -1. */
@@ -103,7 +124,7 @@ final class Search {
                 case Selector.Filter(Condition condition) ->
                     children(
                             place,
-                            (index, child) -> !filters.holds(condition, child) || enter(next, place, index, child));
+                            (index, child) -> !holds(condition, child) || enter(next, place, index, child));
             };
         }
 
@@ -156,35 +177,35 @@ final class Search {
         boolean accept(Place selected) {
             places += newPlaces;
             newPlaces = 0;
-            if (places > JsonPath.RESULTS_MAX) {
-                throw new JsonException("path selects too many values (expected: at most " + JsonPath.RESULTS_MAX
-                        + ", with the arrays and objects around them); select their parent, or a slice");
-            }
+            checkResults(places);
             results.add(selected);
             return true;
         }
     }
 
-    /** Counts what a filter's query selects. */
-    private final class Counter extends Walk {
+    /** Puts what a filter's query selects on the stack. */
+    private final class Stacker extends Walk {
+        private final int bottom = top;
         private final int enough;
-        private int count;
-        private long last = Nodes.NONE;
 
-        Counter(Query query, int enough) {
+        Stacker(Query query, int enough) {
             super(query.segments());
             this.enough = enough;
         }
 
-        Outcome from(long start) {
+        Found from(long start) {
             follow(0, new Place(null, 0, start));
-            return new Outcome(count, last);
+            return new Found(bottom, top - bottom);
         }
 
         @Override
         boolean accept(Place selected) {
-            last = selected.node();
-            return ++count < enough;
+            checkResults(top + 1);
+            if (top == stack.length) {
+                stack = Arrays.copyOf(stack, 2 * top);
+            }
+            stack[top++] = selected.node();
+            return top - bottom < enough;
         }
     }
 }

@@ -7,7 +7,7 @@ import java.math.BigInteger;
 /** A literal of a filter, or what another operand comes to. */
 sealed interface Value extends Operand {
     enum Constant implements Value {
-        /** The value of a query that selects no node, or several. */
+        /** The value of a query that selects no node, and of a function without a result. */
         NOTHING,
         NULL,
         FALSE,
@@ -39,7 +39,7 @@ sealed interface Value extends Operand {
         }
     }
 
-    @SuppressWarnings("ArrayRecordComponent") // Filters compares the bytes itself.
+    @SuppressWarnings("ArrayRecordComponent") // Texts are compared by their bytes, never as records.
     record Text(byte[] utf8) implements Value {}
 
     /** An array or an object of the document. */
