@@ -22,8 +22,7 @@ final class Change {
 
     record Real(double value) implements Value {}
 
-    @Nullable
-    Value replacement;
+    @Nullable Value replacement;
 
     boolean isRemoved;
 
@@ -42,8 +41,7 @@ final class Change {
         return children.computeIfAbsent(index, _ -> new Change());
     }
 
-    @Nullable
-    Change childIfAny(int index) {
+    @Nullable Change childIfAny(int index) {
         return children == null ? null : children.get(index);
     }
 

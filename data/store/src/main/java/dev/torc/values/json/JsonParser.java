@@ -344,7 +344,8 @@ public final class JsonParser {
     /** Writes the digits that were just passed as an integer. Returns false for -0, and beyond 64 bits. */
     private boolean putInteger(boolean isNegative, int count) {
         // Of the numbers with 20 digits that begin with 1, those that overflow come out below 2^63.
-        boolean fits = count <= DIGITS_MAX || (count == DIGITS_MAX + 1 && Memory.getByte(at - count) == '1' && digits < 0);
+        boolean fits =
+                count <= DIGITS_MAX || (count == DIGITS_MAX + 1 && Memory.getByte(at - count) == '1' && digits < 0);
         if (!fits || (isNegative && -digits >= 0)) {
             return false;
         }

@@ -83,7 +83,8 @@ final class MemberNames {
         }
         int length = Format.end(buffer, offsets[member]) - offsets[member];
         return length == Format.end(buffer, offsets[other]) - offsets[other]
-                && Memory.equal(buffer.address(offsets[member], length), buffer.address(offsets[other], length), length);
+                && Memory.equal(
+                        buffer.address(offsets[member], length), buffer.address(offsets[other], length), length);
     }
 
     /** Closes an object with the members at some offsets. */

@@ -4,8 +4,8 @@ import dev.torc.memory.Memory;
 
 /**
  * Writes numbers as RedisJSON does. A real has the fewest digits that read back as the same double. It has a point from
- * 0.00001 to below 1e16, such as {@code 1.0}, and otherwise an exponent without a plus, such as {@code 1e20}. Each method
- * writes at most 24 bytes, and returns the address after them.
+ * 0.00001 to below 1e16, such as {@code 1.0}, and otherwise an exponent without a plus, such as {@code 1e20}. Each
+ * method writes at most 24 bytes, and returns the address after them.
  */
 final class NumberText {
     private static final int POINT_MIN = -4;

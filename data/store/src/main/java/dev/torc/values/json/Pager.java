@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts flat values into {@link Pages}. The values stand in a buffer, the <em>stage</em>, where each large one is
- * replaced by the root of its tree. The pages of a new document gather at the stage's end, and those of an edited one go
- * into its patch. The entries of finished pages wait on a stack until their branch is written.
+ * replaced by the root of its tree. The pages of a new document gather at the stage's end, and those of an edited one
+ * go into its patch. The entries of finished pages wait on a stack until their branch is written.
  */
 final class Pager {
     /** Stands for the old page of a value that is new. Its pages get no room to grow. */

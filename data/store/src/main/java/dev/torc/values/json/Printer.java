@@ -105,7 +105,8 @@ final class Printer {
         switch (Format.kind(tag)) {
             case NULL -> put(NULL, 4);
             case BOOLEAN -> put(tag == Format.TRUE ? TRUE : FALSE, tag == Format.TRUE ? 4 : 5);
-            case INTEGER -> out = NumberText.putInteger(out, Format.integer(value, tag, payload), tag != Format.UNSIGNED);
+            case INTEGER ->
+                out = NumberText.putInteger(out, Format.integer(value, tag, payload), tag != Format.UNSIGNED);
             case REAL ->
                 out = Format.isDecimal(tag)
                         ? NumberText.putDecimal(out, Format.integer(value, tag, payload), -Format.scale(tag))

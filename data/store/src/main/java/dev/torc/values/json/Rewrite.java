@@ -105,20 +105,20 @@ final class Rewrite {
         if (value instanceof Change.Copy(Document from, long node)) {
             countAdded(from.bytes(node));
             if (depth + from.nesting(node) > Document.DEPTH_MAX) {
-                throw new JsonException("recursion limit exceeded (expected: at most " + Document.DEPTH_MAX + " levels)");
+                throw new JsonException(
+                        "recursion limit exceeded (expected: at most " + Document.DEPTH_MAX + " levels)");
             }
             Flat.addWhole(stage, from.value(), node);
             return;
         }
         int start = stage.extend(Flat.SCALAR_MAX);
         long at = stage.address(start, Flat.SCALAR_MAX);
-        long end =
-                switch (value) {
-                    case Change.Bool(boolean bool) -> Flat.put(at, bool ? Format.TRUE : Format.FALSE, 0, 0);
-                    case Change.Whole(long integer) -> Flat.putInteger(at, integer);
-                    case Change.Real(double real) -> Flat.putReal(at, real);
-                    case Change.Copy _ -> throw new AssertionError();
-                };
+        long end = switch (value) {
+            case Change.Bool(boolean bool) -> Flat.put(at, bool ? Format.TRUE : Format.FALSE, 0, 0);
+            case Change.Whole(long integer) -> Flat.putInteger(at, integer);
+            case Change.Real(double real) -> Flat.putReal(at, real);
+            case Change.Copy _ -> throw new AssertionError();
+        };
         stage.truncate(start + (int) (end - at));
     }
 
@@ -221,7 +221,8 @@ final class Rewrite {
             if (stage.getByte(start) == Format.PAGED_OBJECT) {
                 stage.truncate(start + 1 + NameTable.TABLE);
                 stage.add(old, payload + NameTable.TABLE, NameTable.HEAD_BYTES);
-                stage.putInt(start + 1 + NameTable.ADDED, added + change.members().size());
+                stage.putInt(
+                        start + 1 + NameTable.ADDED, added + change.members().size());
             }
         }
 
@@ -258,7 +259,8 @@ final class Rewrite {
         private void rewrite(int entry, int height, int first) {
             int end = first + Pages.count(old, entry);
             boolean isLast = end == cursor.size();
-            boolean grows = isLast && !(change.members().isEmpty() && change.appended().isEmpty());
+            boolean grows =
+                    isLast && !(change.members().isEmpty() && change.appended().isEmpty());
             if (!grows && !change.hasChildIn(first, isLast ? end + 1 : end)) {
                 if (change.removesAll(first, end)) {
                     return;

@@ -94,7 +94,10 @@ class EditModelTest {
             children.replaceAll(_ -> REMOVED);
         }
         int touched = Math.min(size, depth == 1 && random.nextInt(10) == 0 ? 200 : random.nextInt(3));
-        for (int index : random.ints(0, size + (size == 0 ? 1 : 0)).distinct().limit(touched).toArray()) {
+        for (int index : random.ints(0, size + (size == 0 ? 1 : 0))
+                .distinct()
+                .limit(touched)
+                .toArray()) {
             if (children.get(index) != REMOVED) {
                 Place child = place.child(index, document.child(place.node(), index));
                 children.set(index, edit(children.get(index), child, document, edits));
@@ -116,7 +119,11 @@ class EditModelTest {
         for (int i = 0; i < more; i++) {
             String name = name();
             members.put(name, value(2));
-            edits.add(place, name.getBytes(UTF_8), store(members.get(name)), values.getLast().root());
+            edits.add(
+                    place,
+                    name.getBytes(UTF_8),
+                    store(members.get(name)),
+                    values.getLast().root());
         }
         return members;
     }
@@ -132,7 +139,8 @@ class EditModelTest {
         int at = random.nextBoolean() ? size : random.nextInt(size + 1);
         for (int i = 0; i < more; i++) {
             children.add(at + i, value(2));
-            edits.insert(place, at, store(children.get(at + i)), values.getLast().root());
+            edits.insert(
+                    place, at, store(children.get(at + i)), values.getLast().root());
         }
         children.removeIf(child -> child == REMOVED);
         return children;

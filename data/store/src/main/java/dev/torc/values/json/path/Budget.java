@@ -1,5 +1,6 @@
 package dev.torc.values.json.path;
 
+import dev.torc.values.json.Document;
 import dev.torc.values.json.JsonException;
 import dev.torc.values.json.Nodes;
 import dev.torc.values.opaque.DamagedValueException;
@@ -20,7 +21,10 @@ final class Budget {
     /** So many bytes are copied or compared in one step. */
     private static final int BYTES_PER_STEP = 32;
 
-    private static final int DEPTH_MAX = 128;
+    /** A look-up passes the children before the wanted one on its page, so many in a step. */
+    private static final int CHILDREN_PER_STEP = 32;
+
+    private static final int LOOK_UP_STEPS_MAX = 16;
 
     private final Nodes document;
     private long allowed = BASE_STEPS;
@@ -41,6 +45,11 @@ final class Budget {
 
     void spendOnBytes(int bytes) {
         spend(bytes / BYTES_PER_STEP);
+    }
+
+    /** Pays for finding one child by its name or index. */
+    void spendOnLookUp(long container) {
+        spend(Math.min(document.size(container) / CHILDREN_PER_STEP, LOOK_UP_STEPS_MAX));
     }
 
     /** Takes a step into a child. {@link #leave} takes it back. */
@@ -80,8 +89,9 @@ final class Budget {
     }
 
     private static void checkDepth(int level) {
-        if (level > DEPTH_MAX) {
-            throw new DamagedValueException("JSON nested too deeply (expected: at most " + DEPTH_MAX + " levels)");
+        if (level > Document.DEPTH_MAX) {
+            throw new DamagedValueException(
+                    "JSON nested too deeply (expected: at most " + Document.DEPTH_MAX + " levels)");
         }
     }
 }

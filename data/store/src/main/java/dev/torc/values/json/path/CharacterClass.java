@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** A set of characters in a regular expression. The JDK's matcher knows Unicode, and decides for one at a time. */
 final class CharacterClass implements IntPredicate {
     /** The JDK recurses once for each member of a class. */
-    static final int LENGTH_MAX = 1024;
+    static final int LENGTH_MAX = 512;
 
     private static final int COMPILE_STEPS = 32;
     private static final int REMEMBERED = 256;

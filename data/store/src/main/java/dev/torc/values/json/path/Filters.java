@@ -48,7 +48,8 @@ final class Filters {
             case Condition.Or(List<Condition> parts) -> isAny(parts, true, child);
             case Condition.And(List<Condition> parts) -> !isAny(parts, false, child);
             case Condition.Not(Condition part) -> !holds(part, child);
-            case Condition.Exists(Operand.Query query) -> search.run(query, child, 1).count() > 0;
+            case Condition.Exists(Operand.Query query) ->
+                search.run(query, child, 1).count() > 0;
             case Condition.Comparison comparison -> holdsForAnyPair(comparison, child);
         };
     }
@@ -103,8 +104,10 @@ final class Filters {
                 yield Values.of(found.count() == 1 ? read(search.node(found, 0)) : Constant.NOTHING);
             }
             case Operand.Count(Operand.Query query) ->
-                Values.of(new Numeric((long) search.run(query, child, Integer.MAX_VALUE).count()));
-            case Operand.Length(Operand of) -> Values.of(length(values(of, child).at().apply(0)));
+                Values.of(new Numeric(
+                        (long) search.run(query, child, Integer.MAX_VALUE).count()));
+            case Operand.Length(Operand of) ->
+                Values.of(length(values(of, child).at().apply(0)));
         };
     }
 
@@ -170,6 +173,7 @@ final class Filters {
         boolean equal = kind == document.kind(right) && size == document.size(right);
         for (int i = 0; equal && i < size; i++) {
             int other = kind == JsonKind.ARRAY ? i : sameMember(left, i, right);
+            budget.spendOnLookUp(left);
             budget.enter();
             equal = other >= 0 && isEqual(read(document.child(left, i)), read(document.child(right, other)));
             budget.leave();

@@ -11,8 +11,8 @@ public final class JsonPath {
     /** Maximum length of a path in bytes. */
     public static final int LENGTH_MAX = 64 * 1024;
 
-    /** How deep filters, parentheses and functions may lie within each other; also a regular expression's groups. */
-    public static final int NESTING_MAX = 64;
+    /** How deep filters, parentheses and functions may lie within each other; also a regular expression's parts. */
+    public static final int NESTING_MAX = 32;
 
     /** Maximum number of nodes that a path selects, with the containers on the way to them. Each takes 36 bytes. */
     public static final int RESULTS_MAX = 2_000_000;

@@ -144,17 +144,22 @@ final class RegexParser {
             case '[' -> characters(brackets());
             case '^' -> start(has('m'));
             case '$' -> end(has('m'));
-            case '.' -> has('s') ? read(_ -> true) : read(c -> c != '\n' && (c != '\r' || relation == Relation.CONTAINS));
+            case '.' ->
+                has('s') ? read(_ -> true) : read(c -> c != '\n' && (c != '\r' || relation == Relation.CONTAINS));
             case '\\' -> anchorOrEscape();
             default -> has('i') ? characters(literal(sign)) : read(c -> c == sign);
         };
     }
 
-    private Part group(int nesting) {
+    private static void checkNesting(int nesting) {
         if (nesting > JsonPath.NESTING_MAX) {
             throw new JsonException(
                     "regular expression is nested too deeply (expected: at most " + JsonPath.NESTING_MAX + " levels)");
         }
+    }
+
+    private Part group(int nesting) {
+        checkNesting(nesting);
         int outerFlags = flags;
         if (take("?P<") || take("?<")) {
             require(!isAt("=") && !isAt("!") && !until(">").isEmpty());
@@ -240,7 +245,7 @@ final class RegexParser {
                 source.append(asciiClass(until(":]")));
             } else if (take("[")) {
                 source.append(opening());
-                open++;
+                checkNesting(++open);
             } else if (take("]")) {
                 source.append(']');
                 open--;

@@ -16,9 +16,6 @@ import java.util.List;
  * path. All other recursion leads deeper into the document or into the path, and both have a bound.
  */
 final class Search {
-    /** A look-up by name may pass all names of an object, so many in a step. */
-    private static final int NAMES_PER_STEP = 16;
-
     /** What a filter's query has selected: a range of the stack. */
     record Found(int from, int count) {}
 
@@ -75,8 +72,8 @@ final class Search {
 
     /** Returns the position of the child that a name or an index chooses, or -1. */
     int indexIn(long container, Selector.Single selector) {
-        if (selector instanceof Selector.Name name && document.kind(container) == JsonKind.OBJECT) {
-            budget.spend(document.size(container) / NAMES_PER_STEP);
+        budget.spendOnLookUp(container);
+        if (selector instanceof Selector.Name name) {
             budget.spendOnBytes(name.bytes().length);
         }
         return selector.indexIn(document, container);
@@ -93,12 +90,15 @@ final class Search {
             this.segments = segments;
         }
 
-        abstract boolean accept(Place selected);
+        abstract void accept(Place selected);
+
+        abstract boolean hasEnough();
 
         /** Applies the segments from a position on to a node. */
         final boolean follow(int position, Place place) {
             if (position == segments.size()) {
-                return accept(place);
+                accept(place);
+                return !hasEnough();
             }
             if (!isContainer(place.node())) {
                 return true;
@@ -110,7 +110,7 @@ final class Search {
                     return false;
                 }
             }
-            return !segment.descends() || children(place, (index, child) -> enter(position, place, index, child));
+            return !segment.descends() || children(place, 0, (index, child) -> enter(position, place, index, child));
         }
 
         private boolean select(Selector selector, int next, Place place) {
@@ -119,34 +119,36 @@ final class Search {
                     int index = indexIn(place.node(), single);
                     yield index < 0 || enter(next, place, index, document.child(place.node(), index));
                 }
-                case Selector.Wildcard _ -> children(place, (index, child) -> enter(next, place, index, child));
+                case Selector.Wildcard _ -> children(place, 0, (index, child) -> enter(next, place, index, child));
                 case Selector.Slice slice -> document.kind(place.node()) != JsonKind.ARRAY || slice(slice, next, place);
-                case Selector.Filter(Condition condition) ->
-                    children(
-                            place,
-                            (index, child) -> !holds(condition, child) || enter(next, place, index, child));
+                case Selector.Filter(Condition condition) -> filter(condition, next, place);
             };
+        }
+
+        private boolean filter(Condition condition, int next, Place place) {
+            return children(place, 0, (index, child) -> !holds(condition, child) || enter(next, place, index, child));
         }
 
         private boolean slice(Selector.Slice slice, int next, Place array) {
             int size = document.size(array.node());
-            int step = slice.step();
+            int start = slice.startIn(size);
             int end = slice.endIn(size);
-            for (long at = slice.startIn(size); step != 0 && (step > 0 ? at < end : at > end); at += step) {
-                if (!enter(next, array, (int) at, document.child(array.node(), (int) at))) {
+            int step = slice.step();
+            if (step == 1) {
+                budget.spendOnLookUp(array.node());
+                return children(array, start, (index, child) -> index < end && enter(next, array, index, child));
+            }
+            for (long at = start; step != 0 && (step > 0 ? at < end : at > end); at += step) {
+                if (!select(new Selector.Index(at), next, array)) {
                     return false;
                 }
             }
             return true;
         }
 
-        private boolean children(Place container, Nodes.Visitor visitor) {
-            boolean[] goesOn = {true};
-            document.forEach(container.node(), 0, (index, child) -> {
-                goesOn[0] = visitor.visit(index, child);
-                return goesOn[0];
-            });
-            return goesOn[0];
+        private boolean children(Place container, int from, Nodes.Visitor visitor) {
+            document.forEach(container.node(), from, visitor);
+            return !hasEnough();
         }
 
         private boolean enter(int position, Place parent, int index, long child) {
@@ -174,12 +176,16 @@ final class Search {
         }
 
         @Override
-        boolean accept(Place selected) {
+        void accept(Place selected) {
             places += newPlaces;
             newPlaces = 0;
             checkResults(places);
             results.add(selected);
-            return true;
+        }
+
+        @Override
+        boolean hasEnough() {
+            return false;
         }
     }
 
@@ -199,13 +205,17 @@ final class Search {
         }
 
         @Override
-        boolean accept(Place selected) {
+        void accept(Place selected) {
             checkResults(top + 1);
             if (top == stack.length) {
                 stack = Arrays.copyOf(stack, 2 * top);
             }
             stack[top++] = selected.node();
-            return top - bottom < enough;
+        }
+
+        @Override
+        boolean hasEnough() {
+            return top - bottom >= enough;
         }
     }
 }
