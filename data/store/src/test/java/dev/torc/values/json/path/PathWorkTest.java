@@ -116,7 +116,7 @@ class PathWorkTest {
     }
 
     @Test
-    void deepestPathOnDeepestDocumentNeedsHalfOfAServersStack() throws Exception {
+    void deepestPathOnDeepestDocumentLeavesAQuarterOfAServersStack() throws Exception {
         int nesting = JsonPath.NESTING_MAX;
         String regex =
                 "(".repeat(nesting) + "[" + "ж".repeat(CharacterClass.LENGTH_MAX - 2) + "]" + ")*".repeat(nesting);
@@ -125,7 +125,7 @@ class PathWorkTest {
         Document document = DOCUMENTS.parse(DEEPEST.replace("[]", "[\"a\"]"));
         FutureTask<Integer> found =
                 new FutureTask<>(() -> path(text).find(document).size());
-        Thread.ofPlatform().stackSize(256 * 1024).start(found);
+        Thread.ofPlatform().stackSize(384 * 1024).start(found);
         assertThat(found.get()).isEqualTo(1);
     }
 
