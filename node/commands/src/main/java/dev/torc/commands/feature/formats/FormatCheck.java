@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The links check each effect too. So a command that this class misses ends a link, and damages no data.
  */
 public final class FormatCheck implements AdmissionCheck {
-    private static final int LEVEL_OF_ALL_TYPES = ValueType.levelOfAll();
-
     private final ServerState server;
     private final OlderServers older;
 
@@ -58,18 +56,14 @@ public final class FormatCheck implements AdmissionCheck {
         if (limit.level() < FormatLevel.SHIELD && spec.has(Trait.MAKES_SHIELD_RULE)) {
             return limit.refusal("a rule of the shield", FormatLevel.SHIELD);
         }
-        if (limit.level() >= LEVEL_OF_ALL_TYPES) {
-            return null;
-        }
         String what = limit.level() < FormatLevel.STREAMS ? createdBy(spec, arguments) : null;
         if (what != null) {
             return limit.refusal(what, FormatLevel.STREAMS);
         }
-        ValueType type = spec.has(Trait.MAKES_STREAM)
-                ? StreamType.TYPE
-                : spec.has(Trait.MAKES_EXPIRING_HASH)
-                        ? ExpiringHashType.TYPE
-                        : CarriedTypes.find(spec, arguments, carried -> carried.formatLevel() > limit.level());
+        ValueType made = typeMadeBy(spec);
+        ValueType type = made != null
+                ? made
+                : CarriedTypes.find(spec, arguments, carried -> carried.formatLevel() > limit.level());
         return type != null && type.formatLevel() > limit.level()
                 ? limit.refusal(type.description(), type.formatLevel())
                 : null;
@@ -78,6 +72,17 @@ public final class FormatCheck implements AdmissionCheck {
     @Override
     public boolean allowsRepeats(Client client) {
         return older.limit().level() >= FormatLevel.CURRENT;
+    }
+
+    /** Returns the type that a command may create, if older servers lack it. Otherwise returns null. */
+    private static @Nullable ValueType typeMadeBy(CommandSpec spec) {
+        if (!spec.makes().isEmpty()) {
+            return ValueType.named(spec.makes());
+        }
+        if (spec.has(Trait.MAKES_STREAM)) {
+            return StreamType.TYPE;
+        }
+        return spec.has(Trait.MAKES_EXPIRING_HASH) ? ExpiringHashType.TYPE : null;
     }
 
     /** Returns the words for what a command may create of level 2, beside values. Null stands for nothing. */
