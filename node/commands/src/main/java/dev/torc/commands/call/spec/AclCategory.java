@@ -29,7 +29,9 @@ public enum AclCategory {
     DANGEROUS,
     CONNECTION,
     TRANSACTION,
-    SCRIPTING;
+    SCRIPTING,
+    JSON,
+    BLOOM;
 
     private static final AclCategory[] VALUES = values();
 

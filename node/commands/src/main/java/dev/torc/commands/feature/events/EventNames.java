@@ -3,6 +3,7 @@ package dev.torc.commands.feature.events;
 import static dev.torc.settings.KeyspaceEventsSetting.GENERIC;
 import static dev.torc.settings.KeyspaceEventsSetting.HASH;
 import static dev.torc.settings.KeyspaceEventsSetting.LIST;
+import static dev.torc.settings.KeyspaceEventsSetting.MODULE;
 import static dev.torc.settings.KeyspaceEventsSetting.SET;
 import static dev.torc.settings.KeyspaceEventsSetting.SORTED_SET;
 import static dev.torc.settings.KeyspaceEventsSetting.STRING;
@@ -30,7 +31,7 @@ final class EventNames {
     }
 
     private static final Map<String, Integer> CLASSES = Map.of(
-            "generic", GENERIC, "string", STRING, "hash", HASH, "list", LIST, "set", SET, "sorted_set", SORTED_SET);
+            "generic", GENERIC, "string", STRING, "hash", HASH, "list", LIST, "set", SET, "sorted_set", SORTED_SET, "module", MODULE);
 
     private static final Map<String, Rule> RULES = new HashMap<>();
 
