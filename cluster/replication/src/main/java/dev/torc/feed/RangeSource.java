@@ -24,8 +24,8 @@ import java.util.function.LongSupplier;
 /**
  * The slices of a {@link Feed}'s copy. Each is read under its partition's lock, for some hundred microseconds.
  *
- * <p><b>Large strings</b> go in pieces, each read anew. Between two pieces the target makes the changes of the string's
- * first part, as of any key that it has; what a piece brings is newer than what it overwrites.
+ * <p><b>Large strings</b> and opaque values go in pieces, each read anew. Between two pieces the target makes the
+ * changes of the string's first part, as of any key that it has; what a piece brings is newer than what it overwrites.
  *
  * <p><b>Large collections</b> go in pieces too, all as of the slice that they belong to: so no change comes between.
  *
@@ -206,10 +206,10 @@ public final class RangeSource implements AutoCloseable {
         return true;
     }
 
-    /** Writes the open entry. Of a long string it writes one piece, and notes the rest for later. */
+    /** Writes the open entry. Of a long string or opaque value it writes one piece, and notes the rest for later. */
     private void add(EntryPieces.Taker<RuntimeException> writer, int db, long record) {
         while (entry.next(writer)) {
-            if (Record.type(record) == Record.STRING) {
+            if (!Record.hasCollection(record)) {
                 partials.addFirst(new Partial(db, Record.keyToArray(record), entry.offset()));
                 return;
             }

@@ -7,6 +7,7 @@ import dev.torc.store.Change;
 import dev.torc.store.Extension;
 import dev.torc.store.Keyspace;
 import dev.torc.store.ReadAhead;
+import dev.torc.store.Record;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.Kind;
@@ -363,7 +364,7 @@ public final class Effects {
         }
         if (kind == EDIT) {
             int type = detail & 15;
-            if (OpaqueTypes.exists(type)) {
+            if (Record.isOpaqueType(type) && OpaqueTypes.exists(type)) {
                 return Patch.isWellFormed(at + HEADER + keyLength, valueLength) ? "" : "a patch that makes no sense";
             }
             if (!Kind.exists(type)) {

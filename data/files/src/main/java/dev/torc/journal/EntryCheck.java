@@ -6,11 +6,14 @@ import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Record;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.types.CollectionType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
 import dev.torc.values.View;
+import dev.torc.values.opaque.OpaqueBuffer;
+import dev.torc.values.opaque.OpaqueBytes;
 import dev.torc.values.stream.Rows;
 
 /**
@@ -35,15 +38,23 @@ public final class EntryCheck implements AutoCloseable {
     /** @throws IllegalArgumentException if no server can have written the effect; the message says why */
     public void check(Change effect) {
         checkPiece(effect);
-        if (effect.effect() == Change.Effect.SET && effect.type() != Record.STRING) {
-            String problem = CollectionType.of(Kind.of(effect.type())).problem(buffer.collection());
-            if (!problem.isEmpty()) {
-                throw new IllegalArgumentException(problem);
-            }
+        String problem = effect.effect() == Change.Effect.SET ? contradiction(effect) : "";
+        if (!problem.isEmpty()) {
+            throw new IllegalArgumentException(problem);
         }
     }
 
-    /** Checks an effect like {@link #check}, but allows a collection whose entries still contradict each other. */
+    private String contradiction(Change set) {
+        if (Record.isOpaqueType(set.type())) {
+            OpaqueBytes value = new OpaqueBytes().of(set.value(), set.valueLength());
+            return value.isIncomplete() ? "" : OpaqueTypes.problem(value);
+        }
+        return set.type() == Record.STRING
+                ? ""
+                : CollectionType.of(Kind.of(set.type())).problem(buffer.collection());
+    }
+
+    /** Checks an effect like {@link #check}, but allows a value whose parts contradict each other. */
     public void checkPiece(Change effect) {
         int valueMax = effect.effect() == Change.Effect.NOTE ? Notes.TEXT_MAX : Record.VALUE_MAX;
         if (effect.keyLength() > Record.KEY_MAX || effect.valueLength() > valueMax) {
@@ -57,7 +68,11 @@ public final class EntryCheck implements AutoCloseable {
                 value(effect);
             }
             case EXPIRE_AT -> requireTime(effect.expireAtMs());
-            case EDIT -> entries(Kind.of(effect.type()), effect.value(), effect.valueLength());
+            case EDIT -> {
+                if (!Record.isOpaqueType(effect.type())) {
+                    entries(Kind.of(effect.type()), effect.value(), effect.valueLength());
+                }
+            }
             case SET_RANGE -> {
                 if (effect.offset() < 0 || (long) effect.offset() + effect.valueLength() > Record.VALUE_MAX) {
                     throw bad("offset " + effect.offset(), "within " + Record.VALUE_MAX);
@@ -79,6 +94,14 @@ public final class EntryCheck implements AutoCloseable {
             throw bad("encoding " + effect.encoding(), "0 to " + highest);
         }
         if (effect.type() == Record.STRING) {
+            return;
+        }
+        if (OpaqueTypes.exists(effect.type())) {
+            if (!effect.beginsWithItsType() || effect.valueLength() > OpaqueBuffer.LENGTH_MAX) {
+                throw bad(
+                        "value of " + effect.valueLength() + " bytes",
+                        OpaqueTypes.of(effect.type()).description());
+            }
             return;
         }
         Kind kind = Kind.of(effect.type());

@@ -15,6 +15,9 @@ import dev.torc.values.BufferSpace;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
+import dev.torc.values.opaque.OpaqueBuffer;
+import dev.torc.values.opaque.OpaqueBytes;
+import dev.torc.values.opaque.Patch;
 import dev.torc.values.stream.Rows;
 import java.util.Map;
 import java.util.Objects;
@@ -28,10 +31,12 @@ import org.jspecify.annotations.Nullable;
  * a small value        SET
  * a long string        SET of its first bytes and SET_RANGE of its last byte, then a SET_RANGE for each further piece,
  *                      then EXTEND if it has memcached's unique number, which SET_RANGE clears
+ * a long opaque value  SET of its first bytes, marked as incomplete, and an EDIT that gives it its length; then an EDIT
+ *                      for each further piece, of which the last takes the mark away
  * a large collection   SET of its first entries, then an EDIT for each further piece
  * </pre>
  *
- * <p>The value is a valid one after each piece, so the target may save it at any moment. A hash whose fields expire
+ * <p>The value is valid or marked after each piece, so the target may save it at any moment. A hash whose fields expire
  * begins with the last of them, so that its key lives until the last piece.
  *
  * <p>The object serves one entry after another: open it, and call {@link #next} until it returns false.
@@ -52,6 +57,7 @@ public final class EntryPieces implements AutoCloseable {
     private final PageHeap pages;
     private final PackedValue value;
     private final Operations operations;
+    private final Patch patch;
 
     /** The entry as one SET. It has no value if {@link #entries} has it. */
     private final Change whole = new Change();
@@ -75,6 +81,7 @@ public final class EntryPieces implements AutoCloseable {
         this.pages = pages;
         this.value = new PackedValue(pages);
         this.operations = new Operations(pages);
+        this.patch = new Patch(pages);
     }
 
     /** Returns whether a record has a collection of several pieces, which {@link #freeze} can read. */
@@ -150,20 +157,20 @@ public final class EntryPieces implements AutoCloseable {
         keepsRows = false;
     }
 
-    /** Returns how many bytes of a long string were handed out. */
+    /** Returns how many bytes of a long string or opaque value were handed out. */
     public int offset() {
         return done;
     }
 
     /**
-     * Goes on with a long string of which the target has the bytes before an {@link #offset}. The string was opened
-     * anew, and the target has followed its changes.
+     * Goes on with a long string or opaque value of which the target has the bytes before an {@link #offset}. The value
+     * was opened anew, and the target has followed its changes.
      *
-     * @return false if the value has no bytes from there on, or is no string any more
+     * @return false if the value has no bytes from there on, or is a collection now
      */
     public boolean resume(int offset) {
         done = offset;
-        return whole.type() == Record.STRING && offset < whole.valueLength();
+        return !Record.isCollectionType(whole.type()) && offset < whole.valueLength();
     }
 
     /** Hands out all effects. */
@@ -182,12 +189,14 @@ public final class EntryPieces implements AutoCloseable {
         // Each effect repeats the key, so a piece is never shorter than it.
         int pieceBytes = Math.max(WHOLE_MAX, whole.keyLength());
         int length = whole.valueLength();
-        if (done == 0 && (whole.type() != Record.STRING || length <= pieceBytes)) {
+        if (done == 0 && (Record.isCollectionType(whole.type()) || length <= pieceBytes)) {
             to.take(whole);
             return false;
         }
         int bytes = Math.min(pieceBytes, length - done);
-        if (done == 0) {
+        if (Record.isOpaqueType(whole.type())) {
+            nextOpaque(bytes, to);
+        } else if (done == 0) {
             to.take(first().value(Record.STRING, Record.RAW, whole.value(), bytes));
             // The last byte gives the string its length, so the other pieces are written at their final place.
             to.take(range(length - 1, 1).sizeBefore(bytes));
@@ -199,6 +208,26 @@ public final class EntryPieces implements AutoCloseable {
             to.take(effect(Change.Effect.EXTEND).extension(whole.extension()));
         }
         return done < length;
+    }
+
+    private <E extends Exception> void nextOpaque(int bytes, Taker<E> to) throws E {
+        OpaqueBytes all = value.bytes();
+        patch.begin(all.length());
+        if (done == 0) {
+            try (OpaqueBuffer head = new OpaqueBuffer(pages)) {
+                head.add(all, 0, bytes);
+                head.putByte(0, whole.type() | OpaqueBytes.INCOMPLETE);
+                to.take(first().value(whole.type(), 0, head.address(0, bytes), bytes));
+            }
+        } else {
+            patch.put(done, all, done, bytes);
+            if (done + bytes == all.length() && !all.isIncomplete()) {
+                patch.markAsLastPiece();
+            }
+        }
+        to.take(effect(Change.Effect.EDIT)
+                .value(whole.type(), 0, patch.address(), patch.length())
+                .sizeBefore(done == 0 ? bytes : all.length()));
     }
 
     private <E extends Exception> boolean nextEntries(FrozenCollection from, Taker<E> to) throws E {
@@ -259,6 +288,7 @@ public final class EntryPieces implements AutoCloseable {
     public void close() {
         closeEntries();
         operations.close();
+        patch.close();
         value.close();
     }
 }

@@ -78,7 +78,8 @@ final class KeysBeforeBase {
                 case EDIT -> {
                     // A collection that has lost entries may be gone without a DELETE.
                     int type = change.type();
-                    if (type != Record.STREAM
+                    if (Record.isCollectionType(type)
+                            && type != Record.STREAM
                             && Operations.removeAny(Kind.of(type), change.value(), change.valueLength())) {
                         forget(Name.of(change));
                     }

@@ -21,6 +21,9 @@ final class Block {
      */
     Cut.@Nullable Large large;
 
+    /** An entry that follows the used bytes, as a SET, or null. It is small, but its RDB form exceeds a block. */
+    byte @Nullable [] expanding;
+
     /** The {@link dev.torc.store.AccessHistory} of {@link #large}. */
     int largeHistory;
 

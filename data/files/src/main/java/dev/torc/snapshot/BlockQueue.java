@@ -59,6 +59,7 @@ final class BlockQueue implements AutoCloseable {
     synchronized void release(Block block) {
         block.used = 0;
         block.large = null;
+        block.expanding = null;
         block.isFinished = false;
         unused.push(block);
     }

@@ -2,8 +2,8 @@ package dev.torc.snapshot;
 
 import dev.torc.journal.Effects;
 import dev.torc.memory.PageHeap;
+import dev.torc.snapshot.rdb.ModuleWriter;
 import dev.torc.snapshot.rdb.RdbWriter;
-import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
@@ -12,6 +12,9 @@ import dev.torc.store.OffloadedStringReader;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
+import dev.torc.store.types.OpaqueTypes;
+import dev.torc.values.opaque.OpaqueBytes;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,20 +31,31 @@ final class BlockWriter {
     private final boolean asEntries;
     private final RdbWriter rdb;
     private final PackedValue packed;
+    private final ModuleWriter modules;
+    private final LongAdder leftOut;
     private final BlockFinisher finisher;
     private @Nullable Block block;
     private int blockDb;
     private long saved;
     private final @Nullable OffloadedStringReader ssdReader;
 
-    /** @param ssdReader reads values that are on the SSD only; null if there is none */
+    /**
+     * @param ssdReader reads values that are on the SSD only; null if there is none
+     * @param leftOut counts the opaque values that RDB cannot hold, as they are incomplete or damaged
+     */
     BlockWriter(
-            PageHeap pages, BlockQueue blocks, Snapshot.Options options, @Nullable OffloadedStringReader ssdReader) {
+            PageHeap pages,
+            BlockQueue blocks,
+            Snapshot.Options options,
+            @Nullable OffloadedStringReader ssdReader,
+            LongAdder leftOut) {
         this.blocks = blocks;
         this.ssdReader = ssdReader;
         this.rdb = RdbWriter.forFile(options.compress());
         this.asEntries = options.asEntries();
         this.packed = new PackedValue(pages);
+        this.modules = new ModuleWriter(pages, rdb);
+        this.leftOut = leftOut;
         this.finisher = new BlockFinisher(pages, options);
     }
 
@@ -89,28 +103,54 @@ final class BlockWriter {
     }
 
     private boolean saveRdb(Change copy) {
+        if (Record.isOpaqueType(copy.type())) {
+            return saveOpaque(copy);
+        }
         Block to = blockFor(rdb.entryRoom(copy.type(), copy.keyLength(), copy.value(), copy.valueLength()));
         if (to != null) {
-            head(to, copy.db(), copy.extension(), copy.expireAtMs(), copy.history());
+            select(to, copy.db());
+            rdb.attributes(copy.db(), copy.extension(), copy.expireAtMs(), copy.history());
             rdb.entry(copy.type(), copy.encoding(), copy.key(), copy.keyLength(), copy.value(), copy.valueLength());
             to.used = (int) (rdb.position() - to.address);
         }
         return to != null;
     }
 
-    /**
-     * Serialises everything of a large entry except its type, key and value, and hands the block to the file's writer
-     * at once.
-     */
+    private boolean saveOpaque(Change copy) {
+        OpaqueBytes value =
+                packed.of(copy.type(), copy.value(), copy.valueLength()).bytes();
+        if (!OpaqueTypes.problem(value).isEmpty()) {
+            leftOut.increment();
+            return true;
+        }
+        OpaqueBytes encoded = modules.encode(value);
+        long bytes = (long) RdbWriter.ITEM_ROOM + copy.keyLength() + encoded.length();
+        boolean fits = HEAD_ROOM + bytes <= Block.BYTES;
+        Block to = blockFor(fits ? bytes : 0);
+        if (to == null) {
+            return false;
+        }
+        select(to, copy.db());
+        if (fits) {
+            rdb.attributes(copy.db(), copy.extension(), copy.expireAtMs(), copy.history());
+            rdb.moduleEntry(copy.key(), copy.keyLength(), encoded);
+        }
+        to.used = (int) (rdb.position() - to.address);
+        if (!fits) {
+            to.expanding = Effects.toArray(copy);
+            seal();
+        }
+        return true;
+    }
+
+    /** Serialises the database of a large entry, and hands the block to the file's writer at once. */
     private boolean saveHead(Cut.Large large, Copies from) {
         Block to = blockFor(0);
         if (to == null) {
             return false;
         }
         if (!asEntries) {
-            long layout = Record.layout(large.record());
-            long expireAtMs = Record.expireAtMs(large.record(), layout);
-            head(to, large.db(), Record.extension(large.record(), layout), expireAtMs, from.largeHistory());
+            select(to, large.db());
             to.used = (int) (rdb.position() - to.address);
         }
         to.largeHistory = from.largeHistory();
@@ -132,32 +172,20 @@ final class BlockWriter {
         return block;
     }
 
-    private void head(Block to, int db, long extension, long expireAtMs, int history) {
+    /** Points the writer at a block, and selects a database there. */
+    private void select(Block to, int db) {
         rdb.to(to.address + to.used, to.room());
-        boolean isHidden = db == Keyspace.HIDDEN;
-        int shownDb = isHidden ? 0 : db;
+        int shownDb = db == Keyspace.HIDDEN ? 0 : db;
         if (shownDb != blockDb) {
             rdb.selectDb(shownDb);
             blockDb = shownDb;
-        }
-        if (extension != 0) {
-            rdb.extension(extension);
-        }
-        if (isHidden) {
-            rdb.hidden(expireAtMs);
-        } else if (expireAtMs != Record.NEVER) {
-            rdb.expireAt(expireAtMs);
-        }
-        if (AccessHistory.idleSeconds(history) >= 0) {
-            rdb.idle(AccessHistory.idleSeconds(history));
-        } else if (AccessHistory.frequency(history) >= 0) {
-            rdb.frequency(AccessHistory.frequency(history));
         }
     }
 
     /** Frees the memory, and ends the use of the SSD. */
     void close() {
         packed.close();
+        modules.close();
         finisher.close();
         if (ssdReader != null) {
             ssdReader.close();

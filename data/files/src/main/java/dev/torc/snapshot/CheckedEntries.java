@@ -14,6 +14,7 @@ import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.types.CollectionType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.Collection;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -55,14 +56,14 @@ final class CheckedEntries implements Replay.Applier, AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new MisfitException(String.valueOf(e.getMessage()));
         }
-        if (change.effect() == Change.Effect.SET && change.type() != Record.STRING) {
+        if (change.effect() == Change.Effect.SET && Record.isCollectionType(change.type())) {
             PackedValue built = tools.packed.of(tools.buffer.collection());
             change.value(change.type(), change.encoding(), built.address(), built.length());
         }
         next.apply(change, key, nowMs);
     }
 
-    /** Looks for contradictions within the collections of the keyspace. */
+    /** Looks for contradictions within the values of the keyspace. */
     void checkValues() {
         CollectionView view = new CollectionView();
         for (int p = 0; p < keyspace.partitions(); p++) {
@@ -71,8 +72,10 @@ final class CheckedEntries implements Replay.Applier, AutoCloseable {
             try {
                 for (int db = 0; db <= keyspace.hidden(); db++) {
                     keyspace.walks().forEach(partition, db, Long.MIN_VALUE, record -> {
-                        if (Record.type(record) != Record.STRING) {
+                        if (Record.hasCollection(record)) {
                             check(view.open(partition, record));
+                        } else if (Record.isOpaque(record)) {
+                            check(ofThread.get().packed.of(partition, record));
                         }
                     });
                 }
@@ -83,7 +86,17 @@ final class CheckedEntries implements Replay.Applier, AutoCloseable {
     }
 
     private static void check(Collection value) {
-        String problem = CollectionType.of(value.kind()).problem(value);
+        refuse(CollectionType.of(value.kind()).problem(value));
+    }
+
+    /** The journal behind a base may bring the rest of an incomplete value. */
+    private static void check(PackedValue opaque) {
+        if (!opaque.isLost() && !opaque.bytes().isIncomplete()) {
+            refuse(OpaqueTypes.problem(opaque.bytes()));
+        }
+    }
+
+    private static void refuse(String problem) {
         if (!problem.isEmpty()) {
             throw new MisfitException(problem);
         }

@@ -100,7 +100,11 @@ public final class EntryFileReader implements AutoCloseable {
     private Change checked(Effects effects, EntryCheck check) {
         try {
             Change effect = effects.next();
-            check.check(effect);
+            if (Record.isOpaqueType(effect.type())) {
+                check.checkPiece(effect); // a client's patch can damage a value, which must not spoil the whole file
+            } else {
+                check.check(effect);
+            }
             return effect;
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw EntryBlock.inBlock(String.valueOf(e.getMessage()), blockOffset);

@@ -1,18 +1,25 @@
 package dev.torc.snapshot;
 
+import dev.torc.journal.Effects;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
 import dev.torc.snapshot.rdb.Crc64;
+import dev.torc.snapshot.rdb.ModuleWriter;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.snapshot.rdb.StreamPieces;
+import dev.torc.store.Change;
 import dev.torc.store.Cut;
 import dev.torc.store.FrozenCollection;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
+import dev.torc.values.opaque.OpaqueBytes;
 import java.io.IOException;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +39,8 @@ final class FileEncoder implements Encoder {
     private final RdbWriter rdb;
     private final StreamPieces streams = new StreamPieces();
     private final Scratch compressed;
+    private final ModuleWriter modules;
+    private final LongAdder leftOut;
     private long crc;
 
     /** When the first field of the hash that is being written expires. */
@@ -42,12 +51,15 @@ final class FileEncoder implements Encoder {
     /** The memory of the current block, in which {@link #rdb} gathers bytes until the next {@link #flush}. */
     private long gathered;
 
-    FileEncoder(PageHeap pages, @Nullable SsdTier tier, Snapshot.Options options) {
+    /** @param leftOut counts the opaque values that are incomplete or damaged */
+    FileEncoder(PageHeap pages, @Nullable SsdTier tier, Snapshot.Options options, LongAdder leftOut) {
         this.tier = tier;
         this.pages = pages;
         this.compressed = new Scratch(pages);
         this.options = options;
         this.rdb = RdbWriter.forFile(options.compress());
+        this.modules = new ModuleWriter(pages, rdb);
+        this.leftOut = leftOut;
     }
 
     @Override
@@ -55,22 +67,58 @@ final class FileEncoder implements Encoder {
         begin(block, to);
         crc = Crc64.combine(crc, block.sum, block.used);
         sink.write(block.address, block.used);
-        Cut.Large large = block.large;
-        if (large == null) {
-            return;
-        }
-        int type = Record.type(large.record());
-        long layout = Record.layout(large.record());
-        if (type == Record.STRING) {
-            rdb.entryHead(type, Record.keyLength(layout));
-            key(large);
-            if (Record.isOffloaded(large.record())) {
-                offloaded(large);
-            } else {
-                value(Record.valueAddress(large.record(), layout), Record.valueLength(layout));
+        if (block.expanding != null) {
+            try (NativeBuffer set = NativeBuffer.copyOf(block.expanding)) {
+                plainBytes(new Effects().of(set.address(), set.size()).next());
             }
+        } else if (block.large != null && Record.hasCollection(block.large.record())) {
+            collection(block.large, block.largeHistory);
+        } else if (block.large != null) {
+            plainBytes(block.large, block.largeHistory);
+        }
+    }
+
+    /** Writes a string or an opaque value, which may be on the SSD only. */
+    private void plainBytes(Cut.Large large, int history) throws IOException {
+        long record = large.record();
+        long layout = Record.layout(record);
+        try (PackedValue value = new PackedValue(pages)) {
+            if (value.of(large.partition(), record).isLost() && tier != null) {
+                tier.drop(SsdTier.place(large.partition(), large.db(), record));
+                throw new IOException("a value on the SSD cannot be read");
+            }
+            plainBytes(new Change()
+                    .begin(Change.Effect.SET, Change.Cause.COMMAND, large.db(), 0)
+                    .key(Record.keyAddress(record, layout), Record.keyLength(layout))
+                    .value(Record.type(record), 0, value.address(), value.length())
+                    .expireAtMs(Record.expireAtMs(record, layout))
+                    .extension(Record.extension(record, layout))
+                    .history(history));
+        }
+    }
+
+    private void plainBytes(Change set) throws IOException {
+        OpaqueBytes opaque = set.type() == Record.STRING ? null : new OpaqueBytes().of(set.value(), set.valueLength());
+        if (opaque != null && !OpaqueTypes.problem(opaque).isEmpty()) {
+            leftOut.increment();
             return;
         }
+        rdb.attributes(set.db(), set.extension(), set.expireAtMs(), set.history());
+        rdb.entryHead(set.type(), set.keyLength());
+        flush();
+        put(set.key(), set.keyLength());
+        if (opaque == null) {
+            value(set.value(), set.valueLength());
+        } else {
+            modules.write(opaque, this::put);
+        }
+    }
+
+    private void collection(Cut.Large large, int history) throws IOException {
+        long record = large.record();
+        long layout = Record.layout(record);
+        int type = Record.type(record);
+        rdb.attributes(large.db(), Record.extension(record, layout), Record.expireAtMs(record, layout), history);
         Kind kind = Kind.of(type);
         try (FrozenCollection collection = FrozenCollection.of(large, RdbWriter.isBackwards(kind), pages)) {
             if (kind == Kind.STREAM) {
@@ -103,18 +151,6 @@ final class FileEncoder implements Encoder {
         long layout = Record.layout(large.record());
         flush();
         put(Record.keyAddress(large.record(), layout), Record.keyLength(layout));
-    }
-
-    /** Writes a string that is on the SSD only. */
-    private void offloaded(Cut.Large large) throws IOException {
-        try (PackedValue value = new PackedValue(pages)) {
-            value.of(large.partition(), large.record());
-            if (value.isLost() && tier != null) {
-                tier.drop(SsdTier.place(large.partition(), large.db(), large.record()));
-                throw new IOException("a value on the SSD cannot be read");
-            }
-            value(value.address(), value.length());
-        }
     }
 
     /** Writes a stream's pieces. Each piece is made under the partition's lock, which takes some microseconds. */
@@ -210,5 +246,6 @@ final class FileEncoder implements Encoder {
     @Override
     public void close() {
         compressed.close();
+        modules.close();
     }
 }

@@ -5,6 +5,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.DumpPayload;
+import dev.torc.snapshot.rdb.ModuleReader;
 import dev.torc.snapshot.rdb.PayloadDialects;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
@@ -25,6 +26,7 @@ import dev.torc.store.types.CollectionType;
 import dev.torc.store.types.Dialect;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.store.types.StringType;
 import dev.torc.store.types.ValueDigest;
 import dev.torc.store.types.ValueType;
@@ -118,6 +120,12 @@ public final class HeldValue implements AutoCloseable {
             try (NativeBuffer string = NativeBuffer.confined(from.value().length())) {
                 from.value().copyTo(string.address());
                 store(string, expireAtMs, from.extension());
+            }
+        } else if (Record.isOpaqueType(from.type())) {
+            try (ModuleReader modules = new ModuleReader(pages)) {
+                OpaqueBytes value = modules.read(from);
+                long address = value.address(0, value.length());
+                partition.setExtended(0, key, from.type(), 0, address, value.length(), expireAtMs, from.extension(), 0);
             }
         } else {
             collections.read(from);
@@ -239,6 +247,11 @@ public final class HeldValue implements AutoCloseable {
         return Extension.toArray(extensionAddress());
     }
 
+    /** Returns why an opaque value has neither a payload nor commands, or an empty string. */
+    public String problem() {
+        return Record.isOpaque(record()) ? OpaqueTypes.problem(opaque()) : "";
+    }
+
     public Digest digest() {
         return new Digest(digests.of(partition, record()), digests.details());
     }
@@ -288,10 +301,7 @@ public final class HeldValue implements AutoCloseable {
             case StringType type ->
                 type.build(Record.valueAddress(record, layout), Record.valueLength(layout), commands);
             case CollectionType type -> type.build(view.open(partition, record), commands);
-            case OpaqueType type ->
-                type.build(
-                        new OpaqueBytes().of(Record.valueAddress(record, layout), Record.valueLength(layout)),
-                        commands);
+            case OpaqueType type -> type.build(opaque(), commands);
         }
         commands.finish().forEach(leftOut);
         if (extensionAddress() != 0) {
@@ -306,6 +316,11 @@ public final class HeldValue implements AutoCloseable {
             pieces.open(partition, 0, record());
             while (pieces.<E>next(effect -> to.take(rename(effect, db, other)))) {}
         }
+    }
+
+    private OpaqueBytes opaque() {
+        long layout = Record.layout(record());
+        return new OpaqueBytes().of(Record.valueAddress(record(), layout), Record.valueLength(layout));
     }
 
     private long extensionAddress() {

@@ -6,6 +6,7 @@ import dev.torc.journal.Replay;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.Scratch;
 import dev.torc.snapshot.rdb.CollectionReader;
+import dev.torc.snapshot.rdb.ModuleReader;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbReader.Item;
@@ -18,6 +19,7 @@ import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Slots;
 import dev.torc.values.Collection;
+import dev.torc.values.opaque.OpaqueBytes;
 
 /**
  * Decodes the entries in parts of an RDB file. One worker at a time uses it.
@@ -87,6 +89,7 @@ final class RdbDecoder implements AutoCloseable {
     private final Scratch values;
     private final CollectionBuffer buffer;
     private final CollectionReader collections;
+    private final ModuleReader modules;
     private long effects;
     private long effectBytes;
     private long unpreparedBytes;
@@ -101,6 +104,7 @@ final class RdbDecoder implements AutoCloseable {
         this.values = new Scratch(keyspace.pages());
         this.buffer = new CollectionBuffer(keyspace);
         this.collections = new CollectionReader(keyspace.pages(), buffer);
+        this.modules = new ModuleReader(keyspace.pages());
     }
 
     /** Returns the reader, which the caller points at the next part. */
@@ -144,10 +148,19 @@ final class RdbDecoder implements AutoCloseable {
                 .expireAtMs(expireAtMs)
                 .extension(reader.extension())
                 .history(history());
-        if (reader.type() == Record.STRING) {
-            string();
-        } else {
-            collection();
+        try {
+            if (reader.type() == Record.STRING) {
+                string();
+            } else if (Record.isOpaqueType(reader.type())) {
+                opaque();
+            } else {
+                collection();
+            }
+        } catch (RdbFormatException e) {
+            if (!e.isUnsupported()) {
+                throw e;
+            }
+            load.unsupported.add(reader, String.valueOf(e.getMessage()));
         }
     }
 
@@ -172,17 +185,14 @@ final class RdbDecoder implements AutoCloseable {
         store(set.value(Record.STRING, 0, value, length));
     }
 
+    private void opaque() {
+        OpaqueBytes value = modules.read(reader);
+        int length = load.keepsLengthsOnly ? OpaqueBytes.BODY : value.length(); // no journal builds on such a file
+        store(set.value(reader.type(), 0, value.address(0, length), length));
+    }
+
     private void collection() {
-        Collection value;
-        try {
-            value = collections.read(reader);
-        } catch (RdbFormatException e) {
-            if (!e.isUnsupported()) {
-                throw e;
-            }
-            load.unsupported.add(reader, String.valueOf(e.getMessage()));
-            return;
-        }
+        Collection value = collections.read(reader);
         if (value.isLarge()) {
             storeTree();
         } else if (!value.isEmpty()) { // Redis also leaves out empty collections: such keys cannot exist
@@ -237,6 +247,7 @@ final class RdbDecoder implements AutoCloseable {
         keys.close();
         values.close();
         collections.close();
+        modules.close();
         buffer.close();
     }
 }

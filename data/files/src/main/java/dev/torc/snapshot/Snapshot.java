@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +109,7 @@ public final class Snapshot {
     private boolean released;
 
     private final AtomicLong saved = new AtomicLong();
+    private final LongAdder leftOut = new LongAdder();
     private final AtomicLong bytesWritten = new AtomicLong();
 
     /**
@@ -141,7 +143,7 @@ public final class Snapshot {
         this.blocks = new BlockQueue(keyspace.pages(), (int) (BUFFER_BYTES / Block.BYTES));
         this.file = options.asEntries
                 ? new EntryEncoder(keyspace, options)
-                : new FileEncoder(keyspace.pages(), keyspace.ssd(), options);
+                : new FileEncoder(keyspace.pages(), keyspace.ssd(), options, leftOut);
         this.finisher = new BlockFinisher(keyspace.pages(), options);
         this.cut = new Cut(keyspace);
         this.tier = keyspace.ssd();
@@ -345,7 +347,9 @@ public final class Snapshot {
                 return false;
             }
             from = copied.pop();
-            writer = idle.isEmpty() ? new BlockWriter(keyspace.pages(), blocks, options, ssdReader()) : idle.pop();
+            writer = idle.isEmpty()
+                    ? new BlockWriter(keyspace.pages(), blocks, options, ssdReader(), leftOut)
+                    : idle.pop();
             serialising++;
         }
         boolean all = false;
@@ -521,6 +525,11 @@ public final class Snapshot {
     /** Returns the number of keys serialised so far. */
     public long keysSaved() {
         return saved.get();
+    }
+
+    /** Returns how many of {@link #keysSaved} an RDB file lacks, because their opaque values are not sound. */
+    public long keysLeftOut() {
+        return leftOut.sum();
     }
 
     /** Returns how many of {@link #keysSaved} were saved early, because a command changed or removed them. */

@@ -5,6 +5,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.notes.Notes;
+import dev.torc.values.opaque.OpaqueBytes;
 
 /**
  * One effect on the data, as {@link ChangeSink} receives it. Each partition reuses its own object. To replay effects,
@@ -293,6 +294,11 @@ public final class Change {
     /** Returns the number of an invalidation ({@link Invalidations}) or a note. */
     public long number() {
         return number;
+    }
+
+    /** Returns whether the value begins with the number of the change's type, as an opaque value must. */
+    public boolean beginsWithItsType() {
+        return valueLength > 0 && (Memory.getUnsignedByte(value) & ~OpaqueBytes.INCOMPLETE) == type;
     }
 
     /** Returns the offset at which {@code SET_RANGE} wrote, or the second database of {@code SWAP}. */

@@ -4,6 +4,7 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.types.ValueType;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -188,7 +189,7 @@ public final class ChangeReplay {
             }
             case SET_RANGE -> setRange(partition, db, key, change, nowMs);
             case EDIT -> {
-                if (change.type() >= Record.FIRST_OPAQUE) {
+                if (Record.isOpaqueType(change.type())) {
                     patch(partition, db, key, change);
                 } else {
                     edit(partition, db, key, change, nowMs);
@@ -200,16 +201,14 @@ public final class ChangeReplay {
 
     private static void requireValue(Change change) {
         int type = change.type();
-        if (type >= Record.FIRST_OPAQUE) {
-            if (change.valueLength() == 0 || Memory.getUnsignedByte(change.value()) != type) {
-                throw new MisfitException("value of type " + type + " (expected: one that begins with this number)");
-            }
-            return;
-        }
-        if (type != Record.STRING && !Kind.exists(type)) {
+        if (!ValueType.exists(type)) {
             throw new MisfitException("type " + type + " (expected: one that this version knows)");
         }
-        if (type != Record.STRING && !CollectionHead.isPacked(Kind.of(type), change.value(), change.valueLength())) {
+        if (Record.isOpaqueType(type) && !change.beginsWithItsType()) {
+            throw new MisfitException("value of type " + type + " (expected: one that begins with this number)");
+        }
+        if (Record.isCollectionType(type)
+                && !CollectionHead.isPacked(Kind.of(type), change.value(), change.valueLength())) {
             throw new MisfitException("value of " + change.valueLength() + " bytes (expected: a collection)");
         }
     }

@@ -6,8 +6,8 @@ import dev.torc.store.SsdTier.Place;
 import dev.torc.tier.ValueLog;
 
 /**
- * Moves strings of a partition from memory to the SSD and back. The key's record stays in memory. A string that was
- * brought back and not changed is offloaded again without being written.
+ * Moves strings and opaque values of a partition from memory to the SSD and back. The key's record stays in memory. A
+ * string that was brought back and not changed is offloaded again without being written.
  *
  * <p>Guarded by the partition's lock.
  */
@@ -124,14 +124,10 @@ final class OffloadedValues {
     private long replace(int db, long slot, long value, long position, boolean wasRead, long expireAtMs, int room) {
         long record = Index.recordAt(slot);
         long layout = Record.layout(record);
-        long key = Record.keyAddress(record, layout);
-        int keyLength = Record.keyLength(layout);
-        int length = Record.stringLength(record);
         long extension = Record.extension(record, layout);
-        long size = Record.sizeOnSsd(keyLength, length, value == 0, expireAtMs) + Extension.length(extension);
+        long size = Record.sizeOnSsd(record, value == 0, expireAtMs) + Extension.length(extension);
         long target = heap.allocate(size + room, Heap.RECORDS);
-        Record.writeOnSsd(
-                target, Record.encoding(record), key, keyLength, value, length, expireAtMs, position, wasRead);
+        Record.writeOnSsd(target, record, value, expireAtMs, position, wasRead);
         Record.extend(target, Record.layout(target), extension);
         count(record, -1);
         count(target, 1);

@@ -8,6 +8,7 @@ import dev.torc.tier.ReadBuffer;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.ShortScores;
+import dev.torc.values.opaque.OpaqueBytes;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * object serves one value after another. Each is valid until the next one, or until something changes.
  */
 public final class PackedValue implements AutoCloseable {
+    private final PageHeap pages;
     private final Scratch copy;
     private final CollectionView view = new CollectionView();
     private long address;
@@ -27,7 +29,13 @@ public final class PackedValue implements AutoCloseable {
     private @Nullable ReadBuffer read;
 
     public PackedValue(PageHeap pages) {
+        this.pages = pages;
         this.copy = new Scratch(pages);
+    }
+
+    /** Returns the pages from which a conversion of the value may take memory. */
+    public PageHeap pages() {
+        return pages;
     }
 
     /** Selects a record's value. The caller holds the lock of the record's partition. */
@@ -42,7 +50,7 @@ public final class PackedValue implements AutoCloseable {
         return of(Record.type(record), Record.valueAddress(record, layout), Record.valueLength(layout));
     }
 
-    /** Selects a string or a packed collection, as a record has it. */
+    /** Selects a string, an opaque value or a packed collection, as a record has it. */
     public PackedValue of(int type, long value, int valueLength) {
         address = value;
         length = valueLength;
@@ -125,6 +133,11 @@ public final class PackedValue implements AutoCloseable {
 
     public int length() {
         return length;
+    }
+
+    /** Returns the selected value for an opaque type. */
+    public OpaqueBytes bytes() {
+        return new OpaqueBytes().of(address, length);
     }
 
     /** Frees the memory. The object can be used again. */

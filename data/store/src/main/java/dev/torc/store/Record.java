@@ -4,6 +4,7 @@ import dev.torc.memory.Loans;
 import dev.torc.memory.Memory;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.values.Varints;
+import dev.torc.values.opaque.OpaqueBytes;
 
 /**
  * The bytes of an entry, stored in a single allocation.
@@ -25,7 +26,7 @@ import dev.torc.values.Varints;
  * with its length in place of the value.
  *
  * <p>An {@linkplain dev.torc.values.opaque opaque value} has the bits of a string with encoding 3. The number of its
- * type is the value's first byte.
+ * type is the value's first byte, which stays in the record when the value is offloaded.
  *
  * <p>Records of at least {@value #ROOMY} bytes always have an expiry field, so EXPIRE never copies a large value.
  */
@@ -108,9 +109,6 @@ public final class Record {
 
     /** Size in bytes of the position on the SSD. */
     private static final int SSD_BYTES = 8;
-
-    /** Length of the bytes in place of a value that is offloaded. */
-    private static final int OFFLOADED_LENGTH = 4;
 
     private static final int EXPIRY_SHORT = 1;
     private static final int EXPIRY_LONG = 2;
@@ -272,40 +270,40 @@ public final class Record {
         return (ssd(record, layout(record)) & READ_SINCE) != 0;
     }
 
-    /** Returns the length in bytes of a string, even if it is offloaded, or of a collection's part in the record. */
+    /**
+     * Returns the length of a string or an opaque value, even if offloaded, or of a collection's part in the record.
+     */
     public static int stringLength(long record) {
         long layout = layout(record);
-        return isOffloaded(record) ? Memory.getInt(valueAddress(record, layout)) : valueLength(layout);
+        return isOffloaded(record) ? Memory.getInt(record + size(layout) - Integer.BYTES) : valueLength(layout);
     }
 
-    /** Returns the size in bytes of a record for a string that is on the SSD, without an extension. */
-    static long sizeOnSsd(int keyLength, int valueLength, boolean isOffloaded, long expireAtMs) {
-        return sizeFor(keyLength, isOffloaded ? OFFLOADED_LENGTH : valueLength, expireAtMs) + SSD_BYTES;
+    /** Returns the size in bytes that {@link #writeOnSsd} needs. */
+    static long sizeOnSsd(long like, boolean isOffloaded, long expireAtMs) {
+        return sizeFor(keyLength(layout(like)), lengthInRecord(like, isOffloaded), expireAtMs) + SSD_BYTES;
+    }
+
+    private static int lengthInRecord(long record, boolean isOffloaded) {
+        return isOffloaded ? Integer.BYTES + (isOpaque(record) ? OpaqueBytes.BODY : 0) : stringLength(record);
     }
 
     /**
-     * Writes a record without its extension for a string that is on the SSD.
+     * Writes a record without its extension for a value that is on the SSD.
      *
+     * @param like the entry's present record
      * @param value address of the value, or 0 if it is offloaded
      */
-    static void writeOnSsd(
-            long record,
-            int encoding,
-            long key,
-            int keyLength,
-            long value,
-            int valueLength,
-            long expireAtMs,
-            long position,
-            boolean wasRead) {
+    static void writeOnSsd(long record, long like, long value, long expireAtMs, long position, boolean wasRead) {
         boolean isOffloaded = value == 0;
-        int length = isOffloaded ? OFFLOADED_LENGTH : valueLength;
-        long layout = write(record, STRING, encoding, key, keyLength, length, expireAtMs);
+        int length = lengthInRecord(like, isOffloaded);
+        long old = layout(like);
+        long layout =
+                write(record, type(like), encoding(like), keyAddress(like, old), keyLength(old), length, expireAtMs);
         Memory.putByte(record, Memory.getByte(record) & ~TYPE | ON_SSD);
         if (isOffloaded) {
-            Memory.putInt(valueAddress(record, layout), valueLength);
+            Memory.putInt(record + size(layout) - Integer.BYTES, stringLength(like));
         } else {
-            Memory.copy(value, valueAddress(record, layout), valueLength);
+            Memory.copy(value, valueAddress(record, layout), length);
         }
         Memory.putLong(record + size(layout), position | (isOffloaded ? OFFLOADED : 0) | (wasRead ? READ_SINCE : 0));
     }
@@ -357,6 +355,10 @@ public final class Record {
     /** Returns whether a record has a collection. Strings and opaque values are plain bytes. */
     public static boolean hasCollection(long record) {
         return (Memory.getByte(record) & COLLECTION) != 0;
+    }
+
+    public static boolean isOpaqueType(int type) {
+        return type >= FIRST_OPAQUE;
     }
 
     public static boolean isCollectionType(int type) {

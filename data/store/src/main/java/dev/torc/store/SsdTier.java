@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SSD below a keyspace's memory. When eviction chooses a string, its value may be offloaded there
- * ({@link OffloadedValues}). The key stays in memory and keeps its expiry time, extension and eviction state.
+ * The SSD below a keyspace's memory. When eviction chooses a string or an opaque value, the value may be offloaded
+ * there ({@link OffloadedValues}). The key stays in memory and keeps its expiry time, extension and eviction state.
  *
  * <p>A value that cannot be read counts as evicted. Its key is then deleted, or counts as missing while a
  * {@link Keyspace.Hold} forbids that. So a change that builds on a lost value is never applied to another one.
@@ -87,10 +87,10 @@ public final class SsdTier {
         lengthMin = bytes;
     }
 
-    /** Returns whether a record has a string in memory whose length suits the SSD. */
+    /** Returns whether a record has a string or an opaque value in memory whose length suits the SSD. */
     boolean takes(long record) {
         int length = Record.valueLength(Record.layout(record));
-        return Record.type(record) == Record.STRING
+        return !Record.hasCollection(record)
                 && length >= lengthMin
                 && length <= log.valueMax()
                 && !Record.isOffloaded(record);

@@ -143,6 +143,10 @@ final class SnapshotJob {
                     snapshot.cancel();
                 }
             }
+            if (snapshot.keysLeftOut() > 0) {
+                means.log.warn(
+                        "{} lacks keys whose values are damaged or still arriving: {}", name, snapshot.keysLeftOut());
+            }
             return file.finish();
         } catch (IOException | RuntimeException | Error e) {
             deleteQuietly(storage, name);

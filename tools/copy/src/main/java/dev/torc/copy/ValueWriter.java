@@ -6,14 +6,19 @@ import dev.torc.nodes.ClusterClient.Request;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.snapshot.HeldValue;
+import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
 import dev.torc.store.Record;
 import dev.torc.store.types.Dialect;
 import dev.torc.store.types.ExpiringHashType;
+import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.store.types.StreamType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,8 +43,17 @@ final class ValueWriter implements AutoCloseable {
     /** How a server refuses a value whose type or encoding it does not know. */
     private static final Pattern UNKNOWN = Pattern.compile("ERR (?:Bad data format(?:, )?(.*)|DUMP payload version.*)");
 
+    private static final byte[] RESTORE = "RESTORE".getBytes(StandardCharsets.US_ASCII);
+
     /** A command that gives a key its value, or deletes it. */
-    private record Write(DatabaseKey key, Request request, boolean hasValue) {}
+    private record Write(DatabaseKey key, Request request, boolean hasValue) {
+        /** Returns the words for the opaque value of a RESTORE, or an empty text. */
+        String opaqueValue() {
+            byte[][] words = request.words();
+            int type = Arrays.equals(words[0], RESTORE) ? DumpPayload.type(words[3]) : 0;
+            return Record.isOpaqueType(type) ? OpaqueTypes.of(type).description() : "";
+        }
+    }
 
     private final ClusterClient client;
     private final boolean replaces;
@@ -168,9 +182,13 @@ final class ValueWriter implements AutoCloseable {
             ByteArrayOutputStream effects = new ByteArrayOutputStream();
             held.effects(0, key.bytes(), piece -> effects.writeBytes(Effects.toArray(piece)));
             add(key, true, "ENTRY", "APPLY", key.bytes(), effects.toByteArray());
+        } else if (!held.problem().isEmpty()) {
+            loseKey(key, Loss.REFUSED, held.problem()); // if more pieces follow, the key is read again
         } else {
             // Commands cannot build all of a stream, nor give a released Torc the key's attributes.
-            boolean needsPayload = held.type() instanceof StreamType || dialect.isTorc() && held.extension().length > 0;
+            boolean needsPayload = held.type() instanceof StreamType
+                    || held.type() instanceof OpaqueType
+                    || dialect.isTorc() && held.extension().length > 0;
             restoreOrBuild(
                     key, expireAtMs, isLarge && !needsPayload ? null : held.payload(dialect, what -> lose(key, what)));
         }
@@ -183,7 +201,9 @@ final class ValueWriter implements AutoCloseable {
 
     /** @param payload null to build the held value by commands */
     private void restoreOrBuild(DatabaseKey key, long expireAtMs, byte @Nullable [] payload) throws IOException {
-        if (payload == null) {
+        if (payload == null && held.type() instanceof OpaqueType type && !hasCommands()) {
+            loseKey(key, Loss.TYPES, type.description());
+        } else if (payload == null) {
             build(key, expireAtMs, (draft, to) -> held.commands(draft, dialect, to, what -> lose(key, what)));
         } else if (replaces) {
             add(key, true, "RESTORE", key.bytes(), expireAtMs, payload, "ABSTTL", "REPLACE");
@@ -192,13 +212,19 @@ final class ValueWriter implements AutoCloseable {
         }
     }
 
+    private boolean hasCommands() throws IOException {
+        boolean[] hasAny = {false};
+        held.commands(new byte[0], dialect, _ -> hasAny[0] = true, _ -> {});
+        return hasAny[0];
+    }
+
     private void build(DatabaseKey key, long expireAtMs, Draft.Pieces pieces) throws IOException {
         commands.drain();
         batch.remove(key);
         client.select(key.database());
         Draft draft = new Draft(key, expireAtMs, replaces, pieces);
         String error = client.atSlot(key.slot(), draft::write);
-        answered(key, error);
+        answered(key, error, "");
     }
 
     private void lose(DatabaseKey key, String what) {
@@ -264,7 +290,7 @@ final class ValueWriter implements AutoCloseable {
                 String error = replies.get(i).isError() ? replies.get(i).text() : "";
                 batch.remove(write.key);
                 if (write.hasValue) {
-                    answered(write.key, error);
+                    answered(write.key, error, error.isEmpty() ? "" : write.opaqueValue());
                 } else if (!error.isEmpty() && !losses.has(write.key)) {
                     losses.add(Loss.REFUSED, write.key, error);
                 }
@@ -274,8 +300,11 @@ final class ValueWriter implements AutoCloseable {
         batchBytes = 0;
     }
 
-    /** @param error the target's reply to a value, or an empty text if it took the value */
-    private void answered(DatabaseKey key, String error) {
+    /**
+     * @param error the target's reply to a value, or an empty text if it took the value
+     * @param value the words for the value, in case the target does not say what it lacks
+     */
+    private void answered(DatabaseKey key, String error, String value) {
         Runnable action = awaited.remove(key);
         if (error.isEmpty()) {
             written++;
@@ -289,7 +318,8 @@ final class ValueWriter implements AutoCloseable {
             losses.forget(key);
             kept++;
         } else if (unknown.matches()) {
-            loseKey(key, Loss.TYPES, Objects.requireNonNullElse(unknown.group(1), ""));
+            String lacking = Objects.requireNonNullElse(unknown.group(1), "");
+            loseKey(key, Loss.TYPES, lacking.isEmpty() ? value : lacking);
         } else {
             loseKey(key, Loss.REFUSED, error);
         }

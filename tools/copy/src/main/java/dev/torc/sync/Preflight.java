@@ -7,6 +7,8 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.ValueType;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.text.Plural;
@@ -87,6 +89,9 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
             }
         }
         used.removeAll(OF_OPERATORS);
+        if (targetVersion.startsWith("torc")) { // an older Torc shows in the modules that it lacks
+            types.removeIf(name -> ValueType.named(name) instanceof OpaqueType type && type.hasRedisEncoding());
+        }
 
         List<String> lines = new ArrayList<>();
         lines.add(String.format(

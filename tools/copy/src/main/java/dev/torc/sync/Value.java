@@ -6,6 +6,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.HeldValue;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Extension;
+import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.ValueType;
 import java.util.HexFormat;
 import java.util.function.Predicate;
@@ -67,7 +68,8 @@ record Value(String type, long expireAtMs, HeldValue.Digest digest, String attri
      */
     String differenceTo(Value other, boolean isExact, Predicate<Loss> isExcused) {
         if (exists() && !other.exists()) {
-            boolean isLost = type.equals(UNKNOWN) && isExcused.test(Loss.TYPES)
+            boolean mayLackType = type.equals(UNKNOWN) || ValueType.named(type) instanceof OpaqueType;
+            boolean isLost = mayLackType && isExcused.test(Loss.TYPES)
                     || isExcused.test(Loss.EVICTED)
                     || isExcused.test(Loss.REFUSED);
             return isLost ? "" : "missing at the target";

@@ -4,6 +4,11 @@ import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
 import dev.torc.store.PackedValue;
+import dev.torc.store.Record;
+import dev.torc.store.types.OpaqueTypes;
+import dev.torc.values.opaque.DamagedValueException;
+import dev.torc.values.opaque.OpaqueBytes;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -16,15 +21,18 @@ public final class DumpPayload {
 
     private static final int ROOM_BEHIND = 2 * RdbWriter.ITEM_ROOM + Extension.BYTES_MAX + FOOTER_BYTES;
 
+    /** Size of a module value's type and id in bytes. */
+    private static final int MODULE_HEAD_BYTES = 2 + Long.BYTES;
+
     private DumpPayload() {}
 
-    /** Returns the maximum size in bytes of the payload for a record's value of any type. */
+    /** Returns the maximum size in bytes of the payload for a string or a collection. */
     public static long room(RdbWriter writer, int type, long value, int valueLength) {
         return writer.entryRoom(type, 0, value, valueLength) + ROOM_BEHIND;
     }
 
     /**
-     * Writes the payload of a record's value at the writer's position.
+     * Writes the payload of a string or a collection at the writer's position.
      *
      * @param extension the record's extension, or 0 for none; it follows the value, where Redis ignores it
      */
@@ -42,12 +50,17 @@ public final class DumpPayload {
      * Returns the uncompressed payload of a value, in a buffer that the caller closes.
      *
      * @param extension the record's extension, or 0 for none
+     * @throws DamagedValueException if an opaque value is incomplete or damaged
      */
     public static NativeBuffer of(int type, int encoding, PackedValue value, long extension) {
         return of(new RdbWriter(false), type, encoding, value, extension);
     }
 
-    static NativeBuffer of(RdbWriter writer, int type, int encoding, PackedValue value, long extension) {
+    /** Returns a payload like the other method of this name, compressed if the writer compresses. */
+    public static NativeBuffer of(RdbWriter writer, int type, int encoding, PackedValue value, long extension) {
+        if (Record.isOpaqueType(type)) {
+            return ofOpaque(writer, value, extension);
+        }
         NativeBuffer buffer = NativeBuffer.confined(room(writer, type, value.address(), value.length()));
         try {
             write(writer.to(buffer), type, encoding, value.address(), value.length(), extension);
@@ -55,6 +68,24 @@ public final class DumpPayload {
         } catch (RuntimeException e) {
             buffer.close();
             throw e;
+        }
+    }
+
+    private static NativeBuffer ofOpaque(RdbWriter writer, PackedValue value, long extension) {
+        String problem = OpaqueTypes.problem(value.bytes());
+        if (!problem.isEmpty()) {
+            throw new DamagedValueException(problem);
+        }
+        try (ModuleWriter modules = new ModuleWriter(value.pages(), writer)) {
+            OpaqueBytes encoded = modules.encode(value.bytes());
+            NativeBuffer buffer = NativeBuffer.confined(1L + encoded.length() + ROOM_BEHIND);
+            writer.to(buffer).oneByte(Rdb.TYPE_MODULE_2);
+            writer.copy(encoded.address(0, encoded.length()), encoded.length());
+            if (extension != 0) {
+                writer.extension(extension);
+            }
+            writer.footer(buffer.address(), Rdb.VERSION);
+            return buffer.prefix(writer.position() - buffer.address());
         }
     }
 
@@ -149,11 +180,18 @@ public final class DumpPayload {
         return new RdbReader().functions(payload, length - FOOTER_BYTES);
     }
 
-    /** Returns the {@link dev.torc.store.Record} type that an unchecked payload's first byte names, or 0 for none. */
+    /** Returns the {@link Record} type that an unchecked payload's first bytes name, or 0 for none. */
     public static int type(long payload, int length) {
-        return length == 0
-                ? 0
-                : Rdb.recordType(new MemoryRange().set(payload, 1).getUnsignedByte(payload));
+        return type(new MemoryRange().set(payload, length).toArray(payload, Math.min(length, MODULE_HEAD_BYTES)));
+    }
+
+    /** Returns the {@link Record} type that an unchecked payload's first bytes name, or 0 for none. */
+    public static int type(byte[] payload) {
+        if (payload.length >= MODULE_HEAD_BYTES && payload[0] == Rdb.TYPE_MODULE_2) {
+            boolean hasId = payload[1] == (byte) Rdb.LENGTH_64;
+            return hasId ? ModuleData.recordType(ByteBuffer.wrap(payload).getLong(2)) : 0;
+        }
+        return payload.length == 0 ? 0 : Rdb.recordType(Byte.toUnsignedInt(payload[0]));
     }
 
     /** Returns whether a payload's checksum is right, or was left out as Redis 8.10 may. The version may be any. */

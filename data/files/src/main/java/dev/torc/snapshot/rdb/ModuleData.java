@@ -1,13 +1,16 @@
 package dev.torc.snapshot.rdb;
 
+import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.OpaqueTypes;
+
 /** Reads what modules write into RDB files: numbers and strings, each after a code that names its form. */
 final class ModuleData {
-    private static final int END = 0;
+    static final int END = 0;
     private static final int SIGNED = 1;
-    private static final int UNSIGNED = 2;
+    static final int UNSIGNED = 2;
     private static final int FLOAT = 3;
-    private static final int DOUBLE = 4;
-    private static final int STRING = 5;
+    static final int DOUBLE = 4;
+    static final int STRING = 5;
 
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     private static final int NAME_LETTERS = 9;
@@ -29,8 +32,28 @@ final class ModuleData {
         return name.toString();
     }
 
-    /** Skips a module's data up to its end mark. */
-    static void pass(RdbReader reader, RdbString string) {
+    static int version(long id) {
+        return (int) id & (1 << VERSION_BITS) - 1;
+    }
+
+    /** Encodes a module's name and the version of its encoding. */
+    static long id(String name, int version) {
+        long id = 0;
+        for (int i = 0; i < NAME_LETTERS; i++) {
+            id = id << 6 | LETTERS.indexOf(name.charAt(i));
+        }
+        return id << VERSION_BITS | version;
+    }
+
+    /** Returns the type of the records that hold a module's values, or 0 if Torc lacks the module. */
+    static int recordType(long id) {
+        OpaqueType type = OpaqueTypes.ofModule(name(id));
+        return type == null ? 0 : type.number();
+    }
+
+    /** Skips a module's data up to its end mark. Returns the length of all its strings, once decompressed. */
+    static long pass(RdbReader reader, RdbString string) {
+        long bytes = 0;
         long code = reader.length();
         while (code != END && !reader.isStarved()) {
             if (code == SIGNED || code == UNSIGNED) {
@@ -41,10 +64,12 @@ final class ModuleData {
                 reader.bytes(Double.BYTES);
             } else if (code == STRING) {
                 reader.string(string, Integer.MAX_VALUE);
+                bytes += string.length();
             } else {
                 throw RdbFormatException.expected("module data's code", code, "0 to 5", reader.offset());
             }
             code = reader.length();
         }
+        return bytes;
     }
 }

@@ -5,6 +5,7 @@ import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
 import dev.torc.store.types.Dialect;
 import dev.torc.store.types.ExpiringHashType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.View;
@@ -26,7 +27,9 @@ public final class PayloadDialects {
      */
     public static byte @Nullable [] relabel(byte[] payload, RdbReader read, Dialect dialect) {
         boolean hasKeyMeta = payload[0] == (byte) Rdb.KEY_META;
-        if (!knows(dialect, read.code()) || hasKeyMeta && !knows(dialect, Rdb.TYPE_STREAM_4)) {
+        if (isForeign(read.type(), dialect)
+                || !knows(dialect, read.code())
+                || hasKeyMeta && !knows(dialect, Rdb.TYPE_STREAM_4)) {
             return null;
         }
         if (read.activeTimes() > 0 && oldestStream(dialect) == Rdb.TYPE_STREAM_3) {
@@ -44,6 +47,9 @@ public final class PayloadDialects {
      */
     public static byte @Nullable [] write(
             int type, PackedValue value, long extension, Dialect dialect, Consumer<String> leftOut) {
+        if (isForeign(type, dialect)) {
+            return null;
+        }
         RdbWriter writer = new RdbWriter(false).oldestStream(oldestStream(dialect));
         try (NativeBuffer written = DumpPayload.of(writer, type, Record.LARGE, value, extension)) {
             byte[] payload = written.toArray();
@@ -59,6 +65,13 @@ public final class PayloadDialects {
             leftOut.accept(ExpiringHashType.TIMES);
         }
         return hash(value, dialect.hasFieldExpiry() ? Rdb.TYPE_HASH_EXPIRING_VALKEY : Rdb.TYPE_HASH, dialect);
+    }
+
+    /** Returns whether a type has an encoding of Torc's own, and the server is another product. */
+    private static boolean isForeign(int type, Dialect dialect) {
+        return Record.isOpaqueType(type)
+                && !dialect.isTorc()
+                && !OpaqueTypes.of(type).hasRedisEncoding();
     }
 
     /** Writes a hash whose fields expire in Valkey's encoding, or as a plain hash. */

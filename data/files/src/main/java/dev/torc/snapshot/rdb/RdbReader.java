@@ -73,6 +73,7 @@ public final class RdbReader extends RdbInput {
     private int code;
     private long collection;
     private long module;
+    private long moduleBytes;
     private long behind;
     private long expireAtMs;
     private long idleSeconds;
@@ -399,7 +400,8 @@ public final class RdbReader extends RdbInput {
             case Rdb.TYPE_HASH_EXPIRING_VALKEY -> pass(2, Long.BYTES);
             case Rdb.TYPE_MODULE_2 -> {
                 module = number();
-                ModuleData.pass(this, value);
+                moduleBytes = ModuleData.pass(this, value);
+                type = ModuleData.recordType(module);
             }
             case Rdb.TYPE_ARRAY -> passArray();
             case Rdb.TYPE_HASH_NAMED_LISTPACK, Rdb.TYPE_HASH_SHARED_LISTPACK -> {
@@ -585,7 +587,9 @@ public final class RdbReader extends RdbInput {
         }
         if (!starved) {
             // Torc writes all its types under its one version, although Redis 7.0 lacks some.
-            boolean isOwn = Rdb.plainKind(first) != null || first == Rdb.TYPE_HASH_EXPIRING_LISTPACK;
+            boolean isOwn = Rdb.plainKind(first) != null
+                    || first == Rdb.TYPE_HASH_EXPIRING_LISTPACK
+                    || first == Rdb.TYPE_MODULE_2;
             // Nobody checks a stream's rows, so clients must not send any.
             if (first == Rdb.TYPE_STREAM_ROWS || payloadVersion <= Rdb.VERSION && !Rdb.isValue(first) && !isOwn) {
                 throw RdbFormatException.expected("value type", first, "0 to 5, 9 to 19", 0);
@@ -641,6 +645,11 @@ public final class RdbReader extends RdbInput {
         return type;
     }
 
+    /** Returns the length of all strings of the entry's module value, once decompressed. */
+    public long moduleBytes() {
+        return moduleBytes;
+    }
+
     /** Returns the entry's expiry time in Unix milliseconds, or {@link #NONE}. */
     public long expireAtMs() {
         return expireAtMs;
@@ -673,7 +682,9 @@ public final class RdbReader extends RdbInput {
         return key;
     }
 
-    /** Returns the entry's value if it is a string. {@link CollectionReader} reads collections. */
+    /**
+     * Returns the entry's value if it is a string. {@link CollectionReader} and {@link ModuleReader} read the others.
+     */
     public RdbString value() {
         return value;
     }

@@ -2,11 +2,14 @@ package dev.torc.snapshot.rdb;
 
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.store.AccessHistory;
 import dev.torc.store.Extension;
+import dev.torc.store.Keyspace;
 import dev.torc.store.Record;
 import dev.torc.store.notes.Notes;
 import dev.torc.values.Bytes;
 import dev.torc.values.Kind;
+import dev.torc.values.opaque.OpaqueBytes;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -172,6 +175,28 @@ public final class RdbWriter {
         length(expiring);
     }
 
+    /**
+     * Writes what stands before an entry, except its database. Takes up to six {@link #ITEM_ROOM}s and
+     * {@link Extension#BYTES_MAX} bytes.
+     *
+     * @param history the entry's {@link AccessHistory}
+     */
+    public void attributes(int db, long extension, long expireAtMs, int history) {
+        if (extension != 0) {
+            extension(extension);
+        }
+        if (db == Keyspace.HIDDEN) {
+            hidden(expireAtMs);
+        } else if (expireAtMs != Record.NEVER) {
+            expireAt(expireAtMs);
+        }
+        if (AccessHistory.idleSeconds(history) >= 0) {
+            idle(AccessHistory.idleSeconds(history));
+        } else if (AccessHistory.frequency(history) >= 0) {
+            frequency(AccessHistory.frequency(history));
+        }
+    }
+
     /** Writes the expiry time of the entry that follows, in Unix milliseconds. */
     public void expireAt(long ms) {
         target.putByte(at++, Rdb.EXPIRE_MS);
@@ -202,6 +227,13 @@ public final class RdbWriter {
         string(key, keyLength);
         target.putByte(code, value(type, encoding, value, valueLength));
         activeTimes(type);
+    }
+
+    /** Writes an entry whose value a {@link ModuleWriter} has encoded. */
+    public void moduleEntry(long key, int keyLength, OpaqueBytes encoded) {
+        oneByte(Rdb.TYPE_MODULE_2);
+        string(key, keyLength);
+        copy(encoded.address(0, encoded.length()), encoded.length());
     }
 
     /** Writes the type's code and the value, as DUMP has them. Returns the code. */
@@ -260,7 +292,11 @@ public final class RdbWriter {
 
     /** Writes the type and the key's length. The caller then writes the key's bytes and the value. */
     public void entryHead(int type, int keyLength) {
-        target.putByte(at++, type == Record.STRING ? Rdb.TYPE_STRING : Rdb.plainCode(Kind.of(type)));
+        if (Record.isCollectionType(type)) {
+            oneByte(Rdb.plainCode(Kind.of(type)));
+        } else {
+            oneByte(type == Record.STRING ? Rdb.TYPE_STRING : Rdb.TYPE_MODULE_2);
+        }
         length(keyLength);
     }
 

@@ -41,6 +41,11 @@ public abstract non-sealed class OpaqueType extends ValueType {
         return moduleVersion;
     }
 
+    /** Returns whether Redis's module reads what {@link #save} writes. Redis has one name for TYPE and for RDB. */
+    public final boolean hasRedisEncoding() {
+        return moduleName.equals(name());
+    }
+
     /** Throws a {@link DamagedValueException} unless this type's commands can have made the value. */
     public abstract void check(OpaqueBytes value);
 

@@ -1,6 +1,8 @@
 package dev.torc.store.types;
 
 import dev.torc.store.Record;
+import dev.torc.values.opaque.DamagedValueException;
+import dev.torc.values.opaque.OpaqueBytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,19 @@ public final class OpaqueTypes {
             throw new IllegalArgumentException("type " + number + " (expected: one that this version knows)");
         }
         return ALL.get(number - Record.FIRST_OPAQUE);
+    }
+
+    /** Returns why a value is incomplete or fails its type's check, or an empty string. Reads the whole value. */
+    public static String problem(OpaqueBytes value) {
+        if (value.isIncomplete()) {
+            return "some pieces of a value (expected: all)";
+        }
+        try {
+            of(value.getByte(0)).check(value);
+            return "";
+        } catch (DamagedValueException e) {
+            return String.valueOf(e.getMessage());
+        }
     }
 
     /** Returns the type that has a name in RDB, or null for a module that Torc lacks. */

@@ -48,6 +48,11 @@ public final class ValueDigest extends ValueVisitor {
     }
 
     @Override
+    protected void opaque(long digest) {
+        contents = digest;
+    }
+
+    @Override
     protected void element(long bytes, int length) {
         contents = mix(contents, Xxh3.hash(bytes, length));
     }

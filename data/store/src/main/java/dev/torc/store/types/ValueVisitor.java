@@ -7,6 +7,8 @@ import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
+import dev.torc.values.opaque.DamagedValueException;
+import dev.torc.values.opaque.OpaqueBytes;
 import dev.torc.values.stream.StreamId;
 
 /**
@@ -18,19 +20,39 @@ public abstract class ValueVisitor {
 
     /** Visits a record's value. The caller holds the lock of its partition. */
     protected final void visit(Partition partition, long record) {
-        if (Record.type(record) != Record.STRING) {
+        if (Record.hasCollection(record)) {
             Collection collection = view.open(partition, record);
             CollectionType.of(collection.kind()).visit(collection, this);
         } else if (Record.isOffloaded(record)) {
             byte[] read = PackedValue.string(partition, record);
             try (NativeBuffer value = NativeBuffer.copyOf(read == null ? new byte[0] : read)) {
-                string(value.address(), (int) value.size());
+                bytes(record, value.address(), (int) value.size());
             }
         } else {
             long layout = Record.layout(record);
-            string(Record.valueAddress(record, layout), Record.valueLength(layout));
+            bytes(record, Record.valueAddress(record, layout), Record.valueLength(layout));
         }
     }
+
+    private void bytes(long record, long address, int length) {
+        if (!Record.isOpaque(record)) {
+            string(address, length);
+            return;
+        }
+        try {
+            OpaqueBytes value = new OpaqueBytes().of(address, length);
+            if (value.isIncomplete()) {
+                string(address, length);
+            } else {
+                opaque(OpaqueTypes.of(Record.type(record)).digest(value));
+            }
+        } catch (DamagedValueException e) {
+            string(address, length);
+        }
+    }
+
+    /** Takes the digest of an opaque value. An incomplete or damaged one comes as the string of its bytes. */
+    protected abstract void opaque(long digest);
 
     /** Takes a value that is one string. */
     protected abstract void string(long bytes, int length);

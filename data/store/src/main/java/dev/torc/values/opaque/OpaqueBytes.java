@@ -10,6 +10,9 @@ public sealed class OpaqueBytes permits OpaqueBuffer {
     /** A value begins with the number of its type, in one byte. The type's own format follows at this offset. */
     public static final int BODY = 1;
 
+    /** Bit of a value's first byte: the value goes in pieces, and the last one has not arrived. */
+    public static final int INCOMPLETE = 0x80;
+
     long address;
     int length;
 
@@ -22,6 +25,11 @@ public sealed class OpaqueBytes permits OpaqueBuffer {
 
     public final int length() {
         return length;
+    }
+
+    /** Returns whether these bytes are a value of which only some pieces have arrived. No type may read it. */
+    public final boolean isIncomplete() {
+        return (getByte(0) & INCOMPLETE) != 0;
     }
 
     /** Returns the address of the bytes at an offset, after checking that there are so many. */

@@ -9,7 +9,7 @@ import dev.torc.values.Varints;
  * bytes as they are. A value gets shorter only by being stored anew.
  *
  * <pre>
- * 4   the value's length afterwards; new bytes are zero at first
+ * 4   the value's length afterwards; new bytes are zero at first. The top bit marks a value's last piece
  * then for each range, in the order in which they are written:
  * 4   offset, from {@link OpaqueBytes#BODY}
  * v   length, varint
@@ -19,6 +19,7 @@ import dev.torc.values.Varints;
 public final class Patch implements AutoCloseable {
     private static final int FIRST_RANGE = Integer.BYTES;
     private static final int VARINT_MAX = 5;
+    private static final int LAST_PIECE = Integer.MIN_VALUE;
 
     private final OpaqueBuffer bytes;
     private int lengthBefore;
@@ -80,9 +81,14 @@ public final class Patch implements AutoCloseable {
         return offset >= OpaqueBytes.BODY && length >= 0 && (long) offset + length <= valueLength;
     }
 
+    /** Makes the patch end a value's being {@link OpaqueBytes#INCOMPLETE}. Call this last. */
+    public void markAsLastPiece() {
+        bytes.putInt(0, valueLength() | LAST_PIECE);
+    }
+
     /** Returns the length that the value has with the patch. */
     public int valueLength() {
-        return bytes.getInt(0);
+        return bytes.getInt(0) & ~LAST_PIECE;
     }
 
     /** Returns whether the patch neither writes nor adds a byte. */
@@ -140,7 +146,12 @@ public final class Patch implements AutoCloseable {
 
     /** Returns the length that a well-formed patch gives its value. */
     public static int valueLength(long patch) {
-        return Memory.getInt(patch);
+        return Memory.getInt(patch) & ~LAST_PIECE;
+    }
+
+    /** Returns whether a well-formed patch is the last piece of a value. */
+    public static boolean isLastPiece(long patch) {
+        return (Memory.getInt(patch) & LAST_PIECE) != 0;
     }
 
     /** Writes the ranges of a well-formed patch into a value that has the patch's {@link #valueLength(long)}. */
@@ -151,6 +162,9 @@ public final class Patch implements AutoCloseable {
             at += Integer.BYTES + Varints.size(bytes);
             Memory.copy(at, value + offset, bytes);
             at += bytes;
+        }
+        if (isLastPiece(patch)) {
+            Memory.putByte(value, Memory.getByte(value) & ~OpaqueBytes.INCOMPLETE);
         }
     }
 }

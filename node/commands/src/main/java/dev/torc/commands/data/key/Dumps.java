@@ -7,6 +7,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.DumpPayload;
+import dev.torc.snapshot.rdb.ModuleReader;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.snapshot.rdb.RdbWriter;
@@ -19,6 +20,8 @@ import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
+import dev.torc.values.opaque.DamagedValueException;
+import dev.torc.values.opaque.OpaqueBytes;
 import dev.torc.values.stream.Rows;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +58,10 @@ final class Dumps {
             }
             return;
         }
+        if (Record.isOpaque(record)) {
+            dumpOpaque(call, record, extension);
+            return;
+        }
         Collection collection = call.open(call.key(), type, record);
         long work = Math.max(collection.count(), collection.packedLength() / BYTES_LIKE_AN_ENTRY);
         byte[] attributes = Extension.toArray(extension); // the record may be gone when the payload is written
@@ -64,6 +71,20 @@ final class Dumps {
                 reply(call, type, encoding, value.of(copies[0]), copy == null ? 0 : copy.address());
             }
         });
+    }
+
+    private static void dumpOpaque(Call call, long record, long extension) {
+        try (PackedValue value = new PackedValue(call.keyspace().pages())) {
+            if (value.of(call.partition(call.key()), record).bytes().isIncomplete()) {
+                call.reply().nullValue(); // so a tool that copies all keys passes over it
+                return;
+            }
+            try (NativeBuffer payload = DumpPayload.of(call.rdbWriter(), Record.type(record), 0, value, extension)) {
+                call.reply().bulk(payload.address(), (int) payload.size());
+            }
+        } catch (DamagedValueException e) {
+            throw new CommandException("ERR the value is damaged, so it has no payload: " + e.getMessage());
+        }
     }
 
     private static void reply(Call call, int type, int encoding, PackedValue value, long extension) {
@@ -131,6 +152,19 @@ final class Dumps {
             DumpPayload.read(reader, call.address(3), call.length(3));
             if (reader.type() == Record.STRING) {
                 restoreString(call, key, reader, options, expireAtMs);
+            } else if (Record.isOpaqueType(reader.type())) {
+                try (ModuleReader modules = new ModuleReader(call.keyspace().pages())) {
+                    OpaqueBytes value = modules.read(reader);
+                    store(
+                            call,
+                            key,
+                            null,
+                            value.address(0, value.length()),
+                            value.length(),
+                            reader,
+                            options,
+                            expireAtMs);
+                }
             } else {
                 long entries = call.length(3) / PAYLOAD_BYTES_AN_ENTRY;
                 CollectionBuffer value = call.build(new Collection[0], entries, none -> collection(call, reader));
@@ -141,7 +175,7 @@ final class Dumps {
                 if (tooNew != null && reader.type() == Record.STREAM && Rows.hasExtras(value.collection())) {
                     throw new CommandException(tooNew);
                 }
-                store(call, key, value, 0, 0, reader.extension(), options, expireAtMs);
+                store(call, key, value, 0, 0, reader, options, expireAtMs);
             }
             call.reply().ok();
         } catch (RdbFormatException e) {
@@ -171,24 +205,24 @@ final class Dumps {
     private static void restoreString(Call call, Key key, RdbReader reader, Options options, long expireAtMs) {
         int length = reader.value().length();
         if (reader.value().isPlain()) {
-            store(call, key, null, reader.value().address(), length, reader.extension(), options, expireAtMs);
+            store(call, key, null, reader.value().address(), length, reader, options, expireAtMs);
         } else {
             try (NativeBuffer large = length <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(length)) {
                 long value = large == null ? call.scratch() : large.address();
                 reader.value().copyTo(value);
-                store(call, key, null, value, length, reader.extension(), options, expireAtMs);
+                store(call, key, null, value, length, reader, options, expireAtMs);
             }
         }
     }
 
-    /** @param collection the value; null to store the string at {@code value} */
+    /** @param collection the value; null to store the string or opaque value at {@code value} */
     private static void store(
             Call call,
             Key key,
             @Nullable CollectionBuffer collection,
             long value,
             int length,
-            long told,
+            RdbReader payload,
             Options options,
             long expireAtMs) {
         Partition partition = call.partition(key);
@@ -200,10 +234,11 @@ final class Dumps {
             }
             return;
         }
+        long told = payload.extension();
         try (NativeBuffer adopted = adopted(call, told)) {
             long extension = adopted == null ? told : adopted.address();
             if (collection == null) {
-                partition.setExtended(db, key, Record.STRING, 0, value, length, expireAtMs, extension, call.nowMs());
+                partition.setExtended(db, key, payload.type(), 0, value, length, expireAtMs, extension, call.nowMs());
             } else {
                 collection.store(db, key, partition, expireAtMs, extension, call.nowMs());
             }
@@ -233,6 +268,9 @@ final class Dumps {
         try {
             RdbReader reader = new RdbReader();
             DumpPayload.read(reader, call.address(3), call.length(3));
+            if (Record.isOpaqueType(reader.type())) {
+                return Math.max(0, reader.moduleBytes() - call.length(3));
+            }
             int factor = reader.type() == Record.STRING ? 1 : COLLECTION_GROWTH_MAX;
             return Math.max(0, (long) factor * reader.value().length() - call.length(3));
         } catch (RdbFormatException refused) {

@@ -18,6 +18,7 @@ import dev.torc.store.MisfitException;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
+import dev.torc.values.opaque.Patch;
 
 /** ENTRY GET and ENTRY APPLY: entries in Torc's own form, with all that belongs to them. */
 final class Entries {
@@ -143,7 +144,7 @@ final class Entries {
      */
     private static boolean isPiece(Change effect, int typeBefore, int keyLength) {
         boolean isInPlace = effect.effect() == Change.Effect.EDIT
-                ? effect.type() == typeBefore
+                ? effect.type() == typeBefore && growthByPatch(effect) == 0
                 : effect.effect() == Change.Effect.SET_RANGE && endOfRange(effect) <= effect.sizeBefore();
         return isInPlace && keyLength <= KEY_GROWTH_MAX * Effects.size(effect);
     }
@@ -156,6 +157,11 @@ final class Entries {
         return effect.effect() == Change.Effect.SET_RANGE ? (long) effect.offset() + effect.valueLength() : 0;
     }
 
+    private static long growthByPatch(Change effect) {
+        boolean isPatch = effect.effect() == Change.Effect.EDIT && Record.isOpaqueType(effect.type());
+        return isPatch ? Math.max(0, Patch.valueLength(effect.value()) - Math.max(0, effect.sizeBefore())) : 0;
+    }
+
     /** Returns how many bytes the effects may add beyond their own. */
     static long memoryNeed(Call call) {
         long need = 0;
@@ -165,7 +171,8 @@ final class Entries {
             stores |= effect.effect() != Change.Effect.DELETE;
             need += Math.clamp(
                     endOfRange(effect) - Math.max(0, effect.sizeBefore()), 0, StringCommands.maxLength(call));
-            need += effect.type() > Record.STRING ? (COLLECTION_GROWTH_MAX - 1L) * effect.valueLength() : 0;
+            need += growthByPatch(effect);
+            need += Record.isCollectionType(effect.type()) ? (COLLECTION_GROWTH_MAX - 1L) * effect.valueLength() : 0;
         }
         return stores ? need : MemoryNeed.NOTHING;
     }

@@ -13,10 +13,13 @@ import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.store.types.ValueType;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
+import dev.torc.values.opaque.OpaqueBytes;
+import dev.torc.values.opaque.Patch;
 import dev.torc.values.stream.StreamCheck;
 import dev.torc.values.stream.StreamEditCheck;
 import org.jspecify.annotations.Nullable;
@@ -60,15 +63,19 @@ final class EntryChanges {
         long rest = address + length - from;
         StreamEditCheck edits = replaces || !isStream(record) ? null : editsOf(open(record), effects.of(from, rest));
         boolean isEdited = false;
+        boolean isPutTogether = false;
         try {
             for (effects.of(from, rest); effects.hasNext(); ) {
                 Change effect = effects.next().db(call.db()).key(key.address(), key.length());
                 isEdited |= effect.effect() == Change.Effect.EDIT;
+                isPutTogether |= isPatch(effect) && (replaces || Patch.isLastPiece(effect.value()));
                 apply(effect, record);
                 record = partition.findDeadOrAlive(call.db(), key);
             }
             if (isEdited && isStream(record)) {
                 requireSound(open(record), edits);
+            } else if (isPutTogether && record != 0) {
+                requireSound(record);
             }
         } catch (RuntimeException e) {
             if (isChanged) {
@@ -80,6 +87,20 @@ final class EntryChanges {
                 && Record.hasExpiry(record)
                 && Record.expireAtMs(record, Record.layout(record)) < call.nowMs()) {
             partition.delete(call.db(), key);
+        }
+    }
+
+    private static boolean isPatch(Change effect) {
+        return effect.effect() == Change.Effect.EDIT && Record.isOpaqueType(effect.type());
+    }
+
+    /** Checks an opaque value once it is whole. A later patch is not checked: that would cost the value's length. */
+    private void requireSound(long record) {
+        long layout = Record.layout(record);
+        OpaqueBytes value = new OpaqueBytes().of(Record.valueAddress(record, layout), Record.valueLength(layout));
+        String problem = value.isIncomplete() ? "" : OpaqueTypes.problem(value);
+        if (!problem.isEmpty()) {
+            throw new MisfitException(problem);
         }
     }
 
@@ -111,7 +132,7 @@ final class EntryChanges {
         effect.extension(adopted(effect.extension())).history(AccessHistory.NONE);
         switch (effect.effect()) {
             case SET -> {
-                if (effect.type() != Record.STRING) {
+                if (Record.isCollectionType(effect.type())) {
                     isChanged = true;
                     last.store(call.db(), key, partition, effect, call.nowMs());
                     return;
@@ -157,10 +178,7 @@ final class EntryChanges {
             throw new MisfitException(ValueType.ofRecord(record).description() + " (expected: "
                     + ValueType.of(type).description() + ")");
         } else {
-            effect.requireSizeBefore(
-                    type == Record.STRING
-                            ? Record.stringLength(record)
-                            : open(record).count());
+            effect.requireSizeBefore(Record.hasCollection(record) ? open(record).count() : Record.stringLength(record));
         }
     }
 

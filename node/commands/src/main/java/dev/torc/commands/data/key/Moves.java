@@ -134,7 +134,7 @@ final class Moves {
         long expireAtMs = Record.expireAtMs(record, layout);
         long extension = Record.extension(record, layout);
         Partition target = call.partition(to);
-        if (type == Record.STRING) {
+        if (!Record.hasCollection(record)) {
             long value = Record.valueAddress(record, layout);
             int length = Record.valueLength(layout);
             target.setExtended(db, to, type, encoding, value, length, expireAtMs, extension, call.nowMs());

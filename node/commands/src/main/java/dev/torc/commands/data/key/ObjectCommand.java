@@ -36,7 +36,7 @@ public final class ObjectCommand {
         }
         long layout = Record.layout(record);
         int length = Record.stringLength(record);
-        if (Record.encoding(record) == Record.RAW) {
+        if (Record.encoding(record) == Record.RAW || Record.isOpaque(record)) {
             return "raw";
         }
         boolean mayBeInteger = Record.encoding(record) != Record.EMBEDDED

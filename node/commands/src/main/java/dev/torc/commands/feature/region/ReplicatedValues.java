@@ -7,6 +7,7 @@ import dev.torc.commands.feature.region.state.Stamp;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.CollectionReader;
 import dev.torc.snapshot.rdb.DumpPayload;
+import dev.torc.snapshot.rdb.ModuleReader;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.CollectionBuffer;
@@ -23,6 +24,8 @@ import dev.torc.store.TagHistory;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
+import dev.torc.values.opaque.DamagedValueException;
+import dev.torc.values.opaque.OpaqueBytes;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,8 +63,8 @@ final class ReplicatedValues {
 
     // ---- reading
 
-    /** Returns a string's bytes, or a list or stream as DUMP has it. */
-    String text(Partition partition, long record) {
+    /** Returns a string's bytes, or another value as DUMP has it. An opaque value that is not sound has no text. */
+    @Nullable String text(Partition partition, long record) {
         if (Record.type(record) == Record.STRING) {
             return NativeText.latin1(Record.valueToArray(record));
         }
@@ -69,6 +72,8 @@ final class ReplicatedValues {
                 NativeBuffer payload =
                         DumpPayload.of(Record.type(record), Record.encoding(record), value.of(partition, record), 0)) {
             return NativeText.latin1(payload.toArray());
+        } catch (DamagedValueException e) {
+            return null;
         }
     }
 
@@ -76,7 +81,7 @@ final class ReplicatedValues {
     @Nullable BigDecimal number(Partition partition, long record) {
         boolean isShort =
                 Record.type(record) == Record.STRING && Record.valueLength(Record.layout(record)) <= Count.TEXT_MAX;
-        return isShort ? Count.number(text(partition, record)) : null;
+        return isShort ? Count.number(NativeText.latin1(Record.valueToArray(record))) : null;
     }
 
     /** Returns an entry's extension without memcached's number, which differs between regions. */
@@ -163,7 +168,7 @@ final class ReplicatedValues {
     }
 
     /**
-     * Stores a list or stream.
+     * Stores a list, a stream or an opaque value.
      *
      * @throws RdbFormatException if the payload is none of DUMP
      */
@@ -175,6 +180,15 @@ final class ReplicatedValues {
         }
         RdbReader reader = new RdbReader();
         DumpPayload.read(reader, address, payload.length());
+        if (Record.isOpaqueType(reader.type())) {
+            try (ModuleReader modules = new ModuleReader(keyspace.pages())) {
+                OpaqueBytes value = modules.read(reader);
+                long bytes = value.address(0, value.length());
+                partition.setExtended(
+                        DB, key, reader.type(), 0, bytes, value.length(), expireAtMs, extension(entryExtension), nowMs);
+            }
+            return;
+        }
         try (CollectionBuffer buffer = new CollectionBuffer(keyspace);
                 CollectionReader collections = new CollectionReader(keyspace.pages(), buffer)) {
             if (!collections.read(reader).isEmpty()) {

@@ -11,13 +11,14 @@ import dev.torc.store.types.ValueType;
 import dev.torc.store.types.ValueVisitor;
 import dev.torc.values.Kind;
 import dev.torc.values.stream.StreamId;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
  * DEBUG DIGEST: 20 bytes that differ for different data, whatever the order of keys. Redis computes the same bytes for
- * the same data. Source: Redis's computeDatasetDigest.
+ * the same data, except for opaque values. Source: Redis's computeDatasetDigest.
  */
 public final class DataDigest extends ValueVisitor {
     private static final int BYTES = 20;
@@ -79,6 +80,11 @@ public final class DataDigest extends ValueVisitor {
     @Override
     protected void string(long bytes, int length) {
         element(bytes, length);
+    }
+
+    @Override
+    protected void opaque(long digest) {
+        mix(ofValue, ByteBuffer.allocate(Long.BYTES).putLong(digest).array());
     }
 
     @Override

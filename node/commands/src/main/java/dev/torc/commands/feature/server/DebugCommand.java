@@ -193,14 +193,8 @@ final class DebugCommand {
         int state = partition.evictionState(call.db(), key);
         long idle = partition.evictor().idleMs(state, call.nowMs()) / 1000;
         return "Value at:0x" + Long.toHexString(record) + " refcount:1 encoding:"
-                + ObjectCommand.encodingName(call, key, record) + " serializedlength:" + length(record)
+                + ObjectCommand.encodingName(call, key, record) + " serializedlength:" + Record.stringLength(record)
                 + " lru:" + (call.nowMs() / 1000 - idle & 0xFFFFFF) + " lru_seconds_idle:" + idle;
-    }
-
-    private static int length(long record) {
-        return Record.type(record) == Record.STRING
-                ? Record.stringLength(record)
-                : Record.valueLength(Record.layout(record));
     }
 
     private static String lengths(Call call, Key key, long record) {
@@ -211,7 +205,7 @@ final class DebugCommand {
         long layout = Record.layout(record);
         long free = partition.memory().chunkBytes(record) - Record.size(layout);
         return "key_sds_len:" + Record.keyLength(layout) + ", key_sds_avail:0, key_zmalloc: "
-                + Record.keyLength(layout) + ", val_sds_len:" + length(record)
+                + Record.keyLength(layout) + ", val_sds_len:" + Record.stringLength(record)
                 + ", val_sds_avail:" + free + ", val_zmalloc: "
                 + partition.memory().chunkBytes(record);
     }
