@@ -100,7 +100,7 @@ final class Data implements AutoCloseable {
                 keyspace.walks().forEach(keyspace.partition(p), db, Long.MIN_VALUE, record -> {
                     long layout = Record.layout(record);
                     String name = Memory.toLatin1(Record.keyAddress(record, layout), Record.keyLength(layout));
-                    String value = Record.type(record) == Record.STRING
+                    String value = !Record.hasCollection(record)
                             ? Memory.toLatin1(Record.valueAddress(record, layout), Record.valueLength(layout))
                             : collection(d, record);
                     entries.put(d + " " + name, new Entry(value, Record.expireAtMs(record, layout)));

@@ -1,5 +1,9 @@
 package dev.torc.snapshot;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import dev.torc.snapshot.rdb.DumpPayload;
+import dev.torc.store.types.OpaqueTypes;
+import dev.torc.store.types.OpaqueType;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +25,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What must hold for each kind of collection. A new kind is tested without a change here. */
+/** What must hold for each kind of collection and each opaque type. A new one is tested without a change here. */
 class EveryTypeTest {
     /** A packed collection, and one that travels in several pieces. */
     private static final int[] SIZES = {3, 1_500};
@@ -69,6 +73,47 @@ class EveryTypeTest {
                 try (PageHeap pages = new PageHeap(PageHeap.RANGE)) {
                     new RdbWalk(pages, 1).run(Data.source(dump(held)), other::read);
                 }
+                assertThat(other.digest()).isEqualTo(digest);
+            }
+        }
+    }
+
+    static List<OpaqueType> opaqueTypes() {
+        return OpaqueTypes.ALL;
+    }
+
+    @ParameterizedTest
+    @MethodSource("opaqueTypes")
+    void anOpaqueTypeIsFoundByNumberAndNamesAndNoOlderServerGetsIt(OpaqueType type) {
+        assertThat(ValueType.of(type.number())).isEqualTo(type);
+        assertThat(ValueType.named(type.name())).isEqualTo(type);
+        assertThat(OpaqueTypes.ofModule(type.moduleName())).isEqualTo(type);
+        assertThat(type.moduleName()).matches("[\\w-]{9}");
+        assertThat(new Downgrade(type.formatLevel() - 1).isNeeded()).isTrue();
+        assertThat(new Downgrade(type.formatLevel() - 1).obstacle(0, type.number())).isEqualTo(type.description());
+        assertThat(new Downgrade(type.formatLevel()).obstacle(0, type.number())).isNull();
+    }
+
+    @ParameterizedTest
+    @MethodSource("opaqueTypes")
+    void anOpaqueValueSurvivesAPayloadEffectsAndADump(OpaqueType type) throws IOException {
+        for (int bytes : new int[] {100, 300_000}) {
+            try (HeldValue held = new HeldValue();
+                    HeldValue other = new HeldValue();
+                    PageHeap pages = new PageHeap(PageHeap.RANGE)) {
+                HeldValue.Digest digest = OpaqueSamples.hold(held, type, OpaqueSamples.of(type, bytes)).digest();
+                assertThat(OpaqueSamples.hold(other, type, OpaqueSamples.of(type, bytes + 50)).digest()).isNotEqualTo(digest);
+
+                byte[] payload = Objects.requireNonNull(held.payload(Dialect.TORC, _ -> {}));
+                assertThat(DumpPayload.type(payload)).isEqualTo(type.number());
+                assertThat(other.read(payload).digest()).isEqualTo(digest);
+
+                List<HeldValue.Digest> steps = new ArrayList<>();
+                held.effects(0, new byte[] {'k'}, effect -> steps.add(other.apply(effect).digest()));
+                assertThat(steps).hasSize(bytes == 100 ? 1 : 3).endsWith(digest).containsOnlyOnce(digest);
+
+                other.clear();
+                new RdbWalk(pages, 1).run(Data.source(dump(held)), other::read);
                 assertThat(other.digest()).isEqualTo(digest);
             }
         }

@@ -1,5 +1,7 @@
 package dev.torc.copy;
 
+import dev.torc.store.types.OpaqueTypes;
+import dev.torc.store.Record;
 import dev.torc.journal.Effects;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
@@ -101,7 +103,7 @@ public final class Copier implements AutoCloseable {
                 values.restore(key, 0, null);
             } else if (effect.effect() == Change.Effect.SET || values.isOpen(key)) {
                 values.apply(key, effect);
-            } else if (stale != null && values.takesEntries() && !losses.has(key)) {
+            } else if (stale != null && values.takesEntries() && !losses.has(key) && fitsAnyCopy(effect)) {
                 byte[][] words = NodeClient.words("ENTRY", "APPLY", key.bytes(), Effects.toArray(effect));
                 run(new Command(key.database(), List.of(words), List.of(key)));
             } else {
@@ -110,6 +112,13 @@ public final class Copier implements AutoCloseable {
         } catch (MisfitException e) {
             fail(key, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** A key that was read by DUMP may have other bytes at the target. A patch would damage them unnoticed. */
+    private static boolean fitsAnyCopy(Change effect) {
+        return effect.effect() != Change.Effect.EDIT
+                || !Record.isOpaqueType(effect.type())
+                || OpaqueTypes.of(effect.type()).keepsBytesInRdb();
     }
 
     /**

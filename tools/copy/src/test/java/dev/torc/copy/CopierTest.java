@@ -122,6 +122,21 @@ class CopierTest {
         assertThat(losses.count()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"JSON.SET key . 7, a JSON document", "BF.ADD key x, a Bloom filter", "BF.RESERVE key 0.01 900000, a Bloom filter"})
+    void anOpaqueValueArrivesAtTorcAndIsCountedAtARedisWithoutItsModule(String command, String what) throws IOException {
+        ask(source, command.split(" "));
+        Node torc = target("torc");
+        restore(torc, dump(), 0, true);
+        assertThat(ask(torc, "DUMP", "key")).isEqualTo(ask(source, "DUMP", "key"));
+        assertThat(losses.count()).isZero();
+
+        restore(target("redis"), dump(), 0, true);
+
+        assertThat(losses.line(Loss.TYPES)).contains("1 key whose", "'key' (" + what + ")");
+        assertThat(redis.command("DBSIZE")).isEqualTo(0L);
+    }
+
     @Test
     void aLargeValueReplacesAKeyOnlyIfItMay() throws IOException {
         Node target = target("torc");

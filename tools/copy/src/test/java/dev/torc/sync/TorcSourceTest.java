@@ -54,6 +54,25 @@ class TorcSourceTest {
         assertThat(lab.messages).isEmpty();
     }
 
+    @Test
+    void aFilterFollowsByItsPatchesAndADocumentIsReadWhole() throws IOException {
+        int source = lab.port("torc");
+        int target = lab.port("torc");
+        ask(source, "BF.RESERVE", "filter", "0.01", "400000");
+        ask(source, "JSON.SET", "document", ".", "{\"a\":1,\"b\":2}");
+        lab.follow(source, target);
+
+        ask(source, "BF.ADD", "filter", "item");
+        soon().until(() -> ask(target, "BF.EXISTS", "filter", "item").equals("1"));
+        assertThat(ask(target, "INFO", "commandstats")).doesNotContain("cmdstat_restore");
+
+        // The same length with other bytes, as a copy by DUMP may have it.
+        ask(target, "JSON.SET", "document", ".", "{\"b\":2,\"a\":1}");
+        ask(source, "JSON.SET", "document", ".a", "3");
+        soon().until(() -> ask(target, "JSON.GET", "document").equals("{\"a\":3,\"b\":2}"));
+        lab.awaitEqual(source, target);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis7"})
     void anInvalidationEndsItsKeysAtTheTargetWithoutANewCopy(String product) throws IOException {

@@ -46,6 +46,14 @@ public abstract non-sealed class OpaqueType extends ValueType {
         return moduleName.equals(name());
     }
 
+    /**
+     * Returns whether {@link #load} gives back the very bytes that {@link #save} got. Only then do a value's later
+     * patches fit a copy that was made by DUMP.
+     */
+    public boolean keepsBytesInRdb() {
+        return false;
+    }
+
     /** Throws a {@link DamagedValueException} unless this type's commands can have made the value. */
     public abstract void check(OpaqueBytes value);
 

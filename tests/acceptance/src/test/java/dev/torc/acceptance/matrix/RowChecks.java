@@ -1,5 +1,7 @@
 package dev.torc.acceptance.matrix;
 
+import dev.torc.store.types.OpaqueTypes;
+import dev.torc.store.types.OpaqueType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.store.Keyspace;
@@ -56,6 +58,9 @@ final class RowChecks {
     }
 
     private static Stream<Class<?>> leavesOf(Class<?> type) {
+        if (type == OpaqueType.class) {
+            return OpaqueTypes.ALL.stream().map(Object::getClass);
+        }
         return type.isSealed()
                 ? Arrays.stream(type.getPermittedSubclasses()).flatMap(RowChecks::leavesOf)
                 : Stream.of(type);

@@ -1,5 +1,6 @@
 package dev.torc.acceptance.matrix;
 
+import dev.torc.store.types.OpaqueTypes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.ssd.SsdValues;
@@ -184,8 +185,13 @@ final class Server implements AutoCloseable {
         long strings = call(lengths).stream()
                 .filter(reply -> reply.kind() == ':' && !reply.text().equals("0"))
                 .count();
+        long values = strings
+                + OpaqueTypes.ALL.stream()
+                        .flatMap(type -> keys("TYPE " + type.name()).stream())
+                        .filter(key -> !key.contains(Attribute.SPARED))
+                        .count();
         expect("CONFIG SET maxmemory 1");
-        SsdValues.await(strings + " values on the SSD", () -> Long.parseLong(info("ssd", "ssd_keys")) >= strings);
+        SsdValues.await(values + " values on the SSD", () -> Long.parseLong(info("ssd", "ssd_keys")) >= values);
         expect("CONFIG SET maxmemory 0; CLIENT UNPAUSE");
     }
 

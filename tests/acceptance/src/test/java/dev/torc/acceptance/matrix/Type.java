@@ -1,5 +1,8 @@
 package dev.torc.acceptance.matrix;
 
+import static dev.torc.acceptance.matrix.Type.Family.BLOOM_FILTER;
+import static dev.torc.acceptance.matrix.Type.Family.JSON;
+import java.util.Random;
 import static dev.torc.acceptance.matrix.Type.Family.HASH;
 import static dev.torc.acceptance.matrix.Type.Family.LIST;
 import static dev.torc.acceptance.matrix.Type.Family.SET;
@@ -29,7 +32,15 @@ record Type(String name, Family family, String encoding, String build, List<Stri
         SET("SMEMBERS $", "SADD $ ~9 12", "SREM $ e2 2"),
         SORTED_SET("ZRANGE $ 0 -1 WITHSCORES", "ZADD $ -inf ~9 2.5 e1", "ZINCRBY $ 0.1 e0", "ZPOPMAX $"),
         HASH("HGETALL $; HPEXPIRETIME $ FIELDS 4 e0 e1 e2 e3", "HSET $ ~9 ~9 e1 new", "HDEL $ e2"),
-        STREAM("XINFO STREAM $ FULL COUNT 0", "XADD $ " + FAR + "-* g ~9", "XDEL $ 4-1", "XTRIM $ MINID 3");
+        STREAM("XINFO STREAM $ FULL COUNT 0", "XADD $ " + FAR + "-* g ~9", "XDEL $ 4-1", "XTRIM $ MINID 3"),
+        // A dollar is the row's key, so paths have their older form.
+        JSON(
+                "JSON.GET $",
+                "JSON.NUMINCRBY $ .n 3",
+                "JSON.ARRAPPEND $ .a 7 \"x\"",
+                "JSON.SET $ .o.new {\"p\":[true,null]}",
+                "JSON.DEL $ .a[0]"),
+        BLOOM_FILTER("BF.INFO $; BF.MEXISTS $ x y z" + times(60, " e#"), "BF.ADD $ x", "BF.MADD $ y z ~9 ~9");
 
         /** Commands that read the whole value. */
         final String reads;
@@ -79,7 +90,11 @@ record Type(String name, Family family, String encoding, String build, List<Stri
             type("small stream", STREAM, "stream", "XADD $ 4-1 f ~9; XADD $ 5-1 f 12 g ''"),
             type("empty stream", STREAM, "stream", "XADD $ 5-1 f v; XDEL $ 5-1"),
             type("trimmed stream", STREAM, "stream", entries(40, "f ~70") + "; XTRIM $ MINID 2; XDEL $ 7-1 39-1"),
-            type("huge stream", STREAM, "stream", entries(35, "f# ~8000")));
+            type("huge stream", STREAM, "stream", entries(35, "f# ~8000")),
+            type("small document", JSON, "raw", document(3, 9)),
+            type("huge document", JSON, "raw", document(35, 8000)),
+            type("Bloom filter that grows", BLOOM_FILTER, "raw", "BF.RESERVE $ 0.01 4; BF.MADD $ e0 e1 e2"),
+            type("huge Bloom filter", BLOOM_FILTER, "raw", "BF.RESERVE $ 0.01 220000; BF.MADD $" + times(50, " e#")));
 
     /** @param edits none for those of the family */
     private static Type type(String name, Family family, String encoding, String build, String... edits) {
@@ -91,6 +106,14 @@ record Type(String name, Family family, String encoding, String build, List<Stri
         return IntStream.range(0, count)
                 .mapToObj(i -> text.replace("#", Integer.toString(i)))
                 .collect(Collectors.joining());
+    }
+
+    /** Returns the command for a document with an array of strings of random letters. */
+    private static String document(int strings, int length) {
+        Random random = new Random(length);
+        return IntStream.range(0, strings)
+                .mapToObj(_ -> new String(random.ints(length, 'a', 'z' + 1).toArray(), 0, length))
+                .collect(Collectors.joining("\",\"", "JSON.SET $ . {\"n\":-9000000000,\"a\":[\"", "\"],\"o\":{\"f\":0.1}}"));
     }
 
     private static String entries(int count, String fields) {

@@ -46,12 +46,18 @@ final class FormatDescription {
     static String ofToday(Path home) throws IOException, ReflectiveOperationException {
         Path folder = Files.createDirectories(home.resolve("described"));
         try (LocalServer server = new LocalServer(folder, "appendonly yes")) {
-            Sample.write(server.client::call, FormatLevel.CURRENT);
+            Sample.write(server.client::call, FormatLevel.OPAQUE_VALUES - 1);
+        }
+        Path opaque = Files.createDirectories(home.resolve("described-opaque"));
+        try (LocalServer server = new LocalServer(opaque, "appendonly yes")) {
+            Sample.writeOnly(server.client::call, FormatLevel.OPAQUE_VALUES);
         }
         FormatDescription formats = new FormatDescription();
         formats.journal(folder.resolve("appendonlydir"));
         formats.base(folder.resolve("appendonlydir"));
         formats.others();
+        formats.section("opaque values", FormatLevel.OPAQUE_VALUES);
+        formats.effects(opaque.resolve("appendonlydir"));
         return formats.text.toString();
     }
 
@@ -65,6 +71,10 @@ final class FormatDescription {
         constants("values.Operations", "[A-Z]+(?<!HEAD)");
         line("accepted effects " + acceptedEffects());
         line("accepted extensions " + acceptedExtensions());
+        effects(folder);
+    }
+
+    private void effects(Path folder) throws IOException {
         try (FileStorage files = FileStorage.openForReading(folder)) {
             JournalScan.run(files, 0, (frame, length, position, next) -> {
                 for (Effects effects = new Effects().of(frame); effects.hasNext(); ) {

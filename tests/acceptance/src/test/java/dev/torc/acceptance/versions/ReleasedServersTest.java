@@ -1,5 +1,6 @@
 package dev.torc.acceptance.versions;
 
+import java.util.List;
 import static dev.torc.acceptance.versions.Build.FIRST;
 import static dev.torc.acceptance.versions.Build.TODAY;
 import static dev.torc.acceptance.versions.Program.HOST;
@@ -106,7 +107,7 @@ class ReleasedServersTest {
     void theSecondReleaseIsRecognizedBehindItsOwnPassword() throws Exception {
         try (Program today = Program.server(home, "today").start(TODAY);
                 Program old = Program.server(home, "old", "--requirepass", "secret")) {
-            Sample.write(today::call, TODAY.level);
+            Sample.write(today::call, Build.SECOND.level);
             old.launch(Build.SECOND, "--replicaof", HOST, Integer.toString(today.port));
 
             await("the replica follows").until(() -> today.info("slave0").contains("state=online"));
@@ -153,10 +154,55 @@ class ReleasedServersTest {
     @Test
     void theThirdReleaseOpensTodaysJournal() throws Exception {
         try (Program server = Program.server(home, "server").start(TODAY)) {
-            Sample.write(server::call, TODAY.level);
+            Sample.write(server::call, Build.THIRD.level);
             server.start(Build.THIRD);
 
             Sample.verify(server::call, Build.THIRD.level);
+        }
+    }
+
+    @Test
+    void theThirdReleaseRefusesFilesWithOpaqueValuesAndHarmsNone() throws Exception {
+        try (Program server = Program.server(home, "server").start(TODAY)) {
+            Sample.write(server::call, TODAY.level);
+            assertRefuses(server, Build.THIRD, "(expected: one that this version knows)");
+            server.start(TODAY);
+            Sample.verify(server::call, TODAY.level);
+
+            server.call("BGREWRITEAOF");
+            await("a new base").until(() -> server.log().contains("Journal rewritten"));
+            assertRefuses(server, Build.THIRD, "(expected: one that this version knows)");
+            server.start(TODAY);
+            Sample.verify(server::call, TODAY.level);
+
+            server.call("SAVE");
+            server.dropJournal();
+            assertRefuses(server, Build.THIRD, "'document' (a value of the module ReJSON-RL)");
+        }
+    }
+
+    @Test
+    void theThirdReleaseNeverGetsAnOpaqueValue() throws Exception {
+        try (Program today = Program.server(home, "today").start(TODAY);
+                Program old = Program.server(home, "old").start(Build.THIRD)) {
+            today.call("JSON.SET", "document", "$", "[1]");
+            String payload = today.call("DUMP", "document").text();
+            String effect = today.call("ENTRY", "GET", "document").items().getFirst().text();
+            assertThat(old.call("RESTORE", "k", "0", payload).text()).startsWith("ERR Bad data format");
+            assertThat(old.call("ENTRY", "APPLY", "k", effect).text()).startsWith("ERR bad effects");
+
+            replicaOf(old, today);
+            await("a refusal").until(() -> old.info("master_link_problem").contains("cannot hold a JSON document"));
+            today.call("DEL", "document");
+            awaitFollows(old, today);
+
+            assertThat(List.of(
+                            today.call("JSON.SET", "k", "$", "1"),
+                            today.call("BF.ADD", "k", "item"),
+                            today.call("RESTORE", "k", "0", payload),
+                            today.call("ENTRY", "APPLY", "k", effect)))
+                    .extracting(RespReply::text)
+                    .allMatch(text -> text.startsWith("OLDNODE ") && text.contains("format level 3 (expected: 4;"));
         }
     }
 

@@ -45,19 +45,39 @@ final class Sample {
                     2,
                     List.of("HSET fields f 1 g 2", "HPEXPIREAT fields " + FAR + " FIELDS 1 f"),
                     "HPEXPIRETIME fields FIELDS 2 f g",
-                    FAR + " -1"));
+                    FAR + " -1"),
+            new Part(
+                    4,
+                    List.of(
+                            "JSON.SET document $ {\"n\":1,\"a\":[1,2,3],\"o\":[{\"f\":0.5},{\"f\":null}],\"s\":\"" + "x".repeat(200) + "\"}",
+                            "JSON.NUMINCRBY document $.n 41",
+                            "JSON.ARRAPPEND document $.o true"),
+                    "JSON.GET document $['n','a','o']",
+                    "[42,[1,2,3],[{\"f\":0.5},{\"f\":null},true]]"),
+            new Part(
+                    4,
+                    List.of("BF.RESERVE filter 0.001 2", "BF.MADD filter a b", "BF.ADD filter c"),
+                    "BF.MEXISTS filter a b c d",
+                    "1 1 1 0"));
 
     private Sample() {}
 
     static void write(Commands server, int level) throws IOException {
-        for (Part part : PARTS) {
-            for (String command : part.level <= level ? part.writes : List.<String>of()) {
-                RespReply reply = server.call(command.split(" ", -1));
-                assertThat(reply.isError()).as("%.40s: %s", command, reply).isFalse();
-            }
+        for (int each = 0; each <= level; each++) {
+            writeOnly(server, each);
         }
         if (level >= FormatLevel.FIRST) {
             writeWithLease(server, "leased");
+        }
+    }
+
+    /** Writes what a level adds. */
+    static void writeOnly(Commands server, int level) throws IOException {
+        for (Part part : PARTS) {
+            for (String command : part.level == level ? part.writes : List.<String>of()) {
+                RespReply reply = server.call(command.split(" ", -1));
+                assertThat(reply.isError()).as("%.40s: %s", command, reply).isFalse();
+            }
         }
     }
 
