@@ -88,6 +88,15 @@ class AllocationTest {
         allocatesNothing("config set shield *", line.split(" ", -1));
     }
 
+    @Test
+    void bloomFiltersAreAskedWithoutAllocating() {
+        allocatesNothing(
+                "bf.reserve f 0.01 1",
+                new String[] {"bf.madd", "f", "a", "b", "c"},
+                new String[] {"bf.exists", "f", "a"},
+                new String[] {"bf.mexists", "f", "b", "x".repeat(1000)});
+    }
+
     private void allocatesNothing(String[]... lines) {
         allocatesNothing("ping", lines);
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** All {@link OpaqueType}s. */
 public final class OpaqueTypes {
     /** The types in the order of their numbers, which begin at {@link Record#FIRST_OPAQUE} and are stored in files. */
-    public static final List<OpaqueType> ALL = List.of(JsonType.TYPE);
+    public static final List<OpaqueType> ALL = List.of(JsonType.TYPE, BloomType.TYPE);
 
     private OpaqueTypes() {}
 

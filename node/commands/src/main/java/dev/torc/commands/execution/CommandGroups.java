@@ -2,6 +2,7 @@ package dev.torc.commands.execution;
 
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.data.bitmap.BitmapCommands;
+import dev.torc.commands.data.bloom.BloomCommands;
 import dev.torc.commands.data.geo.GeoCommands;
 import dev.torc.commands.data.hash.HashCommands;
 import dev.torc.commands.data.hyperloglog.HyperLogLogCommands;
@@ -34,6 +35,7 @@ public final class CommandGroups {
             StringCommands::register,
             BitmapCommands::register,
             HyperLogLogCommands::register,
+            BloomCommands::register,
             KeyCommands::register,
             HashCommands::register,
             ListCommands::register,

@@ -53,6 +53,9 @@ class GeneratedCommandsTest {
     /** As in Redis, the right to read a key is enough for these commands, although they leave traces in it. */
     private static final Set<String> LEAVE_TRACES = Set.of("xreadgroup", "pfcount", "pfdebug");
 
+    /** These commands exist only to say why Torc cannot do what they ask. */
+    private static final Set<String> REFUSED = Set.of("bf.scandump", "bf.loadchunk");
+
     private record Forms(long seed, int samples) {}
 
     /** What keeps the client from some keys. */
@@ -78,7 +81,7 @@ class GeneratedCommandsTest {
 
     /** The commands on keys that a server runs without a cluster or regions. */
     static Stream<CommandSpec> commandsOnKeys() {
-        return commands().filter(GeneratedCommandsTest::isOnKeys);
+        return commands().filter(spec -> isOnKeys(spec) && !REFUSED.contains(spec.fullName()));
     }
 
     private static boolean isOnKeys(CommandSpec spec) {

@@ -131,7 +131,8 @@ final class Samples {
     private String value(CommandArgument argument) {
         boolean isText = argument.type().equals("string") || argument.type().equals("pattern");
         if (random.nextInt(isText ? 3 : 8) > 0) {
-            return isText ? pick(values.getOrDefault(argument.name(), List.of("1"))) : "1";
+            List<String> numbers = values.getOrDefault(argument.type() + " " + argument.name(), List.of("1"));
+            return isText ? pick(values.getOrDefault(argument.name(), List.of("1"))) : numbers.getFirst();
         }
         if (!isText) {
             return pick(NUMBERS);

@@ -45,7 +45,7 @@ final class Stage implements AutoCloseable {
     private static final String LIBRARY = "#!lua name=other\nredis.register_function('other', function() end)";
 
     private static final List<String> GROUPS =
-            List.of("string", "hash", "list", "set", "sorted-set", "geo", "stream", "hyperloglog");
+            List.of("string", "hash", "list", "set", "sorted-set", "geo", "stream", "hyperloglog", "bloom");
 
     final CommandFixture commands;
     private final CommandSpec spec;
@@ -67,7 +67,7 @@ final class Stage implements AutoCloseable {
         grantKeys();
     }
 
-    /** Returns valid values for arguments that have a syntax of their own, by the arguments' names. */
+    /** Returns valid values for arguments that have a syntax of their own, by name. A number's type comes first. */
     Map<String, List<String>> values() {
         String script = "return redis.call('type', KEYS[1])";
         if (!GROUPS.contains(spec.group())) { // commands of a data type see no function, and loading one is slow
@@ -86,6 +86,8 @@ final class Stage implements AutoCloseable {
                 Map.entry("function-code", List.of(LIBRARY)),
                 Map.entry("operation", List.of("and", "not")),
                 Map.entry("subcommand", List.of("encoding", "todense")),
+                Map.entry("double error-rate", List.of("0.1")),
+                Map.entry("double error", List.of("0.1")),
                 Map.entry("encoding", List.of("u8")),
                 Map.entry("ifdeq-digest", List.of("0123456789abcdef")),
                 Map.entry("ifdne-digest", List.of("0123456789abcdef")),
@@ -218,6 +220,7 @@ final class Stage implements AutoCloseable {
             case "sorted-set" -> commands.run("zadd", key, "1", "1", "0", text);
             case "geo" -> commands.run("geoadd", key, "1", "1", "1", "1", "1", text);
             case "hyperloglog" -> commands.run("pfadd", key, "1");
+            case "bloom" -> commands.run("bf.add", key, text);
             case "stream" -> fillStream(key, text);
             default -> commands.run("set", key, text);
         }

@@ -29,6 +29,7 @@ final class SpecReader {
             "sorted-set",
             "bitmap",
             "hyperloglog",
+            "bloom",
             "geo",
             "stream",
             "transactions",

@@ -1,0 +1,5 @@
+/** Bloom filters that grow, as opaque values. docs/format/bloom.md has their layout. */
+@NullMarked
+package dev.torc.values.bloom;
+
+import org.jspecify.annotations.NullMarked;
