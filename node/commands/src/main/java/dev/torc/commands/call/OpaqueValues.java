@@ -6,7 +6,9 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.types.JsonType;
 import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
@@ -47,7 +49,7 @@ public final class OpaqueValues {
                 handler.run(call);
             } catch (DamagedValueException e) {
                 call.reply().truncate(mark);
-                throw new CommandException("ERR the value is damaged, so delete its key: " + e.getMessage());
+                throw new CommandException(damaged(e));
             } finally {
                 of(call).clear();
             }
@@ -74,6 +76,35 @@ public final class OpaqueValues {
         return found.of(Record.valueAddress(of, layout), Record.valueLength(layout));
     }
 
+    /** Returns whether a type is JSON. Clients load and cache such documents whole, as they do strings. */
+    public static boolean isDocument(int type) {
+        return type >= Record.FIRST_OPAQUE && type == JsonType.TYPE.number();
+    }
+
+    /**
+     * Replies with the text of a record's value, or with an error in its place. Needs no {@link #handler}.
+     *
+     * @return the text's length in bytes
+     */
+    public int replyText(long of) {
+        try {
+            OpaqueTypes.of(Record.type(of)).show(select(of), scratch());
+            call.reply().bulk(scratch.address(0, scratch.length()), scratch.length());
+            return scratch.length();
+        } catch (DamagedValueException e) {
+            call.reply().error(damaged(e));
+        } catch (CommandException e) {
+            call.reply().error(e.reply());
+        } finally {
+            clear();
+        }
+        return 0;
+    }
+
+    private static String damaged(DamagedValueException problem) {
+        return "ERR the value is damaged, so delete its key: " + problem.getMessage();
+    }
+
     /** Begins a value for {@link #store}. Each call returns the same buffer. */
     public OpaqueBuffer newValue(OpaqueType type) {
         return value.begin(type.number());
@@ -86,7 +117,7 @@ public final class OpaqueValues {
     }
 
     /** Gives a key a whole value, and returns it. A key that exists keeps its expiry time and its tags. */
-    public OpaqueBytes store(Key key, OpaqueBuffer whole) {
+    public OpaqueBytes store(Key key, OpaqueBytes whole) {
         Partition partition = call.partition(key);
         long address = whole.address(0, whole.length());
         return select(
@@ -105,15 +136,22 @@ public final class OpaqueValues {
 
     /** Begins a patch of the present value. Each call returns the same object. */
     public Patch newPatch() {
-        return patch.begin(found.length());
+        return newPatch(found);
+    }
+
+    /** Begins a patch of any value, in the same object. */
+    public Patch newPatch(OpaqueBytes of) {
+        return patch.begin(of.length());
     }
 
     /** Changes a key that exists, and returns its value. An empty patch is no change. */
     public OpaqueBytes apply(Key key, Patch change) {
-        if (change.isEmpty()) {
-            return found;
-        }
-        return select(call.partition(key).strings().patch(call.db(), key, record, change.address(), change.length()));
+        return change.isEmpty() ? found : apply(key, change.address(), change.length());
+    }
+
+    /** Changes a key that exists by a copy of a patch's bytes, and returns its value. */
+    public OpaqueBytes apply(Key key, long change, int length) {
+        return select(call.partition(key).strings().patch(call.db(), key, record, change, length));
     }
 
     private void clear() {

@@ -5,6 +5,7 @@ import dev.torc.commands.data.bitmap.BitmapCommands;
 import dev.torc.commands.data.geo.GeoCommands;
 import dev.torc.commands.data.hash.HashCommands;
 import dev.torc.commands.data.hyperloglog.HyperLogLogCommands;
+import dev.torc.commands.data.json.JsonCommands;
 import dev.torc.commands.data.key.KeyCommands;
 import dev.torc.commands.data.list.ListCommands;
 import dev.torc.commands.data.set.SetCommands;
@@ -41,6 +42,7 @@ public final class CommandGroups {
             SortedSetCommands::register,
             GeoCommands::register,
             StreamCommands::register,
+            JsonCommands::register,
             CachingCommands::register,
             ShieldCommands::register,
             RegionCommands::register,

@@ -31,7 +31,8 @@ final class Splitter {
     /** Sends one part for each group of keys. */
     boolean split(Client client, CommandSpec spec, CommandWords words, KeyGroups keys) {
         int step = spec.keyStep(); // MSET has a value behind each key
-        if ((words.count() - spec.firstKey()) % step != 0) {
+        int trailing = -spec.lastKey() - 1; // JSON.MGET has a path behind all keys
+        if ((words.count() - spec.firstKey() - trailing) % step != 0) {
             return client.refuse(Rejection.wrongArity(spec));
         }
         loop.warmUp().forget(client, spec, words);
@@ -49,11 +50,12 @@ final class Splitter {
             while (to < sorted.length && group(sorted[to]) == group(sorted[from])) {
                 partOfKey[(int) sorted[to++]] = part;
             }
-            encoder.command(spec.firstKey() + (to - from) * step).words(words, 0, spec.firstKey());
+            encoder.command(spec.firstKey() + (to - from) * step + trailing).words(words, 0, spec.firstKey());
             for (int i = from; i < to; i++) {
                 int at = keys.position((int) sorted[i]);
                 encoder.words(words, at, at + step);
             }
+            encoder.words(words, words.count() - trailing, words.count());
             send(client, spec, words, group(sorted[from]), merge, written(spec, words, keys, sorted, from, to));
             from = to;
         }

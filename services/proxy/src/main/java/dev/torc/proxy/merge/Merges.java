@@ -48,8 +48,9 @@ public final class Merges {
      */
     public static Merge ofKeys(CommandSpec spec, BufferPool pool, int parts, int[] partOfKey) {
         return switch (spec.name()) {
-            case "mget" -> new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 1, to));
+            case "mget", "json.mget" -> new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 1, to));
             case "mfetch" -> new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 2, to));
+            case "json.mset" -> new PartReplies(pool, parts, orError(true, Merges::okIfAll));
             default -> of(spec, pool, parts);
         };
     }
@@ -130,6 +131,15 @@ public final class Merges {
 
     private static boolean first(PartReplies replies, Bytes output) {
         return replies.writePart(0, output);
+    }
+
+    /** Returns OK if each part is OK, and otherwise the first other reply. */
+    private static boolean okIfAll(PartReplies replies, Bytes output) {
+        int part = 0;
+        while (part < replies.parts() - 1 && Memory.getByte(replies.address(part)) == '+') {
+            part++;
+        }
+        return replies.writePart(part, output);
     }
 
     private static boolean oneSucceeded(PartReplies replies, Bytes output) {

@@ -31,6 +31,7 @@ final class SpecReader {
             "hyperloglog",
             "geo",
             "stream",
+            "json",
             "transactions",
             "pubsub",
             "scripting",

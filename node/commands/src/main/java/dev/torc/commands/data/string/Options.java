@@ -8,12 +8,12 @@ import dev.torc.store.Extension;
 import dev.torc.store.Record;
 
 /**
- * The options of SET and GETEX in a long: one bit for each given option, and in the upper half the argument with the
+ * The options of SET, GETEX and JSON.SET in a long: one bit for each given option, and in the upper half the argument with the
  * time. As in Redis, an option may be repeated, and the last of two times of one kind counts.
  */
-final class Options {
-    static final int NX = 1;
-    static final int XX = 1 << 1;
+public final class Options {
+    public static final int NX = 1;
+    public static final int XX = 1 << 1;
     static final int GET = 1 << 2;
     static final int KEEP_TTL = 1 << 3;
     static final int PERSIST = 1 << 4;
@@ -36,6 +36,12 @@ final class Options {
     static final int LEASE = 1 << 15;
     static final int KEEP_FLAGS = 1 << 16;
 
+    /** Keeps the old value's tags and freshness where no option replaces them. No argument has this option. */
+    static final int KEEP_TAGS = 1 << 17;
+
+    public static final int FPHA = 1 << 18;
+    public static final int FORMAT = 1 << 19;
+
     /** Options that store more than value and expiry. */
     static final int EXTENSIONS = TAGS | FRESH;
 
@@ -49,8 +55,13 @@ final class Options {
     static final int OF_MSETEX = NX | XX | KEEP_TTL | TIMES;
     static final int OF_GETEX = PERSIST | TIMES;
 
+    /** Options of JSON.SET that concern the whole key. */
+    public static final int OF_JSON_ROOT = LEASE | KEEP_TTL | TIMES | EXTENSIONS;
+
+    public static final int OF_JSON_SET = OF_JSON_ROOT | NX | XX | FPHA | FORMAT;
+
     /** Returned by {@link #parse} after an error reply about tags. */
-    static final long INVALID = Long.MIN_VALUE;
+    public static final long INVALID = Long.MIN_VALUE;
 
     private Options() {}
 
@@ -60,7 +71,7 @@ final class Options {
      * @param allowed the options that the command has
      * @return {@link #INVALID} if {@link Tags} has replied with an error
      */
-    static long parse(Call call, int from, int allowed) {
+    public static long parse(Call call, int from, int allowed) {
         int given = 0;
         int timeAt = 0;
         for (int i = from; i < call.count(); i++) {
@@ -85,19 +96,17 @@ final class Options {
     private static int width(Call call, int i, int option) {
         return option == TAGS
                 ? 2 + (int) call.integer(i + 1)
-                : (option & (TIMES | COMPARISONS | FRESH | LEASE)) != 0 ? 2 : 1;
+                : (option & (TIMES | COMPARISONS | FRESH | LEASE | FPHA | FORMAT)) != 0 ? 2 : 1;
     }
 
     private static int excludedBy(int option) {
         return ((option & CONDITIONS) != 0 ? CONDITIONS : (option & LIFETIMES) != 0 ? LIFETIMES : 0) & ~option;
     }
 
-    /**
-     * Returns where the value of an option is that {@link #parse} has found among the arguments from {@code from} on.
-     */
-    static int argumentOf(Call call, int from, int option) {
+    /** Returns where the value of an option is that {@link #parse} has found behind the required arguments. */
+    public static int argumentOf(Call call, int option) {
         int at = 0;
-        int i = from;
+        int i = -call.spec().arity();
         while (i < call.count()) {
             int named = named(call, i);
             if (named == option) {
@@ -146,6 +155,12 @@ final class Options {
         if (call.is(i, "keepflags")) {
             return KEEP_FLAGS;
         }
+        if (call.is(i, "fpha")) {
+            return FPHA;
+        }
+        if (call.is(i, "format")) {
+            return FORMAT;
+        }
         return call.is(i, "fresh") ? FRESH : comparison(call, i);
     }
 
@@ -163,14 +178,19 @@ final class Options {
         return call.is(i, "ifdne") ? IFDNE : 0;
     }
 
+    /** Returns options that also keep all of a key's attributes which they do not replace. */
+    public static long keepingAttributes(long options) {
+        return options | KEEP_TAGS | (has(options, TIMES) ? 0 : KEEP_TTL);
+    }
+
     /** Whether any of these options was given. */
-    static boolean has(long options, int any) {
+    public static boolean has(long options, int any) {
         return ((int) options & any) != 0;
     }
 
     /** Returns until when the value is fresh, Unix milliseconds. */
     static long freshUntilMs(Call call, long options) {
-        return has(options, FRESH) ? ExpiryOption.PX.expireAtMs(call, argumentOf(call, 3, FRESH)) : Extension.ALWAYS;
+        return has(options, FRESH) ? ExpiryOption.PX.expireAtMs(call, argumentOf(call, FRESH)) : Extension.ALWAYS;
     }
 
     /** Returns the given expiry, Unix milliseconds; {@link Record#NEVER} without one. */

@@ -6,6 +6,7 @@ import dev.torc.commands.feature.caching.Tags;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Extension;
+import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -13,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** SET with its options, and the commands that it replaces: SETNX, SETEX, PSETEX and GETSET. */
-final class SetCommand {
+public final class SetCommand {
     private SetCommand() {}
 
     static void set(Call call) {
@@ -24,17 +25,30 @@ final class SetCommand {
         }
         long options = Options.parse(call, 3, Options.OF_SET);
         if (options != Options.INVALID) {
-            set(call, options, Options.expireAtMs(call, options), Options.freshUntilMs(call, options));
+            boolean stores = set(call, call.key(), options, Record.STRING, call.address(2), call.length(2));
+            if (Options.has(options, Options.GET)) {
+                return;
+            }
+            if (stores) {
+                call.reply().ok();
+            } else {
+                call.reply().nullValue();
+            }
         }
     }
 
-    private static void set(Call call, long options, long expireAtMs, long freshUntilMs) {
-        Key key = call.key();
+    /**
+     * Stores a string or an opaque value as the options say. Only the option GET replies.
+     *
+     * @return false if a condition did not hold
+     */
+    public static boolean set(Call call, Key key, long options, int type, long value, int length) {
+        long expireAtMs = Options.expireAtMs(call, options);
+        long freshUntilMs = Options.freshUntilMs(call, options);
         boolean get = Options.has(options, Options.GET);
-        boolean keep = Options.has(options, Options.KEEP_TTL);
-        boolean keepsFlags = Options.has(options, Options.KEEP_FLAGS);
+        boolean keepsParts = Options.has(options, Options.KEEP_TTL | Options.KEEP_FLAGS | Options.KEEP_TAGS);
         long record = 0;
-        if (get || keep || keepsFlags || Options.has(options, Options.CONDITIONS)) {
+        if (get || keepsParts || Options.has(options, Options.CONDITIONS)) {
             // Storing counts as a use by itself: a look-up is one only where nothing may be stored.
             boolean onlyNew = Options.has(options, Options.NX);
             Access access = get ? Access.READ : onlyNew ? Access.WRITE : Access.PEEK;
@@ -47,39 +61,38 @@ final class SetCommand {
         if (get) {
             StringCommands.replyValue(call, record);
         }
-        boolean onlyFills = Options.has(options, Options.NX | Options.LEASE);
-        if (!onlyFills && (!stores || expireAtMs != Record.NEVER && expireAtMs <= call.nowMs())) {
+        boolean isPast = expireAtMs != Record.NEVER && expireAtMs <= call.nowMs();
+        if (!Options.has(options, Options.NX | Options.LEASE) && (!stores || isPast)) {
             Declaration.of(call).keyChanged();
         }
         if (!stores) {
-            if (!get) {
-                call.reply().nullValue();
-            }
-            return;
+            return false;
         }
-        long until = keep && record != 0 ? Record.expireAtMs(record, Record.layout(record)) : expireAtMs;
-        long kept = (keep || keepsFlags) && record != 0 ? Record.extension(record, Record.layout(record)) : 0;
-        if (expireAtMs != Record.NEVER && expireAtMs <= call.nowMs()) {
+        boolean keepsTtl = Options.has(options, Options.KEEP_TTL) && record != 0;
+        long until = keepsTtl ? Record.expireAtMs(record, Record.layout(record)) : expireAtMs;
+        long kept = keepsParts && record != 0 ? Record.extension(record, Record.layout(record)) : 0;
+        Partition partition = call.partition(key);
+        if (isPast) {
             call.delete(key);
         } else if (Options.has(options, Options.LEASE)) {
-            call.partition(key).load(() -> storeExtended(call, options, kept, freshUntilMs, until, lastInvalidation));
-        } else if (isKept(call, options)) {
+            long extension = extension(call, options, kept, freshUntilMs, lastInvalidation);
+            partition.load(() ->
+                    partition.setExtended(call.db(), key, type, 0, value, length, until, extension, call.nowMs()));
+        } else if (isKept(call, key, options, value, length)) {
             if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
-                storeExtended(call, options, kept, freshUntilMs, until, lastInvalidation);
+                long extension = extension(call, options, kept, freshUntilMs, lastInvalidation);
+                partition.setExtended(call.db(), key, type, 0, value, length, until, extension, call.nowMs());
             } else {
-                StringCommands.store(call, key, 2, until);
+                partition.set(call.db(), key, type, 0, value, length, until, call.nowMs());
             }
         }
-        if (!get) {
-            call.reply().ok();
-        }
+        return true;
     }
 
     /** Asks the shield. A client that compares knows the present value, so it ends no load. */
-    private static boolean isKept(Call call, long options) {
+    private static boolean isKept(Call call, Key key, long options, long value, int length) {
         boolean replacesKnown = Options.has(options, Options.IFEQ | Options.IFDEQ);
-        return replacesKnown
-                || ShieldedStores.keeps(call, call.key(), call.address(2), call.length(2), tags(call, options));
+        return replacesKnown || ShieldedStores.keeps(call, key, value, length, tags(call, options));
     }
 
     /** Returns the tags that the options name, or null. */
@@ -88,7 +101,7 @@ final class SetCommand {
             return null;
         }
         Extension tags = new Extension();
-        Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), tags);
+        Tags.read(call, Options.argumentOf(call, Options.TAGS), tags);
         return tags;
     }
 
@@ -99,25 +112,28 @@ final class SetCommand {
                 : call.keyspace().invalidations().last();
     }
 
-    /** @param kept the old extension, of which parts stay that the options do not replace; 0 if there is none */
-    private static void storeExtended(
-            Call call, long options, long kept, long freshUntilMs, long expireAtMs, long lastInvalidation) {
+    /**
+     * Writes the new value's extension to the call's scratch memory, and returns its address.
+     *
+     * @param kept the old extension, of which parts stay that the options do not replace; 0 if there is none
+     */
+    private static long extension(Call call, long options, long kept, long freshUntilMs, long lastInvalidation) {
         Extension extension = keptParts(kept, options);
         if (Options.has(options, Options.FRESH)) {
             extension.freshUntilMs(freshUntilMs);
         }
         if (Options.has(options, Options.TAGS)) {
-            Tags.read(call, Options.argumentOf(call, 3, Options.TAGS), extension);
+            Tags.read(call, Options.argumentOf(call, Options.TAGS), extension);
             extension.retag(lastInvalidation);
         }
-        store(call, call.key(), 2, expireAtMs, extension);
+        return extension.write(call.scratch());
     }
 
-    /** Returns what KEEPTTL and KEEPFLAGS leave of a key's old extension, which may be 0. */
+    /** Returns what the options leave of a key's old extension, which may be 0. */
     static Extension keptParts(long old, long options) {
         Extension extension = new Extension().read(old).unique(0);
         int flags = Options.has(options, Options.KEEP_FLAGS) ? extension.flags() : 0;
-        if (!Options.has(options, Options.KEEP_TTL)) {
+        if (!Options.has(options, Options.KEEP_TTL | Options.KEEP_TAGS)) {
             extension.clear();
         }
         extension.flags(flags);
@@ -147,7 +163,7 @@ final class SetCommand {
         }
         if (condition == Options.LEASE) {
             Extension tags = Objects.requireNonNullElseGet(tags(call, options), Extension::new);
-            int token = Options.argumentOf(call, 3, Options.LEASE);
+            int token = Options.argumentOf(call, Options.LEASE);
             return Leases.of(call.server()).redeem(call, call.key(), token, tags);
         }
         if (record == 0 || (condition & Options.COMPARISONS) == 0) {
@@ -155,7 +171,7 @@ final class SetCommand {
             return (record == 0) == ((condition & missing) != 0);
         }
         StringCommands.requireString(record);
-        return Comparisons.holds(call, record, condition, Options.argumentOf(call, 3, condition));
+        return Comparisons.holds(call, record, condition, Options.argumentOf(call, condition));
     }
 
     static void setNx(Call call) {

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.OpaqueValues;
 import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.interest.ValueLoader;
 import dev.torc.protocol.reply.Errors;
@@ -12,7 +13,7 @@ import dev.torc.store.hashing.Key;
 
 /**
  * FETCH key [WAIT ms] [LEASE ms]: GET for values that are loaded from elsewhere. Replies with a value and a token, each
- * of which may be nil.
+ * of which may be nil. The value of a JSON document is its text.
  *
  * <pre>
  * value  nil    here it is
@@ -81,7 +82,7 @@ final class Fetch implements ValueLoader {
         if (record == 0) {
             return false;
         }
-        if (Record.type(record) != Record.STRING) {
+        if (Record.type(record) != Record.STRING && !OpaqueValues.isDocument(Record.type(record))) {
             call.reply().error(Errors.WRONG_TYPE);
             return true;
         }
@@ -112,6 +113,8 @@ final class Fetch implements ValueLoader {
         call.reply().array(2);
         if (record == 0) {
             call.reply().nullValue();
+        } else if (Record.isOpaque(record)) {
+            OpaqueValues.of(call).replyText(record);
         } else {
             long layout = Record.layout(record);
             call.reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.OpaqueValues;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition.Access;
@@ -38,7 +39,8 @@ final class MultiFetch {
             long record = call.findKey(key, Access.PEEK);
             if (record == 0 ? any : isQuick(record, room) && (any || Fetch.isFresh(call, record))) {
                 long found = call.findKey(key, Access.READ);
-                room -= reply(call, any ? ShieldedReads.filter(call, key, found, false) : found);
+                int type = found == 0 ? Record.STRING : Record.type(found);
+                room -= reply(call, any ? ShieldedReads.filter(call, key, found, type, false) : found);
             } else {
                 call.reply().nullValue();
                 call.reply().nullValue();
@@ -47,7 +49,7 @@ final class MultiFetch {
     }
 
     private static boolean isQuick(long record, int room) {
-        return Record.type(record) == Record.STRING
+        return (Record.type(record) == Record.STRING || OpaqueValues.isDocument(Record.type(record)))
                 && !Record.isOffloaded(record)
                 && Record.valueLength(Record.layout(record)) <= room;
     }
@@ -61,8 +63,13 @@ final class MultiFetch {
         }
         long layout = Record.layout(record);
         long expireAtMs = Record.expireAtMs(record, layout);
-        call.reply().bulk(Record.valueAddress(record, layout), Record.valueLength(layout));
+        int length = Record.valueLength(layout);
+        if (Record.isOpaque(record)) {
+            length = OpaqueValues.of(call).replyText(record);
+        } else {
+            call.reply().bulk(Record.valueAddress(record, layout), length);
+        }
         call.reply().integer(expireAtMs == Record.NEVER ? -1 : Math.max(0, expireAtMs - call.nowMs()));
-        return Record.valueLength(layout);
+        return length;
     }
 }

@@ -43,6 +43,9 @@ final class EventNames {
         add(of -> set(of, false), "getset");
         add(EventNames::setSeveral, "mset");
         add(EventNames::setSeveralWithExpiry, "msetex");
+        add(EventNames::setDocument, "json.set");
+        add(EventNames::setDocuments, "json.mset");
+        add(of -> of.publish(MODULE, "json.del", 1), "json.del", "json.forget");
         add(EventNames::memcached, "memcached");
         add(EventNames::getWithExpiry, "getex");
         add(EventNames::rename, "rename", "renamenx");
@@ -182,6 +185,19 @@ final class EventNames {
                 of.publish(GENERIC, "expire", i);
             }
             of.publish(STRING, "set", i);
+        }
+    }
+
+    private static void setDocument(CommandEvents of) {
+        store(of, MODULE, "json.set");
+        if (of.hasWord(4, "ex", "px", "exat", "pxat") && !of.isGone(of.changed().getFirst())) {
+            of.publish(GENERIC, "expire", 1);
+        }
+    }
+
+    private static void setDocuments(CommandEvents of) {
+        for (int i = 1; i < of.call().count(); i += 3) {
+            of.publish(MODULE, "json.mset", i);
         }
     }
 

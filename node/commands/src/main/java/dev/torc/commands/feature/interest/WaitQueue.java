@@ -1,7 +1,9 @@
 package dev.torc.commands.feature.interest;
 
+import dev.torc.commands.call.OpaqueValues;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.Partition;
+import dev.torc.store.Record;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +25,12 @@ public final class WaitQueue implements KeyObserver {
     private record Wish(
             int type, boolean needsKey, @Nullable Object part) {
         boolean concerns(int typeOfKey) {
-            return type == typeOfKey || needsKey;
+            return isMetBy(typeOfKey) || needsKey;
+        }
+
+        /** Only FETCH waits for a string, and it takes a JSON document too. */
+        boolean isMetBy(int typeOfKey) {
+            return type == typeOfKey || type == Record.STRING && OpaqueValues.isDocument(typeOfKey);
         }
     }
 
@@ -130,7 +137,7 @@ public final class WaitQueue implements KeyObserver {
             if (!head.wish.concerns(type)) {
                 continue;
             }
-            boolean notReady = head.command.isWaiting() && !runner.run(head.command, head.wish.type == type);
+            boolean notReady = head.command.isWaiting() && !runner.run(head.command, head.wish.isMetBy(type));
             TreeMap<Long, Place> line = notReady && head.wish.part != null ? null : lines.get(head.wish);
             Map.Entry<Long, Place> next = line == null ? null : line.higherEntry(head.command.number);
             if (next != null) {

@@ -11,9 +11,10 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
+import java.nio.charset.StandardCharsets;
 
 /**
- * Decides what a reader of a string gets: the value, a miss, or a wait for another client's load. Commands call it with
+ * Decides what a reader of a string or a JSON document gets: the value, a miss, or a wait for another client's load. Commands call it with
  * the key's partition locked.
  *
  * <p>Transactions, scripts and clients that WATCH always see what is there, at once. They may build on a miss. So do
@@ -28,7 +29,7 @@ public final class ShieldedReads {
 
     private static final long PAUSE_MS_MIN = 2;
 
-    private static final NativeBuffer SET = NativeBuffer.permanent(3).put(0, new byte[] {'s', 'e', 't'});
+    private static final NativeBuffer JSON_SET = NativeBuffer.permanent(8).put(0, "json.set".getBytes(StandardCharsets.US_ASCII));
 
     private ShieldedReads() {}
 
@@ -40,6 +41,15 @@ public final class ShieldedReads {
      * @param mayWait false if the command reads several keys. Two such commands could wait for each other's loads
      */
     public static long filter(Call call, Key key, long record, boolean mayWait) {
+        return filter(call, key, record, Record.STRING, mayWait);
+    }
+
+    /**
+     * Filters a record like {@link #filter(Call, Key, long, boolean)}, for a reader of strings or of JSON documents.
+     *
+     * @param type the type that the reader expects. Other values are never refreshed
+     */
+    public static long filter(Call call, Key key, long record, int type, boolean mayWait) {
         PartitionShield shield = PartitionShield.of(call.partition(key));
         if (shield == null) {
             if (record == 0) {
@@ -49,7 +59,7 @@ public final class ShieldedReads {
         }
         ProxyReads ofProxy = Reader.proxyReads(call.client());
         if (record != 0 && ofProxy != ProxyReads.MISSED) {
-            return hit(call, shield, key, record, ofProxy == ProxyReads.AGAIN || ofProxy == ProxyReads.LAST);
+            return hit(call, shield, key, record, type, ofProxy == ProxyReads.AGAIN || ofProxy == ProxyReads.LAST);
         }
         ActiveRule rule = shield.ruleOf(key);
         if (rule == null) {
@@ -69,7 +79,7 @@ public final class ShieldedReads {
 
     // ---- hits
 
-    private static long hit(Call call, PartitionShield shield, Key key, long record, boolean hasWaitedAtProxy) {
+    private static long hit(Call call, PartitionShield shield, Key key, long record, int type, boolean hasWaitedAtProxy) {
         long expireAtMs = Record.expireAtMs(record, Record.layout(record));
         boolean isAgeing = expireAtMs != Record.NEVER
                 && (expireAtMs - call.nowMs()) * EARLY_SHARE_MAX
@@ -77,7 +87,7 @@ public final class ShieldedReads {
         Reader reader = Reader.find(call.client());
         boolean hasWaited = hasWaitedAtProxy || reader != null && reader.takeGiveUpMs(key.hash()) != 0;
         ActiveRule rule = isAgeing || hasWaited ? shield.ruleOf(key) : null;
-        if (rule == null || Record.type(record) != Record.STRING) {
+        if (rule == null || Record.type(record) != type) {
             return record;
         }
         if (hasWaited) {
@@ -85,14 +95,14 @@ public final class ShieldedReads {
             rule.history.waitsSaved(1);
             return record;
         }
-        return refreshes(call, shield, key, rule, expireAtMs) ? 0 : record;
+        return refreshes(call, shield, key, type, rule, expireAtMs) ? 0 : record;
     }
 
     /**
      * Returns whether this reader is to load the value again. The first reader near the value's end only sets the time
      * for that, so a key that is seldom read just expires.
      */
-    private static boolean refreshes(Call call, PartitionShield shield, Key key, ActiveRule rule, long expireAtMs) {
+    private static boolean refreshes(Call call, PartitionShield shield, Key key, int type, ActiveRule rule, long expireAtMs) {
         long leadMs = (long) ((expireAtMs - call.nowMs()) * EARLY_SHARE_MAX);
         if (leadMs >= Math.min(rule.history.leadMs(), rule.rule().withinMs()) || !mayBeMisled(call)) {
             return false;
@@ -106,7 +116,7 @@ public final class ShieldedReads {
             return false;
         }
         boolean isBlocked = known.loads.isOutdated(nowMs) || shield.isHeldOff(key.hash(), nowMs);
-        if (call.nowMs() < known.refreshAtMs || known.isUnderWay(nowMs) || isBlocked || !mayStore(call, key)) {
+        if (call.nowMs() < known.refreshAtMs || known.isUnderWay(nowMs) || isBlocked || !mayStore(call, key, type)) {
             return false;
         }
         known.isRefreshing = true;
@@ -116,11 +126,13 @@ public final class ShieldedReads {
         return true;
     }
 
-    /** Returns whether the client's user may SET a key. One that may only read cannot refresh it. */
-    private static boolean mayStore(Call call, Key key) {
-        long[] addresses = {SET.address(), key.address(), key.address()};
-        int[] lengths = {(int) SET.size(), key.length(), 0};
-        return call.inner().permission(addresses, lengths, addresses.length) != InnerCommands.Permission.DENIED;
+    /** Returns whether the client's user may SET or JSON.SET a key. One that may only read cannot refresh it. */
+    private static boolean mayStore(Call call, Key key, int type) {
+        int skipped = type == Record.STRING ? "json.".length() : 0;
+        long[] addresses = {JSON_SET.address() + skipped, key.address(), key.address(), key.address()};
+        int[] lengths = {(int) JSON_SET.size() - skipped, key.length(), 0, 0};
+        int count = type == Record.STRING ? 3 : 4;
+        return call.inner().permission(addresses, lengths, count) != InnerCommands.Permission.DENIED;
     }
 
     // ---- misses

@@ -13,7 +13,7 @@ import dev.torc.store.hashing.Xxh3;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a string that a client stores is kept. Commands call it with the key's partition locked.
+ * Decides whether a string or a JSON document that a client stores is kept. Commands call it with the key's partition locked.
  *
  * <p>A value that is not kept is as if it had been evicted at once: its client hears OK, and the key is missing. It
  * reaches neither the journal nor any listener.
@@ -95,6 +95,15 @@ public final class ShieldedStores {
         shield.beforeEnd(known, nowMs);
         known.checkForHoldUp(Reader.find(call.client()), nowMs);
         known.ended(Reader.idOf(call.client()), hasValue, nowMs);
+    }
+
+    /** Notes that a client has changed a part of a value. A refresh that is under way would undo the change. */
+    public static void changedInPart(Call call, Key key) {
+        PartitionShield shield = PartitionShield.of(call.partition(key));
+        ShieldedKey known = shield == null ? null : shield.find(call.db(), key.hash());
+        if (shield != null && known != null && known.loads.open(shield.shield.nowMs()) > 0) {
+            call.partition(key).outdate(call.db(), key);
+        }
     }
 
     // ---- tags

@@ -35,7 +35,7 @@ public final class EditSampler {
     private static final Set<String> EDITS =
             Set.of("incr", "incrby", "incrbyfloat", "increx", "decr", "decrby", "append", "setrange", "getdel");
     private static final Set<String> EDITED_GROUPS = Set.of("bitmap", "hyperloglog");
-    private static final Set<String> OTHER_TYPES = Set.of("hash", "list", "set", "sorted-set", "geo", "stream");
+    private static final Set<String> OTHER_TYPES = Set.of("hash", "list", "set", "sorted-set", "geo", "stream", "bloom");
 
     private final Call call;
 
@@ -67,7 +67,7 @@ public final class EditSampler {
         }
     }
 
-    /** Notes that a request of memcached's protocol changes a string in place. */
+    /** Notes a change in place that no command's name tells: by memcached's protocol, or of a document's part. */
     public void edited(Key key) {
         if (isDue()) {
             note(key.address(), key.length(), Sign.EDITS);

@@ -44,7 +44,7 @@ public final class LoadSurvey implements DeleteObserver {
         return partitions[keyspace.partitionOf(hash).number()];
     }
 
-    /** Notes that a reader of a string gets a miss. */
+    /** Notes that a reader of a string or a JSON document gets a miss. */
     public static void missed(Call call, Key key) {
         missed(call, key, true);
     }
@@ -69,7 +69,7 @@ public final class LoadSurvey implements DeleteObserver {
         }
     }
 
-    /** Notes that a client stores a string of some bytes. */
+    /** Notes that a client stores a string or a JSON document of some bytes. */
     public static void stored(Call call, Key key, int length) {
         LoadSurvey survey = of(call.keyspace());
         if (survey != null) {

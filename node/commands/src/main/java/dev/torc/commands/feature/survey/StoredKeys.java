@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.survey;
 
+import dev.torc.commands.call.OpaqueValues;
 import dev.torc.protocol.kinds.Sign;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Record;
@@ -37,8 +38,9 @@ final class StoredKeys {
 
     private void lookAt(long record) {
         long layout = Record.layout(record);
+        boolean isLoaded = Record.type(record) == Record.STRING || OpaqueValues.isDocument(Record.type(record));
         Sign ofString = Record.hasExpiry(record) ? Sign.WITH_TTL : Sign.WITHOUT_TTL;
         kinds.of(Record.keyAddress(record, layout), Record.keyLength(layout))
-                .add(Record.type(record) == Record.STRING ? ofString : Sign.OTHER_TYPES, 1);
+                .add(isLoaded ? ofString : Sign.OTHER_TYPES, 1);
     }
 }
