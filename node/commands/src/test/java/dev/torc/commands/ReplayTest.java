@@ -177,7 +177,26 @@ class ReplayTest {
         };
     }
 
+    private static String documentCommand(SplittableRandom random) {
+        String k = "k" + random.nextInt(KEYS / 30);
+        String text = "\"" + "v".repeat(random.nextInt(300)) + "\"";
+        return switch (random.nextInt(10)) {
+            case 0 -> "del " + k;
+            case 1, 2 -> "json.set " + k + " $ {\"n\":1,\"l\":[],\"s\":" + text + "} nx";
+            case 3 -> "json.numincrby " + k + " $..n " + random.nextInt(100_000);
+            case 4 -> "json.arrappend " + k + " $.l " + text + " {\"n\":0}";
+            case 5 -> "json.arrpop " + k + " $.l " + random.nextInt(3);
+            case 6 -> "json.strappend " + k + " $.s " + text;
+            case 7 -> "json.merge " + k + " $ {\"x\":null,\"s\":" + text + "}";
+            case 8 -> "json.mset " + k + " $.x " + text + " " + k + " $.n 0";
+            default -> "json.del " + k + " $.l[::2]";
+        };
+    }
+
     private static String[] command(SplittableRandom random, long nowMs) {
+        if (random.nextInt(10) == 0) {
+            return documentCommand(random).split(" ", -1);
+        }
         if (random.nextBoolean()) {
             return collectionCommand(random).split(" ", -1);
         }

@@ -45,6 +45,9 @@ class SpecRepliesTest {
     private static final Set<String> VALKEYS =
             Set.of("clusterscan", "commandlog", "client|capa", "script|show", "script|debug");
 
+    /** Groups that Redis has in modules, which the redis-server of these tests lacks. */
+    private static final Set<String> OF_MODULES = Set.of("json", "bloom");
+
     /** Commands that have Valkey's arguments too, so that their COMMAND DOCS differ. */
     private static final Set<String> WITH_MORE_ARGUMENTS = Set.of("bgsave", "client|kill", "client|list");
 
@@ -146,7 +149,7 @@ class SpecRepliesTest {
     }
 
     private static boolean isRediss(CommandSpec spec) {
-        return !spec.docs().isExtension() && !VALKEYS.contains(spec.fullName());
+        return !spec.docs().isExtension() && !OF_MODULES.contains(spec.group()) && !VALKEYS.contains(spec.fullName());
     }
 
     /** @param beside another name to ask for in the same request */
