@@ -24,9 +24,6 @@ final class GetCommands {
     /** Most paths of one JSON.GET. Each may search the whole document while its partition is locked. */
     private static final int PATHS_MAX = 1_000;
 
-    private static final byte[] NOTHING = {};
-    private static final Layout COMPACT = new Layout(NOTHING, NOTHING, NOTHING);
-
     private GetCommands() {}
 
     static void get(Call call, Documents documents) {
@@ -34,7 +31,7 @@ final class GetCommands {
             JsonPath path = documents.path(2);
             Document document = read(call, documents);
             if (document != null) {
-                replyText(call, documents, document, path, COMPACT);
+                replyText(call, documents, document, path, Layout.COMPACT);
             }
         } else {
             getWithOptions(call, documents);
@@ -46,7 +43,7 @@ final class GetCommands {
     }
 
     private static void getWithOptions(Call call, Documents documents) {
-        Layout layout = COMPACT;
+        Layout layout = Layout.COMPACT;
         ReplyFormat format = ReplyFormat.TEXT;
         List<Integer> paths = new ArrayList<>();
         boolean isLegacy = true;
@@ -151,7 +148,7 @@ final class GetCommands {
                     && !call.reply().output().discarding();
             Document document = isWanted ? documents.open(record) : null;
             OpaqueBuffer text = documents.values.scratch();
-            if (document != null && print(document, path, path.isLegacy(), COMPACT, 0, text)) {
+            if (document != null && print(document, path, path.isLegacy(), Layout.COMPACT, 0, text)) {
                 reply(call, text);
             } else {
                 call.reply().nullValue();

@@ -54,9 +54,12 @@ public final class JsonCommands {
             long mark = call.reply().mark();
             try {
                 handler.run(call, documents);
-            } catch (CommandException | JsonException e) {
+            } catch (CommandException e) {
                 call.reply().truncate(mark);
-                call.reply().error(String.valueOf(e.getMessage()));
+                throw e;
+            } catch (JsonException e) {
+                call.reply().truncate(mark);
+                throw JsonErrors.of(e);
             } finally {
                 documents.clear();
             }

@@ -3,6 +3,7 @@ package dev.torc.commands.data.json;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.Rejection;
+import dev.torc.values.json.JsonException;
 import dev.torc.values.json.JsonKind;
 import java.util.Locale;
 
@@ -48,6 +49,12 @@ final class JsonErrors {
     /** Returns the name that JSON.TYPE and errors give to a kind. */
     static String nameOf(JsonKind kind) {
         return kind == JsonKind.REAL ? "number" : kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Redis's texts about syntax have no code. Torc's own name a rule, and get one. */
+    static CommandException of(JsonException problem) {
+        String text = String.valueOf(problem.getMessage());
+        return new CommandException(text.contains("(expected: ") ? "ERR " + text : text);
     }
 
     static CommandException wrongArity(Call call) {

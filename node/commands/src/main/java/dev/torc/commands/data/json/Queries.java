@@ -15,12 +15,17 @@ import dev.torc.values.json.Document;
 import dev.torc.values.json.JsonKind;
 import dev.torc.values.json.Place;
 import dev.torc.values.json.path.JsonPath;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that tell about a path's matches. A legacy path gets the answer for the first one. */
 final class Queries {
+    /** From this number of elements on, JSON.ARRINDEX searches an array only once. */
+    private static final int LONG_ARRAY = 256;
+
     private Queries() {}
 
     /** Gives the answer for a node of a document. */
@@ -158,8 +163,13 @@ final class Queries {
         if (document == null) {
             throw new CommandException(NO_PATH);
         }
-        ask(call, path, document, OF_ARRINDEX, (_, array) -> call.reply()
-                .integer(indexOf(document, array, value, start, stop)));
+        Map<Long, Integer> known = new HashMap<>(); // a path may name one long array many times
+        ask(call, path, document, OF_ARRINDEX, (_, array) -> {
+            int index = document.size(array) < LONG_ARRAY
+                    ? indexOf(document, array, value, start, stop)
+                    : known.computeIfAbsent(array, _ -> indexOf(document, array, value, start, stop));
+            call.reply().integer(index);
+        });
     }
 
     /**

@@ -1,4 +1,4 @@
-/** The string family: by behaviour, by what it allocates, and beside redis-server. */
+/** The commands on JSON documents: their replies, and how they meet the features of a cache. */
 @NullMarked
 package dev.torc.commands.data.json;
 
