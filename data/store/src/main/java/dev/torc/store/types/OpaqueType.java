@@ -41,6 +41,19 @@ public abstract non-sealed class OpaqueType extends ValueType {
         return moduleVersion;
     }
 
+    /** Returns whether Redis's module reads what {@link #save} writes. Redis has one name for TYPE and for RDB. */
+    public final boolean hasRedisEncoding() {
+        return moduleName.equals(name());
+    }
+
+    /**
+     * Returns whether {@link #load} gives back the very bytes that {@link #save} got. Only then do a value's later
+     * patches fit a copy that was made by DUMP.
+     */
+    public boolean keepsBytesInRdb() {
+        return false;
+    }
+
     /** Throws a {@link DamagedValueException} unless this type's commands can have made the value. */
     public abstract void check(OpaqueBytes value);
 
