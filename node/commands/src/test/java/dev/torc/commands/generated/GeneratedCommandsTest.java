@@ -126,6 +126,9 @@ class GeneratedCommandsTest {
                 Sample sample = samples.next();
                 stage.reset(stage.names(sample), _ -> true);
                 Client client = stage.commands.newClient();
+                if (spec.group().equals("json")) {
+                    stage.commands.run(client, "hello", "3"); // for the option FORMAT
+                }
                 String reply = send(stage.commands, client, Way.ALONE, sample);
                 stage.commands.disconnect(client);
                 if (!reply.startsWith("-") && !sample.isSpoilt()) {

@@ -45,7 +45,7 @@ final class Stage implements AutoCloseable {
     private static final String LIBRARY = "#!lua name=other\nredis.register_function('other', function() end)";
 
     private static final List<String> GROUPS =
-            List.of("string", "hash", "list", "set", "sorted-set", "geo", "stream", "hyperloglog", "bloom");
+            List.of("string", "hash", "list", "set", "sorted-set", "geo", "stream", "hyperloglog", "bloom", "json");
 
     final CommandFixture commands;
     private final CommandSpec spec;
@@ -88,6 +88,8 @@ final class Stage implements AutoCloseable {
                 Map.entry("subcommand", List.of("encoding", "todense")),
                 Map.entry("double error-rate", List.of("0.1")),
                 Map.entry("double error", List.of("0.1")),
+                Map.entry("path", List.of("$", ".", "$.*", "$..*", "list")),
+                Map.entry("json-string", List.of("\"1\"")),
                 Map.entry("encoding", List.of("u8")),
                 Map.entry("ifdeq-digest", List.of("0123456789abcdef")),
                 Map.entry("ifdne-digest", List.of("0123456789abcdef")),
@@ -221,6 +223,7 @@ final class Stage implements AutoCloseable {
             case "geo" -> commands.run("geoadd", key, "1", "1", "1", "1", "1", text);
             case "hyperloglog" -> commands.run("pfadd", key, "1");
             case "bloom" -> commands.run("bf.add", key, text);
+            case "json" -> commands.run("json.set", key, "$", "{\"list\":[1,true,\"" + text + "\"]}");
             case "stream" -> fillStream(key, text);
             default -> commands.run("set", key, text);
         }

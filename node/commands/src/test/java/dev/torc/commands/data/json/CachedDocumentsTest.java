@@ -3,6 +3,9 @@ package dev.torc.commands.data.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.feature.events.KeyWatch;
+import dev.torc.settings.KeyspaceEventsSetting;
+import dev.torc.store.eviction.EvictionPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -66,7 +69,8 @@ class CachedDocumentsTest {
 
     @Test
     void eventsHaveRedisNames() {
-        server.send("config set notify-keyspace-events Kdg");
+        KeyWatch.of(server.commands.server())
+                .publishEvents(KeyspaceEventsSetting.KEYSPACE | KeyspaceEventsSetting.MODULE | KeyspaceEventsSetting.GENERIC);
         server.send(other, "subscribe __keyspace@0__:k");
 
         Stream.of(
@@ -106,7 +110,7 @@ class CachedDocumentsTest {
 
     @Test
     void documentsAreEvicted() {
-        server.send("config set maxmemory-policy allkeys-lru");
+        server.commands.keyspace().memory().evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, server.commands.nowMs());
         server.commands.keyspace().memory().maxmemory(server.commands.keyspace().memory().usedBytesNow() + (1 << 20));
 
         for (int i = 0; i < 200; i++) {

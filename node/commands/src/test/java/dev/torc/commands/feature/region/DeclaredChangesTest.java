@@ -45,11 +45,16 @@ class DeclaredChangesTest {
             memcached k append_k_0_0_1 v, memcached k cas_k_0_0_1_7 v, memcached k incr_k_1, memcached k touch_k_-1,
             memcached k set_k_0_-1_1 v, memcached k ms_k_1_MR v, memcached k ma_k, memcached k gat_-1_k,
             memcached k mg_k_T-1,
+            json.del k, json.forget k $.a, json.merge k $ 1, json.mset k $ 1, json.set k $ 1, json.set k $ 1 xx,
+            json.set k $.a 1 xx, json.set k $ 1 pxat 1,
             bf.add k a, bf.insert k items a, bf.madd k a, bf.reserve k 0.1 9,
             eval return_redis.call('del','k') 1 k""";
 
     /** Commands that say nothing of the missing key {@code k} or of the string {@code s}, or that fail. */
     private static final String SILENT = """
+            json.arrappend k $ 1, json.arrinsert k $ 0 1, json.arrpop k, json.arrtrim k $ 0 0, json.clear k,
+            json.numincrby k $ 1, json.nummultby k $ 1, json.numpowby k $ 1, json.set k $ 1 lease 1, json.set k $.a 1,
+            json.strappend k "a", json.toggle k $,
             bf.insert k nocreate items a, bf.loadchunk k 1 x,
             bitfield s get u8 0, blmove k a left left 1, blmpop 1 1 k left, blpop k 1, brpop k 1, brpoplpush k a 1,
             bzmpop 1 1 k min, bzpopmax k 1, bzpopmin k 1, copy k s, entry apply k x, expire k 9,
