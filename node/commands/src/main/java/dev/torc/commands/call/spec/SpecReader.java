@@ -32,6 +32,7 @@ final class SpecReader {
             "bloom",
             "geo",
             "stream",
+            "json",
             "transactions",
             "pubsub",
             "scripting",
