@@ -2,9 +2,11 @@ package dev.torc.commands.execution;
 
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.data.bitmap.BitmapCommands;
+import dev.torc.commands.data.bloom.BloomCommands;
 import dev.torc.commands.data.geo.GeoCommands;
 import dev.torc.commands.data.hash.HashCommands;
 import dev.torc.commands.data.hyperloglog.HyperLogLogCommands;
+import dev.torc.commands.data.json.JsonCommands;
 import dev.torc.commands.data.key.KeyCommands;
 import dev.torc.commands.data.list.ListCommands;
 import dev.torc.commands.data.set.SetCommands;
@@ -34,6 +36,7 @@ public final class CommandGroups {
             StringCommands::register,
             BitmapCommands::register,
             HyperLogLogCommands::register,
+            BloomCommands::register,
             KeyCommands::register,
             HashCommands::register,
             ListCommands::register,
@@ -41,6 +44,7 @@ public final class CommandGroups {
             SortedSetCommands::register,
             GeoCommands::register,
             StreamCommands::register,
+            JsonCommands::register,
             CachingCommands::register,
             ShieldCommands::register,
             RegionCommands::register,

@@ -53,6 +53,9 @@ class GeneratedCommandsTest {
     /** As in Redis, the right to read a key is enough for these commands, although they leave traces in it. */
     private static final Set<String> LEAVE_TRACES = Set.of("xreadgroup", "pfcount", "pfdebug");
 
+    /** These commands exist only to say why Torc cannot do what they ask. */
+    private static final Set<String> REFUSED = Set.of("bf.scandump", "bf.loadchunk");
+
     private record Forms(long seed, int samples) {}
 
     /** What keeps the client from some keys. */
@@ -78,7 +81,7 @@ class GeneratedCommandsTest {
 
     /** The commands on keys that a server runs without a cluster or regions. */
     static Stream<CommandSpec> commandsOnKeys() {
-        return commands().filter(GeneratedCommandsTest::isOnKeys);
+        return commands().filter(spec -> isOnKeys(spec) && !REFUSED.contains(spec.fullName()));
     }
 
     private static boolean isOnKeys(CommandSpec spec) {
@@ -123,6 +126,9 @@ class GeneratedCommandsTest {
                 Sample sample = samples.next();
                 stage.reset(stage.names(sample), _ -> true);
                 Client client = stage.commands.newClient();
+                if (spec.group().equals("json")) {
+                    stage.commands.run(client, "hello", "3"); // for the option FORMAT
+                }
                 String reply = send(stage.commands, client, Way.ALONE, sample);
                 stage.commands.disconnect(client);
                 if (!reply.startsWith("-") && !sample.isSpoilt()) {
