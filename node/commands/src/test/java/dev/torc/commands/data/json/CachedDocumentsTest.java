@@ -71,6 +71,7 @@ class CachedDocumentsTest {
     void eventsHaveRedisNames() {
         KeyWatch.of(server.commands.server())
                 .publishEvents(KeyspaceEventsSetting.KEYSPACE | KeyspaceEventsSetting.MODULE | KeyspaceEventsSetting.GENERIC);
+        server.send(other, "hello 3");
         server.send(other, "subscribe __keyspace@0__:k");
 
         Stream.of(
@@ -82,7 +83,7 @@ class CachedDocumentsTest {
                         "json.forget k")
                 .forEach(server::send);
 
-        assertThat(server.heard(other).replace("*3 message __keyspace@0__:k ", ""))
+        assertThat(server.heard(other).replace(">3 message __keyspace@0__:k ", ""))
                 .isEqualTo("json.set expire json.arrpop json.numincrby json.mset json.del");
     }
 

@@ -64,6 +64,16 @@ class SuggestTest {
     }
 
     @Test
+    void loadedDocumentsAreSuggestedUnlessClientsChangeTheirParts() {
+        for (int i = 0; i < 20; i++) {
+            play("product:" + i, "json.get K | json.get K | json.set K $ {} ex 600 | json.set K $ {} ex 600");
+            play("visits:" + i, "json.get K | json.set K $ [0] ex 600 | json.numincrby K $[0] 1");
+        }
+
+        assertThat(suggested()).singleElement().asString().contains("product:*");
+    }
+
+    @Test
     void aShortTrialIsCountedExactly() {
         for (int i = 0; i < 20; i++) {
             play("product:" + i, LOAD + " | get K");
