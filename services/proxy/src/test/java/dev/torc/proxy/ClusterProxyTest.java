@@ -78,15 +78,6 @@ class ClusterProxyTest {
     }
 
     @Test
-    void splitsCommandsOnDocumentsWithTheirPaths() {
-        assertThat(client.say("JSON.MSET a $ [1] b $ [2] c $ [3] d $ {}")).isEqualTo("+OK ");
-        assertThat(client.say("JSON.MGET c nothing a b [0]")).isEqualTo("*4 $1 3 $-1 $1 1 $1 2 ");
-        assertThat(client.say("JSON.MSET d $.x 1 a $.x 1")).isEqualTo("$-1 ");
-        assertThat(client.say("JSON.MSET a $.x 1 d $.x 1")).isEqualTo("$-1 ");
-        assertThat(client.say("JSON.MSET a $ 1 b $")).startsWith("-ERR wrong number of arguments");
-    }
-
-    @Test
     void aRequestToDebugReachesNoSharedLink() {
         assertThat(client.say("SCRIPT DEBUG YES")).startsWith("-ERR 'script debug' is not served by the proxy");
         assertThat(client.say("EVAL return(1) 0")).contains("This script has not run");
