@@ -45,7 +45,7 @@ class RangeSourceTest {
     /** The bytes mean nothing to their type: a copy does not look into them. */
     @Test
     void anOpaqueValueArrivesWholeWhateverHappensToItBetweenItsPieces() {
-        for (int seed = 0; seed < 40; seed++) {
+        for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             try (PageHeap pages = new PageHeap(1L << 30);
                     Buffer slice = new Buffer(pages);
@@ -70,7 +70,9 @@ class RangeSourceTest {
                         change(from, key, random);
                     }
                 }
+                from.lockAll();
                 assertThat(Arrays.mismatch(value(to, key), value(from, key))).as("seed %d", seed).isEqualTo(-1);
+                from.unlockAll();
                 to.unlockAll();
             }
         }

@@ -1,5 +1,6 @@
 package dev.torc.snapshot;
 
+import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.journal.Effects;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.ModuleWriter;
@@ -119,11 +120,13 @@ final class BlockWriter {
     private boolean saveOpaque(Change copy) {
         OpaqueBytes value =
                 packed.of(copy.type(), copy.value(), copy.valueLength()).bytes();
-        if (!OpaqueTypes.problem(value).isEmpty()) {
+        OpaqueBytes encoded;
+        try {
+            encoded = modules.encode(value);
+        } catch (DamagedValueException e) {
             leftOut.increment();
             return true;
         }
-        OpaqueBytes encoded = modules.encode(value);
         long bytes = (long) RdbWriter.ITEM_ROOM + copy.keyLength() + encoded.length();
         boolean fits = HEAD_ROOM + bytes <= Block.BYTES;
         Block to = blockFor(fits ? bytes : 0);

@@ -1,5 +1,6 @@
 package dev.torc.snapshot;
 
+import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.journal.Effects;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
@@ -98,20 +99,34 @@ final class FileEncoder implements Encoder {
     }
 
     private void plainBytes(Change set) throws IOException {
-        OpaqueBytes opaque = set.type() == Record.STRING ? null : new OpaqueBytes().of(set.value(), set.valueLength());
-        if (opaque != null && !OpaqueTypes.problem(opaque).isEmpty()) {
-            leftOut.increment();
+        if (set.type() == Record.STRING) {
+            head(set);
+            value(set.value(), set.valueLength());
             return;
         }
-        rdb.attributes(set.db(), set.extension(), set.expireAtMs(), set.history());
+        boolean[] hasBegun = {false};
+        try {
+            modules.write(new OpaqueBytes().of(set.value(), set.valueLength()), (address, length) -> {
+                if (!hasBegun[0]) {
+                    hasBegun[0] = true;
+                    head(set);
+                }
+                put(address, length);
+            });
+        } catch (DamagedValueException e) {
+            if (hasBegun[0]) {
+                throw e;
+            }
+            leftOut.increment();
+        }
+    }
+
+    /** Writes all of an entry but its value. */
+    private void head(Change set) throws IOException {
+        rdb.to(gathered, Block.BYTES).attributes(set.db(), set.extension(), set.expireAtMs(), set.history());
         rdb.entryHead(set.type(), set.keyLength());
         flush();
         put(set.key(), set.keyLength());
-        if (opaque == null) {
-            value(set.value(), set.valueLength());
-        } else {
-            modules.write(opaque, this::put);
-        }
     }
 
     private void collection(Cut.Large large, int history) throws IOException {

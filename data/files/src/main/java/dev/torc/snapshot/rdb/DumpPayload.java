@@ -72,10 +72,6 @@ public final class DumpPayload {
     }
 
     private static NativeBuffer ofOpaque(RdbWriter writer, PackedValue value, long extension) {
-        String problem = OpaqueTypes.problem(value.bytes());
-        if (!problem.isEmpty()) {
-            throw new DamagedValueException(problem);
-        }
         try (ModuleWriter modules = new ModuleWriter(value.pages(), writer)) {
             OpaqueBytes encoded = modules.encode(value.bytes());
             NativeBuffer buffer = NativeBuffer.confined(1L + encoded.length() + ROOM_BEHIND);

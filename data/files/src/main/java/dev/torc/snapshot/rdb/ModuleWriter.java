@@ -1,5 +1,6 @@
 package dev.torc.snapshot.rdb;
 
+import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.OpaqueTypes;
@@ -11,9 +12,7 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes opaque values as RDB's module values: the module's id, the items of the value's type, and an end mark. Callers
- * first ask {@link OpaqueTypes#problem}, so that nothing is written which cannot be loaded. One thread at a time uses
- * an object.
+ * Writes opaque values as RDB's module values: the module's id, the items of the value's type, and an end mark. A value that could not be loaded again gets a {@link DamagedValueException}. One thread at a time uses an object.
  */
 public final class ModuleWriter implements ModuleOutput, AutoCloseable {
     /** A {@link Sink} gets a longer string from where it lies, uncompressed. So little memory is needed. */
@@ -39,6 +38,10 @@ public final class ModuleWriter implements ModuleOutput, AutoCloseable {
 
     /** Returns a value's bytes in RDB, which are valid until the next call. */
     public OpaqueBytes encode(OpaqueBytes value) {
+        String problem = OpaqueTypes.problem(value);
+        if (!problem.isEmpty()) {
+            throw new DamagedValueException(problem);
+        }
         OpaqueType type = OpaqueTypes.of(value.getByte(0));
         written.clear();
         try {

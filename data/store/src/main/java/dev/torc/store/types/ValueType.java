@@ -45,10 +45,10 @@ public abstract sealed class ValueType permits StringType, CollectionType, Opaqu
         return of(Record.type(record));
     }
 
-    /** Returns the plain type that has a {@link #name}, or null for one that Torc lacks, such as a time series. */
+    /** Returns the plain type that has a {@link #name} in any case, or null for one that Torc lacks. */
     public static @Nullable ValueType named(String name) {
         for (int number = Record.STRING; exists(number); number++) {
-            if (of(number).name().equals(name)) {
+            if (of(number).name().equalsIgnoreCase(name)) {
                 return of(number).plain();
             }
         }

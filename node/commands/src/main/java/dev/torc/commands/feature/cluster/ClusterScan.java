@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * its slot again. All keys of a whole database count as keys of its home slot.
  */
 final class ClusterScan implements KeyspaceWalks.Visitor {
-    private static final Set<String> TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
     private static final int PROCESS_DIGITS = 8;
     private static final int WALKED_AT_ONCE = 1000;
 
@@ -82,7 +81,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
             pattern = Glob.matchesEverything(call.address(value), call.length(value)) ? 0 : value;
         } else if (call.is(name, "type")) {
             type = call.text(value).toLowerCase(Locale.ROOT);
-            if (!TYPES.contains(type)) {
+            if (ValueType.named(type) == null) {
                 throw new CommandException("ERR unknown type name '" + call.text(value) + "'");
             }
         } else if (call.is(name, "count")) {
@@ -175,7 +174,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         if (slot >= first
                 && slot <= last
                 && (pattern == 0 || Glob.matches(call.address(pattern), call.length(pattern), key, length, false))
-                && (type == null || ValueType.ofRecord(record).name().equals(type))
+                && (type == null || ValueType.ofRecord(record).name().equalsIgnoreCase(type))
                 && !call.keyspace().isOutdated(call.db(), record, call.nowMs())) {
             keys.add(Record.keyToArray(record));
             bytes += length + OBJECT_BYTES;

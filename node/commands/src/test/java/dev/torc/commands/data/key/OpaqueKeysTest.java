@@ -106,12 +106,12 @@ class OpaqueKeysTest {
 
     @Test
     void aShortPatchThatGrowsAValueNeedsRoomForIt() {
-        source.run("bf.reserve k 0.01 20000000");
-        String grow = source.get("k").get(1);
-        target.apply("k", source.get("k").getFirst());
-        assertThat(target.run("config set maxmemory-policy noeviction maxmemory 16mb")).isEqualTo(OK);
+        source.run("bf.reserve k 0.01 8000000");
+        List<String> pieces = source.get("k");
+        target.apply("k", pieces.getFirst());
+        target.commands.keyspace().memory().maxmemory(8 << 20);
 
-        assertThat(target.apply("k", grow)).startsWith("-OOM");
-        assertThat(target.run("set small v")).isEqualTo(OK);
+        assertThat(target.apply("k", pieces.get(1))).startsWith("-OOM");
+        assertThat(target.run("exists k")).isEqualTo(":1\r\n");
     }
 }
