@@ -202,15 +202,16 @@ class EditorTest {
 
     @Test
     void aKeyOfEachTypeIsCreatedButNoneIsReplaced() throws Exception {
-        for (String type : List.of("string", "json", "hash", "list", "set", "zset", "stream")) {
+        for (String type : List.of("string", "json", "ReJSON-RL", "hash", "list", "set", "zset", "stream")) {
             create("new:" + type, type);
             browser.until("document.querySelector('.key-name')?.textContent === 'new:" + type + "'");
             assertThat(ask("TYPE", "new:" + type)).isEqualTo(type.equals("json") ? "string" : type);
             assertThat(Long.parseLong(ask("TTL", "new:" + type))).isBetween(1L, 900L);
         }
         assertThat(ask("GET", "new:json")).isEqualTo("[ 1.10 ]");
+        assertThat(ask("JSON.GET", "new:ReJSON-RL")).isEqualTo("[1.1]");
         assertThat(ask("ZSCORE", "new:zset", "7")).isEqualTo("7");
-        for (String type : List.of("string", "hash")) {
+        for (String type : List.of("string", "ReJSON-RL", "hash")) {
             create("new:list", type);
             browser.until("document.querySelector('dialog .error').textContent.includes('exists already')");
             assertThat(ask("LINDEX", "new:list", "0")).isEqualTo("7");
@@ -223,7 +224,7 @@ class EditorTest {
         browser.type("dialog [name=key]", key);
         browser.evaluate("(field => { field.value = '" + type + "'; field.dispatchEvent(new Event('change')); })"
                 + "(document.querySelector('dialog select'))");
-        if (type.equals("string") || type.equals("json")) {
+        if (List.of("string", "json", "ReJSON-RL").contains(type)) {
             browser.type("dialog textarea", "[ 1.10 ]");
         } else {
             browser.type("dialog .element input:first-child", "7");
@@ -247,6 +248,82 @@ class EditorTest {
                     .as("a value that is not fresh comes with a token")
                     .isFalse();
         }
+    }
+
+    @Test
+    void aDocumentKeepsItsOrderDigitsTtlAndTags() throws Exception {
+        String text = "{\"2\":9007199254740993,\"1\":[\"<img src=x>\",1.5],\"name\":\"old\"}";
+        ask("JSON.SET", "document", "$", text);
+        ask("EXPIRE", "document", "5000");
+        ask("TAG", "document", "news");
+        String expiry = ask("PEXPIRETIME", "document");
+        open("document");
+        assertThat(browser.evaluate("document.querySelector('main textarea').value"))
+                .asString()
+                .startsWith("{\n  \"2\": 9007199254740993,\n  \"1\": [\n    \"<img src=x>\",");
+        assertThat(browser.evaluate("document.querySelector('main img')")).isNull();
+        Files.write(Path.of("/tmp/surf.png"), browser.screenshot());
+
+        replace("old", "new");
+        press("Save");
+
+        assertThat(List.of(
+                        ask("JSON.GET", "document"),
+                        ask("PEXPIRETIME", "document"),
+                        ask("TORC", "TAGS", "document", "news")))
+                .containsExactly(text.replace("old", "new"), expiry, "1");
+    }
+
+    @Test
+    void aDocumentThatIsNotSavedStaysInTheEditor() throws Exception {
+        ask("JSON.SET", "kept", "$", "{\"a\":1}");
+        open("kept");
+        replace("1", "oops");
+        assertThat(press("Save")).contains("The document is not saved", "line 2");
+        assertThat(ask("JSON.GET", "kept")).isEqualTo("{\"a\":1}");
+
+        ask("JSON.SET", "kept", "$.b", "2");
+        replace("oops", "3");
+        browser.press("Save");
+        browser.until("document.body.textContent.includes('the key has changed since it was shown')");
+        assertThat(ask("JSON.GET", "kept")).isEqualTo("{\"a\":1,\"b\":2}");
+        assertThat(browser.evaluate("document.querySelector('main textarea').value"))
+                .isEqualTo("{\n  \"a\": 3\n}");
+    }
+
+    @Test
+    void aLargeDocumentIsShownByPathAndCannotBeSaved() throws Exception {
+        ask("JSON.SET", "huge", "$", "{\"text\":\"" + "x".repeat(2 << 20) + "\",\"id\":9007199254740993}");
+        open("huge");
+        browser.press("$[\"id\"]");
+        browser.until("document.querySelector('.json .scalar')?.textContent === '0: 9007199254740993'");
+        assertThat(browser.evaluate("document.querySelectorAll('main textarea, main .edit').length"))
+                .isEqualTo(0L);
+    }
+
+    @Test
+    void aListOfOneTypeOffersNoDeleteByPattern() throws Exception {
+        ask("JSON.SET", "typed:document", "$", "1");
+        ask("SET", "typed:string", "1");
+        String found = "[...document.querySelectorAll('.found .key')].map(key => key.textContent).sort().join()";
+        open(console, "keys", ".found header");
+        browser.type(".search input", "typed:*");
+        browser.press("Find");
+        browser.until(found + " === 'typed:document,typed:string' && document.querySelector('.found .danger')");
+
+        browser.evaluate("(field => { field.value = 'ReJSON-RL'; field.dispatchEvent(new Event('change')); })"
+                + "(document.querySelector('.search select'))");
+
+        browser.until(found + " === 'typed:document' && !document.querySelector('.found .danger')");
+    }
+
+    @Test
+    void aBloomFilterShowsItsTypeAndSize() throws Exception {
+        ask("BF.RESERVE", "filter", "0.01", "10000");
+        open("filter");
+        assertThat(browser.evaluate("document.querySelector('main').textContent"))
+                .asString()
+                .contains("MBbloom--", "KB of memory", "This is a Bloom filter.");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.torc.client;
 
+import io.lettuce.core.ScriptOutputType;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -75,6 +76,29 @@ class NearCacheTest {
         keep("k");
         others.set(name + ":k", "new");
         await().until(() -> cache.getIfPresent("k"), "new"::equals);
+    }
+
+    @Test
+    void aKeyThatBecomesADocumentIsNeitherKeptNorRead() {
+        others.set(name + ":k", "old");
+        keep("k");
+        String replace = "redis.call('DEL', KEYS[1]) return redis.call('JSON.SET', KEYS[1], '$', '\"new\"')";
+        others.eval(replace, ScriptOutputType.STATUS, name + ":k");
+        others.rpush(name + ":list", "new");
+
+        await().until(() -> !"old".equals(outcome("k")));
+        long hits = cache.statistics().nearHits();
+        assertThat(List.of(outcome("k"), outcome("k"))).containsOnly(outcome("list"));
+        assertThat(cache.statistics().nearHits()).isEqualTo(hits);
+    }
+
+    /** Returns the value that a read gives, or the class of its failure. */
+    private String outcome(String key) {
+        try {
+            return String.valueOf(cache.getIfPresent(key));
+        } catch (RuntimeException e) {
+            return e.getClass().getName();
+        }
     }
 
     @Test

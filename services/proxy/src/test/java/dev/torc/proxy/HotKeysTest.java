@@ -96,6 +96,28 @@ class HotKeysTest {
     }
 
     @Large
+    @Test
+    void noCopyAnswersForADocument() throws IOException {
+        TestClient client = connect(startProxy(startServer("torc")).port());
+        client.say("SET k old");
+        heat(client, "k");
+        assertThat(client.say("JSON.GET k")).startsWith("-");
+
+        client.say("DEL k");
+        client.say("JSON.SET k $ [0]");
+        long before = hits(client);
+        for (int i = 1; i <= 100; i++) {
+            assertThat(client.say("GET k")).startsWith("-WRONGTYPE");
+            client.say("JSON.SET k $[0] " + i / 50);
+            assertThat(client.say("JSON.GET k")).isEqualTo("$3 [" + i / 50 + "] ");
+        }
+        for (int i = 0; i < 100; i++) { // no write keeps a copy from being used now
+            assertThat(client.say("GET k")).startsWith("-WRONGTYPE");
+        }
+        assertThat(hits(client)).isEqualTo(before);
+    }
+
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"torc", "redis"})
     void aChangeByOthersIsSeenSoon(String kind) throws IOException {

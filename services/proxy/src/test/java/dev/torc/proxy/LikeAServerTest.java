@@ -1,5 +1,6 @@
 package dev.torc.proxy;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.execution.CommandGroups;
@@ -73,6 +74,12 @@ class LikeAServerTest {
                     .isEqualTo(find("(?m)^\\w+(?=:)", server.port(), "INFO " + section));
         }
         assertThat(ask(proxy.port(), "INFO")).doesNotContain("# Keyspace");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MODULE LIST, ReJSON", "INFO modules, ReJSON", "FT.SEARCH index *, Torc lacks the module for search"})
+    void modulesAreThoseOfAServer(String command, String told) {
+        assertThat(ask(proxy.port(), command)).contains(told).isEqualTo(ask(server.port(), command));
     }
 
     @Test

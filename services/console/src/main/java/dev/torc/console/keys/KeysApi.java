@@ -1,5 +1,8 @@
 package dev.torc.console.keys;
 
+import dev.torc.values.json.JsonType;
+import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.RespValue;
 import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
@@ -18,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * The part of the API that is about keys.
  *
  * <pre>
- * GET    /v1/keys/{key}     type, time to live, tags and value; ?raw for a string's bytes alone
+ * GET    /v1/keys/{key}     type, time to live, tags and value; ?raw for the bytes alone; ?path in a document
  * PUT    /v1/keys/{key}     a new value: bytes, or JSON with ttl and tags; "If-None-Match: *" only creates
  * DELETE /v1/keys/{key}
- * GET    /v1/keys           ?prefix or ?match: keys by name
+ * GET    /v1/keys           ?prefix or ?match, and ?type: keys by name
  * GET    /v1/prefixes       kinds of keys, with estimated memory
  * POST   /v1/invalidate     many keys, by prefix, pattern or tag; "preview" only counts
  * </pre>
@@ -66,21 +69,36 @@ public final class KeysApi {
     }
 
     private static void get(Exchange exchange, Commands commands, byte[] key) throws IOException {
+        String path = exchange.text("path");
         if (exchange.text("raw") == null) {
             int count = exchange.number("count", COUNT, COUNT_MAX);
-            exchange.reply(200, new ValueReader(commands, key, exchange.text("from"), count).read());
+            exchange.reply(200, new ValueReader(commands, key, exchange.text("from"), count, path).read());
             return;
         }
-        byte[] bytes = commands.forBytes().look(key, -1).bytes();
+        byte[] bytes = path != null || isDocument(commands, key)
+                ? new Documents(commands.forBytes(), key, path).text()
+                : string(commands.forBytes(), key);
+        exchange.replyHeader("Cache-Control", "no-store");
+        exchange.replyHeader("Content-Disposition", "attachment"); // browsers store it, and never run it
+        exchange.reply(200, "application/octet-stream", bytes);
+    }
+
+    /** Returns false also if the user may not run TYPE, which reading a string does not need. */
+    private static boolean isDocument(Commands commands, byte[] key) throws IOException {
+        RespValue type = commands.together(key, List.<byte[][]>of(NodeClient.words("TYPE", key)))
+                .getFirst();
+        return type.text().equals(JsonType.TYPE.name());
+    }
+
+    private static byte[] string(Commands commands, byte[] key) throws IOException {
+        byte[] bytes = commands.look(key, -1).bytes();
         if (bytes != null && bytes.length == 0) { // only GET tells an empty string from a missing one
-            bytes = commands.forBytes().run(key, "GET", key).bytes();
+            bytes = commands.run(key, "GET", key).bytes();
         }
         if (bytes == null) {
             throw new Problem(Problem.NOT_FOUND, "there is no such key");
         }
-        exchange.replyHeader("Cache-Control", "no-store");
-        exchange.replyHeader("Content-Disposition", "attachment"); // browsers store it, and never run it
-        exchange.reply(200, "application/octet-stream", bytes);
+        return bytes;
     }
 
     private static void search(Exchange exchange, Commands commands) throws IOException {
@@ -88,7 +106,7 @@ public final class KeysApi {
         byte[] pattern = Objects.requireNonNullElse(exchange.bytesOf("match"), Glob.startingWith(prefix));
         exchange.reply(
                 200,
-                new Search(commands)
+                new Search(commands, exchange.text("type"))
                         .find(pattern, exchange.text("next", ""), exchange.number("count", COUNT, COUNT_MAX)));
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.console.keys;
 
+import org.jspecify.annotations.Nullable;
 import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
@@ -15,8 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Finds keys whose names match a pattern, a page at a time, with what a list shows of each. */
-record Search(Commands commands) {
+/**
+ * Finds keys whose names match a pattern, a page at a time, with what a list shows of each.
+ *
+ * @param type as TYPE names it; null for keys of any type
+ */
+record Search(Commands commands, @Nullable String type) {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** Keys looked at together, where few may match. */
@@ -29,10 +34,10 @@ record Search(Commands commands) {
     Map<String, Object> find(byte[] pattern, String from, int count) throws IOException {
         // A position is SHARD-CURSOR. Anything else begins a new search.
         String[] position = (from.matches("[0-9]{1,4}-[0-9]{1,20}") ? from : "0-0").split("-", 2);
-        KeyScan walk = new KeyScan(commands.primaries(), pattern, commands::runAt)
+        KeyScan walk = new KeyScan(commands.primaries(), pattern, this::scan)
                 .from(Integer.parseInt(position[0]), position[1]);
         long deadline = System.nanoTime() + PATIENCE_NS;
-        int step = pattern.length == 1 && pattern[0] == '*' ? count : Math.max(count, LOOKED_AT);
+        int step = type == null && pattern.length == 1 && pattern[0] == '*' ? count : Math.max(count, LOOKED_AT);
         List<Object> found = new ArrayList<>();
         while (!walk.isDone() && found.size() < count && System.nanoTime() < deadline) {
             Node node = walk.node();
@@ -44,6 +49,14 @@ record Search(Commands commands) {
             page.put("next", walk.index() + "-" + walk.cursor());
         }
         return page;
+    }
+
+    private RespValue scan(Node node, byte[]... scan) throws IOException {
+        List<byte[]> all = new ArrayList<>(List.of(scan));
+        if (type != null) {
+            all.addAll(List.of(words("TYPE", type)));
+        }
+        return commands.runAt(node, all.toArray(byte[][]::new));
     }
 
     private void describe(Node node, List<byte[]> keys, List<Object> into) throws IOException {

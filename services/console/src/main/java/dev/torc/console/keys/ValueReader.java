@@ -1,5 +1,6 @@
 package dev.torc.console.keys;
 
+import dev.torc.values.json.JsonType;
 import static dev.torc.console.users.Commands.checked;
 import static dev.torc.nodes.NodeClient.words;
 
@@ -34,29 +35,33 @@ import org.jspecify.annotations.Nullable;
  * hash     {"field": "value"}, or [["field", "value"]] if a field is not text
  * zset     [{"member": "a", "score": 1.5}]
  * stream   [{"id": "1-0", "fields": [["field", "value"]]}]
+ * document "{\"a\":1}", see {@link Documents}
  * </pre>
  *
  * <p>A large collection comes in pages: {@code next} is the {@code from} of the next one.
  */
 final class ValueReader {
-    /** A longer string is cut, as nobody reads it on a page. */
-    private static final int TEXT_MAX = 1 << 20;
+    /** A longer string or document is cut, as nobody reads it on a page. */
+    static final int TEXT_MAX = 1 << 20;
 
     private final Commands commands;
     private final byte[] key;
     private final @Nullable String from;
     private final int count;
+    private final @Nullable String path;
     private final Map<String, Object> data = new LinkedHashMap<>();
 
     /**
      * @param from where the page begins, as the page before said; null for the first
      * @param count about how many elements
+     * @param path selects parts of a document; null for all of it
      */
-    ValueReader(Commands commands, byte[] key, @Nullable String from, int count) {
+    ValueReader(Commands commands, byte[] key, @Nullable String from, int count, @Nullable String path) {
         this.commands = commands;
         this.key = key;
         this.from = from;
         this.count = count;
+        this.path = path;
     }
 
     /**
@@ -72,6 +77,9 @@ final class ValueReader {
         if (type.equals("none")) {
             throw new Problem(Problem.NOT_FOUND, "there is no such key");
         }
+        if (path != null && !type.equals(JsonType.TYPE.name())) {
+            throw new Problem(Problem.CONFLICT, "the key's type is " + type + " (expected: a document, or no path)");
+        }
         checked(about.get(1)); // a key without "ttl" would seem to have no end
         data.putAll(Search.description(key, about.iterator()));
         if (!about.getLast().isError()) {
@@ -84,7 +92,8 @@ final class ValueReader {
             case HashType _, ExpiringHashType _ -> hash();
             case SortedSetType _ -> sortedSet();
             case StreamType _ -> stream();
-            case OpaqueType _ -> {}
+            case JsonType _ -> data.putAll(new Documents(commands, key, path).read());
+            case OpaqueType opaque -> data.put("description", opaque.description());
             case null -> {} // a module's type, which has no value that others can read
         }
         return data;

@@ -1,5 +1,6 @@
 package dev.torc.console.keys;
 
+import dev.torc.values.json.JsonType;
 import static dev.torc.console.users.Commands.checked;
 import static dev.torc.nodes.NodeClient.words;
 
@@ -85,6 +86,11 @@ record ValueWriter(Commands commands, boolean isNew) {
         }
     }
 
+    private static Problem unwritable(String type) {
+        return Problem.badRequest(
+                "type " + type + " (expected: string, list, set, hash, zset, stream or " + JsonType.TYPE.name() + ")");
+    }
+
     private static Problem exists() {
         return new Problem(Problem.PRECONDITION_FAILED, "a key with this name exists already");
     }
@@ -108,9 +114,9 @@ record ValueWriter(Commands commands, boolean isNew) {
                 write(key, Bytes.fromJson(value, "the value"), options);
                 return;
             }
-            case OpaqueType _ -> throw Problem.badRequest("type " + wanted + " (expected: one that can be written)");
-            case null ->
-                throw Problem.badRequest("type " + wanted + " (expected: string, list, set, hash, zset or stream)");
+            case JsonType _ -> all.add(Documents.storing(key, value));
+            case OpaqueType _ -> throw unwritable(wanted);
+            case null -> throw unwritable(wanted);
         }
         if (options.ttlMillis > 0) {
             all.add(words("PEXPIRE", key, options.ttlMillis));

@@ -27,6 +27,7 @@ public final class RightsProbe {
             "SADD key x",
             "ZADD key 0 x",
             "XADD key * x x",
+            "JSON.SET key $ 0",
             UNLINK,
             "PEXPIRE key 1",
             "TAG key x",

@@ -1,5 +1,8 @@
 package dev.torc.follow.inspect;
 
+import dev.torc.values.json.JsonType;
+import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.ValueType;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.torc.nodes.Cluster;
@@ -104,7 +107,12 @@ final class CacheReader implements AutoCloseable {
                 case "none" -> new CachedValue.Gone();
                 case "string" -> string(key);
                 case "hash" -> hash(key);
-                default -> new CachedValue.Unreadable("the value is a " + type);
+                default ->
+                    switch (ValueType.named(type)) {
+                        case JsonType _ -> document(key);
+                        case OpaqueType opaque -> new CachedValue.Unreadable("the value is " + opaque.description());
+                        case null, default -> new CachedValue.Unreadable("the value is a " + type);
+                    };
             };
         } catch (RefusedException e) {
             if (e.error().startsWith("WRONGTYPE")) {
@@ -120,6 +128,14 @@ final class CacheReader implements AutoCloseable {
         }
         RespValue value = ask("GET", key);
         return value.isNull() ? new CachedValue.Gone() : CachedValue.of(bytes(value));
+    }
+
+    private CachedValue document(byte[] key) throws IOException {
+        if (client.call(Request.on(key, "JSON.DEBUG", "MEMORY", key, ".")).integer() > CachedValue.BYTES_MAX) {
+            return CachedValue.tooLarge();
+        }
+        RespValue text = client.call(Request.on(key, "JSON.GET", key, "."));
+        return text.isNull() ? new CachedValue.Gone() : CachedValue.of(bytes(text));
     }
 
     private CachedValue hash(byte[] key) throws IOException {

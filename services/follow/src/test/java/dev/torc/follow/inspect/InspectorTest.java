@@ -107,6 +107,35 @@ class InspectorTest {
                         "  too old: price:6: price differs");
     }
 
+    @Test
+    void documentIsComparedLikeAStringOfJson() throws Exception {
+        cache.call("JSON.SET", "price:1", "$", "{\"price\": 10.0}");
+        cache.call("JSON.SET", "price:2", "$", "10");
+        cache.call("JSON.SET", "price:3", "$", "{\"price\": 9}");
+        cache.call("BF.ADD", "price:4", "10");
+        cache.call("JSON.SET", "price:5", "$", "\"" + "x".repeat(CachedValue.BYTES_MAX + 1) + "\"");
+
+        assertThat(report(RULES))
+                .contains(
+                        "prices: 5 sampled, 2 right, 1 too old, 0 changed meanwhile, 2 not comparable",
+                        "  too old: price:3: price differs",
+                        "  1 not comparable: the value is a Bloom filter",
+                        "  1 not comparable: the value is too large");
+    }
+
+    @Test
+    void documentThatIsPatchedAndPatchedBackHasChanged() throws Exception {
+        cache.call("JSON.SET", "price:1", "$", "{\"price\": 9}");
+
+        Findings findings = inspect(RULES, SHORT_GRACE, meanwhile(() -> {
+            cache.call("JSON.NUMINCRBY", "price:1", "$.price", "1");
+            cache.call("JSON.NUMINCRBY", "price:1", "$.price", "-1");
+        }));
+
+        assertThat(findings.lines(false))
+                .contains("prices: 1 sampled, 0 right, 0 too old, 1 changed meanwhile, 0 not comparable");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"COMMIT", "COMMIT; BEGIN READ WRITE"})
     void queryCannotWriteAfterACommitOfItsOwn(String commit) throws Exception {

@@ -35,7 +35,7 @@ enum Route {
     REFUSED;
 
     /** Subcommands of administrators' commands that are harmless for everybody. */
-    private static final Set<String> FOR_EVERYBODY = Set.of("config|help", "slowlog|help", "acl|help");
+    private static final Set<String> FOR_EVERYBODY = Set.of("config|help", "slowlog|help", "acl|help", "module|list");
 
     private static final Set<String> ABOUT_USERS = Set.of("acl|getuser", "acl|list", "acl|users", "acl|dryrun");
 

@@ -1,5 +1,6 @@
 package dev.torc.sql.engine;
 
+import dev.torc.values.json.JsonType;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -102,7 +103,7 @@ final class PatternTable extends CacheTable {
         List<KeyPattern> patterns = new ArrayList<>(conditions.patterns(KEY));
         patterns.add(pattern);
         return new Selection(
-                patterns, conditions.values(KEY), Set.of("hash", "string"), Set.of(Selection.Detail.VALUE));
+                patterns, conditions.values(KEY), Set.of("hash", "string", JsonType.TYPE.name()), Set.of(Selection.Detail.VALUE));
     }
 
     @Override

@@ -78,7 +78,7 @@ final class Batch {
             });
         }
         if (needsValues) {
-            ask(left, key -> Values.sizeCommand(key.type, key.name), Batch::noteSize);
+            askTexts(left, key -> Values.sizeCommand(key.type, key.name), Batch::noteSize);
         }
     }
 
@@ -101,7 +101,7 @@ final class Batch {
             portion.add(left.removeFirst());
         }
         if (needsValues) {
-            ask(portion, key -> Values.readCommand(key.type, key.name), (key, reply) -> {
+            askTexts(portion, key -> Values.readCommand(key.type, key.name), (key, reply) -> {
                 key.value = Values.text(key.type, reply);
                 return key.value != null;
             });
@@ -109,6 +109,14 @@ final class Batch {
         return portion.stream()
                 .map(key -> new Entry(key.text, key.type, key.ttlSeconds, key.bytes, key.value))
                 .toList();
+    }
+
+    /** Asks only about the keys whose values have a text. The others stay, without a value. */
+    private void askTexts(Deque<Key> keys, Function<Key, byte[][]> command, Receiver receiver) throws IOException {
+        List<Key> others = keys.stream().filter(key -> !Values.hasText(key.type)).toList();
+        keys.removeIf(key -> !Values.hasText(key.type));
+        ask(keys, command, receiver);
+        keys.addAll(others);
     }
 
     private void ask(Deque<Key> keys, Function<Key, byte[][]> command, Receiver receiver) throws IOException {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A key with its details. Details that were not selected may be null.
  *
  * @param ttlSeconds null if the key does not expire
- * @param value a string's text, or a collection as JSON
+ * @param value the text of a string or a document, or a collection as JSON; null for any other type
  */
 public record Entry(
         String key,

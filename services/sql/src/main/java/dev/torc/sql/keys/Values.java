@@ -1,5 +1,7 @@
 package dev.torc.sql.keys;
 
+import dev.torc.values.json.JsonType;
+import dev.torc.store.types.CollectionType;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.types.ExpiringHashType;
@@ -17,12 +19,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a value of any type as text. Collections become JSON. */
+/** Reads values as text. Collections become JSON. */
 final class Values {
     private Values() {}
 
+    /** Returns false for the types that only their own commands can read, such as those of Redis's modules. */
+    static boolean hasText(String type) {
+        return switch (ValueType.named(type)) {
+            case StringType _, CollectionType _, JsonType _ -> true;
+            case OpaqueType _ -> false;
+            case null -> false;
+        };
+    }
+
     static byte[][] sizeCommand(String type, byte[] key) {
-        // MEMORY USAGE would not count a string that lies on an SSD.
+        // MEMORY USAGE would not count a value that lies on an SSD.
+        if (type.equals(JsonType.TYPE.name())) {
+            return NodeClient.words("JSON.DEBUG", "MEMORY", key, ".");
+        }
         return type.equals("string") ? NodeClient.words("STRLEN", key) : NodeClient.words("MEMORY", "USAGE", key);
     }
 
@@ -33,8 +47,10 @@ final class Values {
             case SetType _ -> NodeClient.words("SMEMBERS", key);
             case SortedSetType _ -> NodeClient.words("ZRANGE", key, 0, -1, "WITHSCORES");
             case StreamType _ -> NodeClient.words("XRANGE", key, "-", "+");
-            case StringType _, OpaqueType _ -> NodeClient.words("GET", key);
-            case null -> NodeClient.words("GET", key);
+            case StringType _ -> NodeClient.words("GET", key);
+            case JsonType _ -> NodeClient.words("JSON.GET", key, ".");
+            case OpaqueType _ -> throw withoutText(type);
+            case null -> throw withoutText(type);
         };
     }
 
@@ -51,9 +67,14 @@ final class Values {
                 }
                 yield entries.toString();
             }
-            case StringType _, OpaqueType _ -> reply.isNull() ? null : reply.text();
-            case null -> reply.isNull() ? null : reply.text();
+            case StringType _, JsonType _ -> reply.isNull() ? null : reply.text();
+            case OpaqueType _ -> throw withoutText(type);
+            case null -> throw withoutText(type);
         };
+    }
+
+    private static IllegalArgumentException withoutText(String type) {
+        return new IllegalArgumentException("type " + type + " (expected: one that has a text)");
     }
 
     private static Json object(RespValue pairs) throws IOException {

@@ -27,6 +27,11 @@ public final class Rejection {
             return "ERR Torc sends no keys to other servers: there is no '" + name
                     + "' (expected: torc sync, or DUMP here and RESTORE there)";
         }
+        String missing = Modules.missing(name);
+        if (missing != null) {
+            return "ERR unknown command '" + name + "': Torc lacks the module for " + missing
+                    + " (it has JSON and Bloom filters, and loads no other modules)";
+        }
         StringBuilder quoted = new StringBuilder();
         for (int i = 1; i < args.count() && quoted.length() < QUOTED_MAX; i++) {
             String word = text(args, i, QUOTED_MAX - quoted.length());

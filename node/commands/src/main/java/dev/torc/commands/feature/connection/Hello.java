@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.connection;
 
+import dev.torc.commands.call.spec.Modules;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 
@@ -64,7 +65,7 @@ public final class Hello {
         reply.field("mode", identity.mode());
         reply.field("role", identity.role());
         reply.bulk("modules");
-        reply.array(0);
+        Modules.list(reply);
         if (!identity.zone().isEmpty()) {
             reply.field("availability_zone", identity.zone());
         }

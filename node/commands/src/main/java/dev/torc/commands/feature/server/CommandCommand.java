@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.server;
 
+import dev.torc.commands.call.spec.Modules;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.AclCategory;
@@ -109,7 +110,7 @@ public final class CommandCommand {
         }
         String value = args.text(4);
         if (args.is(3, "module")) {
-            return _ -> false;
+            return spec -> Modules.has(value, spec);
         }
         if (args.is(3, "aclcat")) {
             AclCategory category = AclCategory.of(value);

@@ -1,5 +1,8 @@
 package dev.torc.commands.call.spec;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +33,30 @@ class RejectionTest {
         assertThat(Rejection.unknown(withoutMigrate, Words.of("MIGRATE", "host", "6379", "key", "0", "1000")))
                 .isEqualTo("ERR Torc sends no keys to other servers: there is no 'MIGRATE' "
                         + "(expected: torc sync, or DUMP here and RESTORE there)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FT.SEARCH, search",
+        "ft._list, search",
+        "TS.ADD, time series",
+        "CF.ADD, cuckoo filters",
+        "CMS.INCRBY, count-min sketches",
+        "TOPK.LIST, top-k sketches",
+        "TDIGEST.ADD, t-digests",
+        "GRAPH.QUERY, graphs",
+        "vSim, vector sets"
+    })
+    void namesTheModuleThatIsMissing(String command, String module) {
+        assertThat(Rejection.unknown(TABLE, Words.of(command, "key")))
+                .isEqualTo("ERR unknown command '" + command + "': Torc lacks the module for " + module
+                        + " (it has JSON and Bloom filters, and loads no other modules)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JSON.NOSUCH", "BF.NOSUCH", "VERSION", "FT", "."})
+    void blamesNoModuleForOtherNames(String command) {
+        assertThat(Rejection.unknown(TABLE, Words.of(command))).isEqualTo("ERR unknown command '" + command + "'");
     }
 
     @Test

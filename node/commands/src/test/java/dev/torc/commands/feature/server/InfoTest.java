@@ -72,7 +72,7 @@ class InfoTest {
                 RedisServer valkey = RedisServer.startValkey(directory, "--save", "")) {
             List<String> common = new ArrayList<>(outline(redis.text("INFO", "everything")));
             common.retainAll(outline(valkey.text("INFO", "everything")));
-            common.removeAll(List.of("module", "listener0")); // Torc has no module, and this fixture no listener
+            common.removeAll(List.of("listener0")); // this fixture has no listener
 
             assertThat(outline(commands.run("INFO", "everything"))).containsAll(common);
             assertThat(names(commands.run("CLIENT", "INFO"))).containsAll(names(valkey.text("CLIENT", "INFO")));
@@ -88,8 +88,17 @@ class InfoTest {
     }
 
     @Test
-    void listsNoModules() {
-        assertThat(commands.run("MODULE", "LIST")).isEqualTo("*0\r\n");
+    void namesJsonAndBloomFiltersAsRedisNamesItsModules() {
+        String rest = "$3 ver :80800 $4 path $0  $4 args *0 ";
+        String list = ("*2 *8 $4 name $6 ReJSON " + rest + "*8 $4 name $2 bf " + rest).replace(" ", "\r\n");
+
+        assertThat(commands.run("MODULE", "LIST")).isEqualTo(list);
+        assertThat(commands.run("HELLO")).endsWith("modules\r\n" + list);
+        assertThat(commands.run("INFO", "modules"))
+                .contains("\nmodule:name=ReJSON,ver=80800,api=1,", "\nmodule:name=bf,ver=80800,api=1,");
+        assertThat(commands.run("COMMAND", "LIST", "FILTERBY", "MODULE", "ReJSON"))
+                .contains("\njson.get\r")
+                .doesNotContain("\nget\r", "\nbf.add\r");
     }
 
     @Test

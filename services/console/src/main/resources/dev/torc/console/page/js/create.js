@@ -3,6 +3,9 @@
 import {create, keyPath} from './api.js';
 import {h, show, toast} from './dom.js';
 
+/** The servers' name for the type of JSON documents. */
+export const DOCUMENT = 'ReJSON-RL';
+
 /**
  * The types by the servers' names. `command` writes one; `columns` are what an element has; `value` makes the API's
  * value of the elements.
@@ -10,6 +13,7 @@ import {h, show, toast} from './dom.js';
 export const TYPES = {
   string: {name: 'String', command: 'SET'},
   json: {name: 'JSON, as a string', command: 'SET'},
+  [DOCUMENT]: {name: 'JSON document', command: 'JSON.SET'},
   hash: {name: 'Hash', command: 'HSET', columns: ['field', 'value'], value: rows => rows},
   list: {name: 'List', command: 'RPUSH', columns: ['element'], value: rows => rows.flat()},
   set: {name: 'Set', command: 'SADD', columns: ['member'], value: rows => rows.flat()},
@@ -18,9 +22,9 @@ export const TYPES = {
   stream: {name: 'Stream', command: 'XADD', columns: ['field', 'value'], value: rows => [{fields: rows}]},
 };
 
-/** A collection gets its elements, expiry and tags in one transaction. */
+/** Any value but a string gets its expiry and tags in a transaction. */
 function allowedTypes(session) {
-  return Object.entries(TYPES).filter(([, type]) => session.may(type.command) && (!type.columns || session.may('MULTI')));
+  return Object.entries(TYPES).filter(([, type]) => session.may(type.command) && (type.command === 'SET' || session.may('MULTI')));
 }
 
 export function canCreate(session) {
@@ -63,7 +67,7 @@ export function newKey(session, name = '') {
       JSON.parse(area.value); // throws where the mistake is; the text is stored as it was typed
     }
     if (!TYPES[type.value].columns) {
-      return {type: 'string', value: area.value};
+      return {type: type.value === DOCUMENT ? DOCUMENT : 'string', value: area.value};
     }
     const rows = [...content.querySelectorAll('.element')]
         .map(row => [...row.children].map(input => input.value))

@@ -37,6 +37,19 @@ export async function setString(key, was, now) {
   }
 }
 
+const SET_DOCUMENT = `-- change a JSON document
+if redis.call('TYPE', KEYS[1]).ok ~= 'ReJSON-RL' or redis.call('JSON.GET', KEYS[1], '.') ~= ARGV[1] then return false end
+return redis.pcall('JSON.SET', KEYS[1], '$', ARGV[2])`;
+
+/** JSON.SET has no condition on the old value, so a script compares it. The server says where a text is no JSON. */
+export async function setDocument(key, was, now) {
+  try {
+    await script(SET_DOCUMENT, key, was, now);
+  } catch (error) {
+    throw error.status === 400 ? new Error(`The document is not saved: ${error.message.replace(/^ERR /, '')}`) : error;
+  }
+}
+
 const FIELD_OF_REDIS = `-- change a field of a hash
 if redis.call('HGET', KEYS[1], ARGV[1]) ~= ARGV[2] then return false end
 local at = redis.pcall('HPEXPIRETIME', KEYS[1], 'FIELDS', 1, ARGV[1])[1]

@@ -2,7 +2,7 @@
 
 import {get, post, sessionFor} from './api.js';
 import {attempt, bytes, confirm, duration, h, isBinary, keyLink, number, percent, plural, show, text, toast} from './dom.js';
-import {canCreate, newKey} from './create.js';
+import {canCreate, newKey, TYPES} from './create.js';
 import {value} from './value.js';
 
 /** A key in the page's address: its name, or base64=… for bytes that are no text. */
@@ -18,6 +18,9 @@ export function keys(page, session, rest) {
   const list = h('div', {class: 'found'});
   const search = h('input', {
     type: 'search', placeholder: 'user:* or a whole name', 'aria-label': 'Find keys', autocomplete: 'off', spellcheck: 'false'});
+  const type = h('select', {'aria-label': 'Type of keys', onchange: () => find(search.value.trim())},
+      h('option', {value: ''}, 'Any type'),
+      Object.entries(TYPES).filter(([id]) => id !== 'json').map(([id, about]) => h('option', {value: id}, about.name)));
   const form = h('form', {class: 'search', onsubmit: event => {
     event.preventDefault();
     if (session.may('SCAN')) {
@@ -25,7 +28,7 @@ export function keys(page, session, rest) {
     } else {
       location.hash = `#/keys/${encodeURIComponent(search.value)}`;
     }
-  }}, search, h('button', {class: 'main'}, 'Find'),
+  }}, search, session.may('SCAN') && type, h('button', {class: 'main'}, 'Find'),
   canCreate(session) && h('button', {type: 'button', class: 'plain', onclick: () => newKey(session)}, 'New key …'));
   const right = h('section', {class: 'card'}, form, list);
   show(page, h('div', {class: 'columns keys-columns'},
@@ -72,8 +75,9 @@ export function keys(page, session, rest) {
 
   async function find(pattern, next) {
     const wanted = pattern || '*';
+    const ofType = type.value && `&type=${type.value}`;
     const found = await attempt(() =>
-      get(`v1/keys?count=100&match=${encodeURIComponent(wanted)}${next ? `&next=${next}` : ''}`));
+      get(`v1/keys?count=100&match=${encodeURIComponent(wanted)}${ofType}${next ? `&next=${next}` : ''}`));
     if (!found) {
       return;
     }
@@ -82,7 +86,7 @@ export function keys(page, session, rest) {
       history.pushState(null, '', '#/keys');
     }
     const isExact = !/[*?[]/.test(wanted);
-    const rights = isExact && found.keys.length === 0 && await attempt(() => sessionFor(wanted));
+    const rights = isExact && !ofType && found.keys.length === 0 && await attempt(() => sessionFor(wanted));
     const rows = found.keys.map(entry => h('tr', {},
         h('td', {class: 'name'}, keyLink(entry.key)), h('td', {}, entry.type),
         h('td', {class: 'number'}, entry.ttl === undefined ? '–' : duration(entry.ttl)),
@@ -95,10 +99,11 @@ export function keys(page, session, rest) {
     }
     show(list,
         h('header', {}, h('p', {class: 'muted'}, rows.length === 0
-            ? `No key ${isExact ? 'has this name' : 'matches'}${found.next ? ' so far' : ''}.`
+            ? `No key ${ofType && 'of this type '}${isExact ? 'has this name' : 'matches'}${found.next ? ' so far' : ''}.`
             : found.next ? `At least ${plural(rows.length, 'key matches', 'keys match')} ${wanted}`
               : `${plural(rows.length, 'key matches', 'keys match')} ${wanted}`),
-        session.may('INVALIDATE') && wanted !== '*' && rows.length > 0 && !isExact
+        // A pattern deletes keys of all types, so it would delete more than a list of one type shows.
+        session.may('INVALIDATE') && wanted !== '*' && rows.length > 0 && !isExact && !ofType
             && h('button', {class: 'danger small', onclick: () => invalidate({match: wanted}, `All keys that match ${wanted}`)},
                 'Delete them all …'),
         rights && canCreate(rights) && h('button', {class: 'plain', onclick: () => newKey(rights, wanted)}, 'Create it …')),

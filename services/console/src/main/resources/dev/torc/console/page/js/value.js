@@ -1,11 +1,12 @@
 // One key: its value of any type, time to live and tags, and how to change them.
 
 import {get, keyPath, remove, sessionFor} from './api.js';
+import {documentView} from './document.js';
 import {attempt, bytes, confirm, duration, h, isBinary, plural, show, text, toast} from './dom.js';
 import {editor, formattedJson, isJson} from './editor.js';
 import {addNew, counted, removeElement, setElement, setField, setScore, setString, setTtl} from './edits.js';
 import {jsonTree} from './json.js';
-import {TYPES} from './create.js';
+import {DOCUMENT, TYPES} from './create.js';
 
 const COUNT = 100;
 const UNCHANGED = 'Nothing was edited';
@@ -89,6 +90,8 @@ function moreButton(parent, data, key, isWritable, change) {
 }
 
 const VIEWS = {
+  [DOCUMENT]: documentView,
+
   string(data, key, isWritable, change) {
     if (isBinary(data.value)) {
       return [h('p', {class: 'muted'}, `${plural(data.length, 'byte that is', 'bytes that are')} no text. `,
@@ -165,8 +168,8 @@ function submit(field, was, save) {
   }
 }
 
-function unknown() {
-  return h('p', {class: 'muted'}, 'Only the servers know how to read this type.');
+function unknown({description}) {
+  return h('p', {class: 'muted'}, description && `This is ${description}. `, 'Only the servers know how to read this type.');
 }
 
 function table(names, rows, form) {

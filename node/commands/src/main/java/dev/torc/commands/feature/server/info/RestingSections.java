@@ -1,14 +1,19 @@
 package dev.torc.commands.feature.server.info;
 
-/**
- * INFO's sections about features that Torc does not have. They look like those of a Redis that does not use the
- * features.
- */
+import dev.torc.commands.call.spec.Modules;
+
+/** INFO's sections that stay the same while a server runs. */
 final class RestingSections {
     private RestingSections() {}
 
     static void modules(InfoSource now, InfoText out) {
         out.section("Modules");
+        for (Modules.BuiltIn module : Modules.BUILT_IN) {
+            out.field(
+                    "module",
+                    "name=" + module.name() + ",ver=" + Modules.VERSION
+                            + ",api=1,filters=0,usedby=[],using=[],options=[]");
+        }
     }
 
     static void cluster(InfoSource now, InfoText out) {
