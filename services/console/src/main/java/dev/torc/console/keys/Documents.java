@@ -10,7 +10,7 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.terminal.Json;
 import dev.torc.values.json.JsonException;
 import dev.torc.values.json.JsonParser;
-import dev.torc.values.json.JsonType;
+import dev.torc.store.types.JsonType;
 import dev.torc.values.opaque.OpaqueBuffer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class Documents {
     /** The path of the whole document, in the form for which servers do not wrap the reply in an array. */
     private static final String WHOLE = ".";
+
+    /** The shield would take a plain JSON.GET for a reader's: it might open a load, or answer with an early miss. */
+    private static final String LOOK =
+            "return redis.call('EXISTS', KEYS[1]) == 1 and redis.call('JSON.GET', KEYS[1], ARGV[1])";
 
     /** Most members or elements whose paths are offered in place of a large value. */
     private static final int PARTS_MAX = 100;
@@ -45,9 +49,8 @@ final class Documents {
 
     /** Returns {@code value}. For a large one it returns {@code cut} and the {@code paths} of its first parts. */
     Map<String, Object> read() throws IOException {
-        // The stored size comes first, so that a huge document is never fetched.
-        if (storedBytes() <= ValueReader.TEXT_MAX) {
-            byte[] text = text();
+        if (isSmall()) {
+            byte[] text = look();
             if (text.length <= ValueReader.TEXT_MAX) {
                 return Map.of("value", Bytes.toJson(text));
             }
@@ -55,22 +58,41 @@ final class Documents {
         return Map.of("cut", true, "paths", parts(path == null ? "$" : path));
     }
 
+    /** Returns the text of any size. A large one is not passed through a script, which would copy it to the heap. */
     byte[] text() throws IOException {
-        byte[] text =
-                commands.run(key, "JSON.GET", key, path == null ? WHOLE : path).bytes();
-        if (text == null) {
-            throw new Problem(Problem.NOT_FOUND, "there is no such key");
-        }
-        return text;
+        return isSmall() ? look() : get();
     }
 
-    private long storedBytes() throws IOException {
+    /** Reads by {@link #LOOK}, if the user may run scripts. */
+    private byte[] look() throws IOException {
+        RespValue reply = commands.together(key, List.<byte[][]>of(words("EVAL_RO", LOOK, 1, key, pathOrWhole())))
+                .getFirst();
+        return reply.isError() ? get() : bytes(reply);
+    }
+
+    private byte[] get() throws IOException {
+        return bytes(commands.run(key, "JSON.GET", key, pathOrWhole()));
+    }
+
+    private String pathOrWhole() {
+        return path == null ? WHOLE : path;
+    }
+
+    private static byte[] bytes(RespValue reply) throws IOException {
+        if (reply.bytes() instanceof byte[] text) {
+            return text;
+        }
+        throw new Problem(Problem.NOT_FOUND, "there is no such key");
+    }
+
+    /** Asks for the stored size, so that a huge document need not be fetched. */
+    private boolean isSmall() throws IOException {
         RespValue sizes = commands.run(key, "JSON.DEBUG", "MEMORY", key, path == null ? "$" : path);
         long bytes = 0;
-        for (RespValue size : sizes.items()) {
+        for (RespValue size : sizes.type().hasItems() ? sizes.items() : List.<RespValue>of()) {
             bytes += size.integer();
         }
-        return bytes;
+        return bytes <= ValueReader.TEXT_MAX;
     }
 
     /** Returns the paths of the first members or elements, if a path has one match. */

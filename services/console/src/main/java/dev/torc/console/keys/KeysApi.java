@@ -1,6 +1,6 @@
 package dev.torc.console.keys;
 
-import dev.torc.values.json.JsonType;
+import dev.torc.store.types.JsonType;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.console.http.Bytes;

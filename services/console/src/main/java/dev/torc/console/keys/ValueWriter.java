@@ -1,6 +1,6 @@
 package dev.torc.console.keys;
 
-import dev.torc.values.json.JsonType;
+import dev.torc.store.types.JsonType;
 import static dev.torc.console.users.Commands.checked;
 import static dev.torc.nodes.NodeClient.words;
 

@@ -1,6 +1,6 @@
 package dev.torc.follow.inspect;
 
-import dev.torc.values.json.JsonType;
+import dev.torc.store.types.JsonType;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.ValueType;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;

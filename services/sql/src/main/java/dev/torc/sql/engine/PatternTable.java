@@ -1,6 +1,6 @@
 package dev.torc.sql.engine;
 
-import dev.torc.values.json.JsonType;
+import dev.torc.store.types.JsonType;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
