@@ -100,21 +100,26 @@ class DocumentsTest {
         }
     }
 
+    /** A reader that asked as often would get an early miss in the last part of the key's life. */
     @Test
-    void lookingAtAShieldedDocumentIsNoReadersMiss() throws Exception {
-        console.ask("SHIELD", "ADD", "shielded:*");
-        String before = shieldCounters();
-        assertThat(console.send("GET", "/v1/keys/shielded:1?path=$&raw", "").statusCode())
-                .isEqualTo(404);
-        assertThat(shieldCounters()).contains("shield_").isEqualTo(before);
+    void aLookAtAShieldedDocumentGetsNoEarlyMiss() throws Exception {
+        console.ask("SHIELD", "ADD", "hot");
+        console.ask("JSON.SET", "hot", "$", "1");
+        console.ask("PEXPIRE", "hot", "1500");
+        do {
+            console.send("GET", "/v1/keys/hot", "");
+        } while (console.send("GET", "/v1/keys/hot?raw", "").statusCode() == 200);
+        Map<?, ?> rule = (Map<?, ?>) ((List<?>) console.get("/v1/shield").get("rules")).getFirst();
+        assertThat(rule.get("earlyRefreshes")).hasToString("0");
     }
 
-    private static String shieldCounters() throws IOException {
-        return console.ask("INFO", "everything")
-                .lines()
-                .filter(line -> line.startsWith("shield_"))
-                .toList()
-                .toString();
+    @Test
+    void aUserWithoutScriptsReadsDocuments() throws Exception {
+        console.ask("JSON.SET", "read", "$", "[1]");
+        console.setUser("reader", "~* +@read -@scripting");
+        assertThat(map(console.as(RunningConsole.basic("reader", "secret"), "GET", "/v1/keys/read", ""))
+                        .get("value"))
+                .isEqualTo("[1]");
     }
 
     @Test
