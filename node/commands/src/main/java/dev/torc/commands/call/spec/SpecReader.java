@@ -31,6 +31,7 @@ final class SpecReader {
             "hyperloglog",
             "geo",
             "stream",
+            "json",
             "transactions",
             "pubsub",
             "scripting",
@@ -77,6 +78,7 @@ final class SpecReader {
         long flags;
         long traits;
         int categories;
+        String makes = "";
         List<String> databases = List.of();
 
         @Nullable EventSpec event;
@@ -110,6 +112,7 @@ final class SpecReader {
                             block.traits |= Trait.bitOf(trait);
                         }
                     }
+                    case "makes" -> block.makes = lines.rest();
                     case "databases" -> block.databases = List.of(words(lines.rest()));
                     case "event" -> block.event = EventSpec.parse(words(lines.rest()));
                     case "tips" -> block.tips = List.of(words(lines.rest()));
