@@ -262,7 +262,6 @@ class EditorTest {
                 .asString()
                 .startsWith("{\n  \"2\": 9007199254740993,\n  \"1\": [\n    \"<img src=x>\",");
         assertThat(browser.evaluate("document.querySelector('main img')")).isNull();
-        Files.write(Path.of("/tmp/surf.png"), browser.screenshot());
 
         replace("old", "new");
         press("Save");
