@@ -90,7 +90,7 @@ final class ScanCommands {
         public void visit(long record) {
             if (isShown(call, record, options.pattern())
                     && (options.type() == null
-                            || ValueType.ofRecord(record).name().equals(options.type()))) {
+                            || ValueType.ofRecord(record).name().equalsIgnoreCase(options.type()))) {
                 byte[] key = Memory.toArray(keyAddress(record), keyLength(record));
                 keys.add(key);
                 bytes += key.length + OBJECT_BYTES;
