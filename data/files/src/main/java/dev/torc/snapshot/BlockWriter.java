@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.journal.Effects;
 import dev.torc.memory.PageHeap;
 import dev.torc.snapshot.rdb.ModuleWriter;
@@ -13,7 +12,7 @@ import dev.torc.store.OffloadedStringReader;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
-import dev.torc.store.types.OpaqueTypes;
+import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.journal.Effects;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
@@ -15,9 +14,9 @@ import dev.torc.store.FrozenCollection;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
-import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
+import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
 import java.io.IOException;
 import java.util.concurrent.atomic.LongAdder;

@@ -5,7 +5,6 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
-import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
 import java.nio.ByteBuffer;

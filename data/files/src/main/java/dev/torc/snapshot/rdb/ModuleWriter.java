@@ -1,9 +1,9 @@
 package dev.torc.snapshot.rdb;
 
-import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.OpaqueTypes;
+import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.ModuleOutput;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
@@ -12,7 +12,8 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes opaque values as RDB's module values: the module's id, the items of the value's type, and an end mark. A value that could not be loaded again gets a {@link DamagedValueException}. One thread at a time uses an object.
+ * Writes opaque values as RDB's module values: the module's id, the items of the value's type, and an end mark. A value
+ * that could not be loaded again gets a {@link DamagedValueException}. One thread at a time uses an object.
  */
 public final class ModuleWriter implements ModuleOutput, AutoCloseable {
     /** A {@link Sink} gets a longer string from where it lies, uncompressed. So little memory is needed. */
