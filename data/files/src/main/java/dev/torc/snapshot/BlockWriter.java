@@ -12,7 +12,7 @@ import dev.torc.store.OffloadedStringReader;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
-import dev.torc.store.types.OpaqueTypes;
+import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -119,11 +119,13 @@ final class BlockWriter {
     private boolean saveOpaque(Change copy) {
         OpaqueBytes value =
                 packed.of(copy.type(), copy.value(), copy.valueLength()).bytes();
-        if (!OpaqueTypes.problem(value).isEmpty()) {
+        OpaqueBytes encoded;
+        try {
+            encoded = modules.encode(value);
+        } catch (DamagedValueException e) {
             leftOut.increment();
             return true;
         }
-        OpaqueBytes encoded = modules.encode(value);
         long bytes = (long) RdbWriter.ITEM_ROOM + copy.keyLength() + encoded.length();
         boolean fits = HEAD_ROOM + bytes <= Block.BYTES;
         Block to = blockFor(fits ? bytes : 0);

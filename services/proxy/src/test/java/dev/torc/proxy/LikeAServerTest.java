@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that the proxy answers itself have the fields and subcommands that they have at a server. */
@@ -73,6 +74,12 @@ class LikeAServerTest {
                     .isEqualTo(find("(?m)^\\w+(?=:)", server.port(), "INFO " + section));
         }
         assertThat(ask(proxy.port(), "INFO")).doesNotContain("# Keyspace");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MODULE LIST, ReJSON", "INFO modules, ReJSON", "FT.SEARCH index *, Torc lacks the module for search"})
+    void modulesAreThoseOfAServer(String command, String told) {
+        assertThat(ask(proxy.port(), command)).contains(told).isEqualTo(ask(server.port(), command));
     }
 
     @Test

@@ -5,7 +5,6 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Extension;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
-import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
 import java.nio.ByteBuffer;
@@ -72,10 +71,6 @@ public final class DumpPayload {
     }
 
     private static NativeBuffer ofOpaque(RdbWriter writer, PackedValue value, long extension) {
-        String problem = OpaqueTypes.problem(value.bytes());
-        if (!problem.isEmpty()) {
-            throw new DamagedValueException(problem);
-        }
         try (ModuleWriter modules = new ModuleWriter(value.pages(), writer)) {
             OpaqueBytes encoded = modules.encode(value.bytes());
             NativeBuffer buffer = NativeBuffer.confined(1L + encoded.length() + ROOM_BEHIND);

@@ -9,6 +9,7 @@ import dev.torc.console.users.Commands;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.HashType;
+import dev.torc.store.types.JsonType;
 import dev.torc.store.types.ListType;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.SetType;
@@ -85,6 +86,11 @@ record ValueWriter(Commands commands, boolean isNew) {
         }
     }
 
+    private static Problem unwritable(String type) {
+        return Problem.badRequest(
+                "type " + type + " (expected: string, list, set, hash, zset, stream or " + JsonType.TYPE.name() + ")");
+    }
+
     private static Problem exists() {
         return new Problem(Problem.PRECONDITION_FAILED, "a key with this name exists already");
     }
@@ -108,9 +114,9 @@ record ValueWriter(Commands commands, boolean isNew) {
                 write(key, Bytes.fromJson(value, "the value"), options);
                 return;
             }
-            case OpaqueType _ -> throw Problem.badRequest("type " + wanted + " (expected: one that can be written)");
-            case null ->
-                throw Problem.badRequest("type " + wanted + " (expected: string, list, set, hash, zset or stream)");
+            case JsonType _ -> all.add(Documents.storing(key, value));
+            case OpaqueType _ -> throw unwritable(wanted);
+            case null -> throw unwritable(wanted);
         }
         if (options.ttlMillis > 0) {
             all.add(words("PEXPIRE", key, options.ttlMillis));

@@ -11,6 +11,7 @@ import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.LaterArguments;
+import dev.torc.commands.call.spec.Modules;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -109,7 +110,7 @@ public final class CommandCommand {
         }
         String value = args.text(4);
         if (args.is(3, "module")) {
-            return _ -> false;
+            return spec -> Modules.has(value, spec);
         }
         if (args.is(3, "aclcat")) {
             AclCategory category = AclCategory.of(value);
