@@ -38,6 +38,7 @@ class InfoTest {
                 .toString()
                 .lines()
                 .filter(line -> line.contains(":"))
+                .filter(line -> !line.startsWith("module:")) // the one name that comes twice
                 .collect(Collectors.toMap(
                         line -> line.substring(0, line.indexOf(':')), line -> line.substring(line.indexOf(':') + 1)));
     }
