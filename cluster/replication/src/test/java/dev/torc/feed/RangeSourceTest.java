@@ -1,23 +1,23 @@
 package dev.torc.feed;
 
-import dev.torc.values.opaque.Patch;
-import dev.torc.journal.EntryPieces;
-import dev.torc.journal.Effects;
-import dev.torc.store.hashing.Key;
-import dev.torc.store.ChangeReplay;
-import dev.torc.store.Record;
-import dev.torc.memory.NativeBuffer;
-import java.util.Arrays;
-import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.journal.Effects;
+import dev.torc.journal.EntryPieces;
 import dev.torc.links.Buffer;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
+import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
+import dev.torc.values.opaque.Patch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RangeSourceTest {
@@ -63,14 +63,17 @@ class RangeSourceTest {
                     while (!source.isComplete()) {
                         slice.clear();
                         source.next(slice, () -> 0);
-                        Effects effects = new Effects().of(slice.address() + RangeSource.HEADER, slice.length() - RangeSource.HEADER);
+                        Effects effects = new Effects()
+                                .of(slice.address() + RangeSource.HEADER, slice.length() - RangeSource.HEADER);
                         while (effects.hasNext()) {
                             ChangeReplay.applyLocked(to, effects.next(), new Key(), 0);
                         }
                         change(from, key, random);
                     }
                 }
-                assertThat(Arrays.mismatch(value(to, key), value(from, key))).as("seed %d", seed).isEqualTo(-1);
+                assertThat(Arrays.mismatch(value(to, key), value(from, key)))
+                        .as("seed %d", seed)
+                        .isEqualTo(-1);
                 to.unlockAll();
             }
         }
@@ -81,7 +84,11 @@ class RangeSourceTest {
         partition.lock();
         long record = partition.findDeadOrAlive(0, key);
         if (random.nextInt(5) == 0 || !Record.isOpaque(record)) {
-            store(keyspace, key, random.nextInt(3) == 0 ? Record.STRING : Record.FIRST_OPAQUE, random.nextInt(9, 1 << 20));
+            store(
+                    keyspace,
+                    key,
+                    random.nextInt(3) == 0 ? Record.STRING : Record.FIRST_OPAQUE,
+                    random.nextInt(9, 1 << 20));
         } else {
             try (Patch patch = new Patch(keyspace.pages())) {
                 patch.begin(Record.stringLength(record)).grow(random.nextInt(2) * random.nextInt(200_000));

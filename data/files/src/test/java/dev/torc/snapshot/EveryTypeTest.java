@@ -1,20 +1,19 @@
 package dev.torc.snapshot;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.torc.snapshot.rdb.DumpPayload;
-import dev.torc.store.types.OpaqueTypes;
-import dev.torc.store.types.OpaqueType;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.journal.Downgrade;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.types.CollectionType;
 import dev.torc.store.types.Dialect;
+import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.store.types.ValueType;
 import dev.torc.values.Kind;
 import dev.torc.values.stream.StreamId;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What must hold for each kind of collection and each opaque type. A new one is tested without a change here. */
 class EveryTypeTest {
@@ -90,7 +90,8 @@ class EveryTypeTest {
         assertThat(OpaqueTypes.ofModule(type.moduleName())).isEqualTo(type);
         assertThat(type.moduleName()).matches("[\\w-]{9}");
         assertThat(new Downgrade(type.formatLevel() - 1).isNeeded()).isTrue();
-        assertThat(new Downgrade(type.formatLevel() - 1).obstacle(0, type.number())).isEqualTo(type.description());
+        assertThat(new Downgrade(type.formatLevel() - 1).obstacle(0, type.number()))
+                .isEqualTo(type.description());
         assertThat(new Downgrade(type.formatLevel()).obstacle(0, type.number())).isNull();
     }
 
@@ -101,15 +102,21 @@ class EveryTypeTest {
             try (HeldValue held = new HeldValue();
                     HeldValue other = new HeldValue();
                     PageHeap pages = new PageHeap(PageHeap.RANGE)) {
-                HeldValue.Digest digest = OpaqueSamples.hold(held, type, OpaqueSamples.of(type, bytes)).digest();
-                assertThat(OpaqueSamples.hold(other, type, OpaqueSamples.of(type, bytes + 50)).digest()).isNotEqualTo(digest);
+                HeldValue.Digest digest = OpaqueSamples.hold(held, type, OpaqueSamples.of(type, bytes))
+                        .digest();
+                assertThat(OpaqueSamples.hold(other, type, OpaqueSamples.of(type, bytes + 50))
+                                .digest())
+                        .isNotEqualTo(digest);
 
                 byte[] payload = Objects.requireNonNull(held.payload(Dialect.TORC, _ -> {}));
                 assertThat(DumpPayload.type(payload)).isEqualTo(type.number());
                 assertThat(other.read(payload).digest()).isEqualTo(digest);
 
                 List<HeldValue.Digest> steps = new ArrayList<>();
-                held.effects(0, new byte[] {'k'}, effect -> steps.add(other.apply(effect).digest()));
+                held.effects(
+                        0,
+                        new byte[] {'k'},
+                        effect -> steps.add(other.apply(effect).digest()));
                 assertThat(steps).hasSize(bytes == 100 ? 1 : 3).endsWith(digest).containsOnlyOnce(digest);
 
                 other.clear();

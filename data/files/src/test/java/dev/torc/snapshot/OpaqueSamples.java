@@ -1,6 +1,5 @@
 package dev.torc.snapshot;
 
-import dev.torc.values.opaque.Patch;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.torc.memory.NativeBuffer;
@@ -15,6 +14,7 @@ import dev.torc.values.bloom.Sizing;
 import dev.torc.values.json.JsonParser;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
+import dev.torc.values.opaque.Patch;
 import java.util.Random;
 import java.util.function.Consumer;
 

@@ -115,7 +115,10 @@ class OpaqueValuesTest {
         String twoStrings = "\7\1c" + JSON_3 + "\5\0011\5\0012\0";
 
         SnapshotLoader.Result result = data.load(redisFile(entry("a", JSON_1023, TEXT)
-                + entry("b", JSON_3, "{") + twoStrings + entry("d", REDIS_BLOOM_4, "bits") + entry("e", JSON_3, TEXT)));
+                + entry("b", JSON_3, "{")
+                + twoStrings
+                + entry("d", REDIS_BLOOM_4, "bits")
+                + entry("e", JSON_3, TEXT)));
 
         assertThat(data.entries()).containsOnlyKeys("0 e");
         assertThat(result.unsupported().toString())
@@ -178,7 +181,9 @@ class OpaqueValuesTest {
         List<byte[]> pieces = pieces();
         pieces.forEach(piece -> read(piece, effect -> lengths.apply(effect, new Key(), Data.NOW)));
 
-        assertThat(data.entries().values()).singleElement().matches(entry -> entry.value().length() == 5);
+        assertThat(data.entries().values())
+                .singleElement()
+                .matches(entry -> entry.value().length() == 5);
         assertThatThrownBy(() -> read(pieces.get(1), effect -> lengths.apply(effect, new Key(), Data.NOW)))
                 .isInstanceOf(MisfitException.class);
     }
@@ -216,7 +221,8 @@ class OpaqueValuesTest {
 
             assertThat(held.payload(redis, _ -> {})).isNull();
             assertThat(held.convert(payload, redis, _ -> {})).isNull();
-            assertThat(OpaqueSamples.hold(held, JsonType.TYPE, OpaqueSamples.document(TEXT)).payload(redis, _ -> {}))
+            assertThat(OpaqueSamples.hold(held, JsonType.TYPE, OpaqueSamples.document(TEXT))
+                            .payload(redis, _ -> {}))
                     .startsWith(("\7" + JSON_3 + "\5" + (char) TEXT.length() + TEXT + "\0\16\0").getBytes(ISO_8859_1));
         }
     }
@@ -233,7 +239,9 @@ class OpaqueValuesTest {
         assertThat(loaded.entries().equals(data.entries())).isTrue();
 
         Programs.require("redis-check-rdb", "redis-tools");
-        Process check = new ProcessBuilder("redis-check-rdb", Files.write(directory.resolve("dump.rdb"), file).toString())
+        Process check = new ProcessBuilder(
+                        "redis-check-rdb",
+                        Files.write(directory.resolve("dump.rdb"), file).toString())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(check.getInputStream().readAllBytes(), ISO_8859_1);

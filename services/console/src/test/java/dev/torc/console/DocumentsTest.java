@@ -79,8 +79,8 @@ class DocumentsTest {
         assertThat(whole.get("cut")).isEqualTo(true);
         assertThat(whole.get("value")).isNull();
         assertThat(whole.get("paths")).isEqualTo(List.of("$[\"a \\\"b\\\"\"]", "$[\"n\"]"));
-        List<?> elements = (List<?>)
-                at("large", ((List<?>) whole.get("paths")).getFirst()).get("paths");
+        List<?> elements =
+                (List<?>) at("large", ((List<?>) whole.get("paths")).getFirst()).get("paths");
         assertThat(elements).hasSize(2);
         assertThat(at("large", elements.getFirst()).get("cut")).isEqualTo(true);
         assertThat(at("large", elements.getLast()).get("value")).isEqualTo("[7]");

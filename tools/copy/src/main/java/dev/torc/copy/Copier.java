@@ -1,7 +1,5 @@
 package dev.torc.copy;
 
-import dev.torc.store.types.OpaqueTypes;
-import dev.torc.store.Record;
 import dev.torc.journal.Effects;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
@@ -10,7 +8,9 @@ import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Change;
 import dev.torc.store.MisfitException;
+import dev.torc.store.Record;
 import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;

@@ -123,8 +123,13 @@ class CopierTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"JSON.SET key . 7, a JSON document", "BF.ADD key x, a Bloom filter", "BF.RESERVE key 0.01 900000, a Bloom filter"})
-    void anOpaqueValueArrivesAtTorcAndIsCountedAtARedisWithoutItsModule(String command, String what) throws IOException {
+    @CsvSource({
+        "JSON.SET key . 7, a JSON document",
+        "BF.ADD key x, a Bloom filter",
+        "BF.RESERVE key 0.01 900000, a Bloom filter"
+    })
+    void anOpaqueValueArrivesAtTorcAndIsCountedAtARedisWithoutItsModule(String command, String what)
+            throws IOException {
         ask(source, command.split(" "));
         Node torc = target("torc");
         restore(torc, dump(), 0, true);

@@ -80,7 +80,8 @@ class PatchTest {
         for (int i = 0; i < rounds; i++) {
             edit(bytes(random.nextInt(1, 40)));
             byte[] bytes = new OpaqueBytes().of(patch.address(), patch.length()).toArray(0, patch.length());
-            bytes[random.nextInt(Math.min(bytes.length, 12))] = (byte) random.nextInt(-2, random.nextBoolean() ? 3 : 256);
+            bytes[random.nextInt(Math.min(bytes.length, 12))] =
+                    (byte) random.nextInt(-2, random.nextBoolean() ? 3 : 256);
             int length = random.nextInt(4) == 0 ? random.nextInt(bytes.length) : bytes.length;
             try (NativeBuffer copy = NativeBuffer.copyOf(Arrays.copyOf(bytes, length + GUARD))) {
                 if (Patch.isWellFormed(copy.address(), length) && Patch.valueLength(copy.address()) < LENGTH_MAX) {

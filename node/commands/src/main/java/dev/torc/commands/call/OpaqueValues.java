@@ -73,8 +73,10 @@ public final class OpaqueValues {
     public OpaqueBytes select(long of) {
         record = of;
         long layout = Record.layout(of);
-        if (found.of(Record.valueAddress(of, layout), Record.valueLength(layout)).isIncomplete()) {
-            throw new CommandException("ERR only some pieces of the value have arrived, so try later or delete its key");
+        if (found.of(Record.valueAddress(of, layout), Record.valueLength(layout))
+                .isIncomplete()) {
+            throw new CommandException(
+                    "ERR only some pieces of the value have arrived, so try later or delete its key");
         }
         return found;
     }

@@ -1,14 +1,14 @@
 package dev.torc.console.keys;
 
-import dev.torc.store.types.JsonType;
-import dev.torc.nodes.NodeClient;
-import dev.torc.protocol.client.RespValue;
 import dev.torc.console.http.Bytes;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Problem;
 import dev.torc.console.keys.ValueWriter.Options;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
+import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.types.JsonType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.torc.console.keys;
 
-import org.jspecify.annotations.Nullable;
 import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Bytes;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds keys whose names match a pattern, a page at a time, with what a list shows of each.
@@ -34,8 +34,8 @@ record Search(Commands commands, @Nullable String type) {
     Map<String, Object> find(byte[] pattern, String from, int count) throws IOException {
         // A position is SHARD-CURSOR. Anything else begins a new search.
         String[] position = (from.matches("[0-9]{1,4}-[0-9]{1,20}") ? from : "0-0").split("-", 2);
-        KeyScan walk = new KeyScan(commands.primaries(), pattern, this::scan)
-                .from(Integer.parseInt(position[0]), position[1]);
+        KeyScan walk =
+                new KeyScan(commands.primaries(), pattern, this::scan).from(Integer.parseInt(position[0]), position[1]);
         long deadline = System.nanoTime() + PATIENCE_NS;
         int step = type == null && pattern.length == 1 && pattern[0] == '*' ? count : Math.max(count, LOOKED_AT);
         List<Object> found = new ArrayList<>();

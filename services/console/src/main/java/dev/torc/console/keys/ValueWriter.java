@@ -1,6 +1,5 @@
 package dev.torc.console.keys;
 
-import dev.torc.store.types.JsonType;
 import static dev.torc.console.users.Commands.checked;
 import static dev.torc.nodes.NodeClient.words;
 
@@ -10,6 +9,7 @@ import dev.torc.console.users.Commands;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.HashType;
+import dev.torc.store.types.JsonType;
 import dev.torc.store.types.ListType;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.SetType;

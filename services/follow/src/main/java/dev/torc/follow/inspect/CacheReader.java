@@ -1,8 +1,5 @@
 package dev.torc.follow.inspect;
 
-import dev.torc.store.types.JsonType;
-import dev.torc.store.types.OpaqueType;
-import dev.torc.store.types.ValueType;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.torc.nodes.Cluster;
@@ -11,6 +8,9 @@ import dev.torc.nodes.ClusterClient.Request;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.types.JsonType;
+import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.ValueType;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.time.Duration;

@@ -48,7 +48,8 @@ public final class Merges {
      */
     public static Merge ofKeys(CommandSpec spec, BufferPool pool, int parts, int[] partOfKey) {
         return switch (spec.name()) {
-            case "mget", "json.mget" -> new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 1, to));
+            case "mget", "json.mget" ->
+                new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 1, to));
             case "mfetch" -> new PartReplies(pool, parts, (replies, to) -> inOrder(replies, partOfKey, 2, to));
             case "json.mset" -> new PartReplies(pool, parts, orError(true, Merges::okIfAll));
             default -> of(spec, pool, parts);

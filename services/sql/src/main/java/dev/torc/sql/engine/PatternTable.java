@@ -1,6 +1,5 @@
 package dev.torc.sql.engine;
 
-import dev.torc.store.types.JsonType;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import dev.torc.sql.keys.Entry;
 import dev.torc.sql.keys.KeyPattern;
 import dev.torc.sql.keys.Selection;
+import dev.torc.store.types.JsonType;
 import java.sql.SQLDataException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -103,7 +103,10 @@ final class PatternTable extends CacheTable {
         List<KeyPattern> patterns = new ArrayList<>(conditions.patterns(KEY));
         patterns.add(pattern);
         return new Selection(
-                patterns, conditions.values(KEY), Set.of("hash", "string", JsonType.TYPE.name()), Set.of(Selection.Detail.VALUE));
+                patterns,
+                conditions.values(KEY),
+                Set.of("hash", "string", JsonType.TYPE.name()),
+                Set.of(Selection.Detail.VALUE));
     }
 
     @Override

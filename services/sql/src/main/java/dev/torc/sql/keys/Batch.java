@@ -113,7 +113,8 @@ final class Batch {
 
     /** Asks only about the keys whose values have a text. The others stay, without a value. */
     private void askTexts(Deque<Key> keys, Function<Key, byte[][]> command, Receiver receiver) throws IOException {
-        List<Key> others = keys.stream().filter(key -> !Values.hasText(key.type)).toList();
+        List<Key> others =
+                keys.stream().filter(key -> !Values.hasText(key.type)).toList();
         keys.removeIf(key -> !Values.hasText(key.type));
         ask(keys, command, receiver);
         keys.addAll(others);

@@ -1,11 +1,11 @@
 package dev.torc.sql.keys;
 
-import dev.torc.store.types.JsonType;
-import dev.torc.store.types.CollectionType;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.types.CollectionType;
 import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.HashType;
+import dev.torc.store.types.JsonType;
 import dev.torc.store.types.ListType;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.SetType;

@@ -1,11 +1,11 @@
 package dev.torc.acceptance.matrix;
 
-import dev.torc.store.types.OpaqueTypes;
-import dev.torc.store.types.OpaqueType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.store.Keyspace;
 import dev.torc.store.RangeWalk;
+import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.store.types.ValueType;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.torc.acceptance.matrix;
 
-import dev.torc.store.types.OpaqueTypes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.ssd.SsdValues;
@@ -14,6 +13,7 @@ import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Keyspace.Hold;
 import dev.torc.store.hashing.WholeDatabases;
+import dev.torc.store.types.OpaqueTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,8 @@
 package dev.torc.acceptance.matrix;
 
 import static dev.torc.acceptance.matrix.Type.Family.BLOOM_FILTER;
-import static dev.torc.acceptance.matrix.Type.Family.JSON;
-import java.util.Random;
 import static dev.torc.acceptance.matrix.Type.Family.HASH;
+import static dev.torc.acceptance.matrix.Type.Family.JSON;
 import static dev.torc.acceptance.matrix.Type.Family.LIST;
 import static dev.torc.acceptance.matrix.Type.Family.SET;
 import static dev.torc.acceptance.matrix.Type.Family.SORTED_SET;
@@ -11,6 +10,7 @@ import static dev.torc.acceptance.matrix.Type.Family.STREAM;
 import static dev.torc.acceptance.matrix.Type.Family.STRING;
 
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -113,7 +113,8 @@ record Type(String name, Family family, String encoding, String build, List<Stri
         Random random = new Random(length);
         return IntStream.range(0, strings)
                 .mapToObj(_ -> new String(random.ints(length, 'a', 'z' + 1).toArray(), 0, length))
-                .collect(Collectors.joining("\",\"", "JSON.SET $ . {\"n\":-9000000000,\"a\":[\"", "\"],\"o\":{\"f\":0.1}}"));
+                .collect(Collectors.joining(
+                        "\",\"", "JSON.SET $ . {\"n\":-9000000000,\"a\":[\"", "\"],\"o\":{\"f\":0.1}}"));
     }
 
     private static String entries(int count, String fields) {

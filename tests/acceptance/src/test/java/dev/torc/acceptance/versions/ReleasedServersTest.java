@@ -1,6 +1,5 @@
 package dev.torc.acceptance.versions;
 
-import java.util.List;
 import static dev.torc.acceptance.versions.Build.FIRST;
 import static dev.torc.acceptance.versions.Build.TODAY;
 import static dev.torc.acceptance.versions.Program.HOST;
@@ -12,6 +11,7 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -187,7 +187,8 @@ class ReleasedServersTest {
                 Program old = Program.server(home, "old").start(Build.THIRD)) {
             today.call("JSON.SET", "document", "$", "[1]");
             String payload = today.call("DUMP", "document").text();
-            String effect = today.call("ENTRY", "GET", "document").items().getFirst().text();
+            String effect =
+                    today.call("ENTRY", "GET", "document").items().getFirst().text();
             assertThat(old.call("RESTORE", "k", "0", payload).text()).startsWith("ERR Bad data format");
             assertThat(old.call("ENTRY", "APPLY", "k", effect).text()).startsWith("ERR bad effects");
 

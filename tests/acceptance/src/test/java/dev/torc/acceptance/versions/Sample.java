@@ -49,7 +49,8 @@ final class Sample {
             new Part(
                     4,
                     List.of(
-                            "JSON.SET document $ {\"n\":1,\"a\":[1,2,3],\"o\":[{\"f\":0.5},{\"f\":null}],\"s\":\"" + "x".repeat(200) + "\"}",
+                            "JSON.SET document $ {\"n\":1,\"a\":[1,2,3],\"o\":[{\"f\":0.5},{\"f\":null}],\"s\":\""
+                                    + "x".repeat(200) + "\"}",
                             "JSON.NUMINCRBY document $.n 41",
                             "JSON.ARRAPPEND document $.o true"),
                     "JSON.GET document $['n','a','o']",

@@ -87,8 +87,14 @@ final class Changes {
         }
         byte[] text = value.string(value.root());
         Edit edit = (match, edits) -> edits.append(match, text);
-        change(call, documents, document, path, JsonKind.STRING, edit, node -> call.reply()
-                .integer((long) document.size(node) + text.length));
+        change(
+                call,
+                documents,
+                document,
+                path,
+                JsonKind.STRING,
+                edit,
+                node -> call.reply().integer((long) document.size(node) + text.length));
     }
 
     static void append(Call call, Documents documents) {
@@ -116,8 +122,14 @@ final class Changes {
                 return true;
             });
         };
-        change(call, documents, document, path, JsonKind.ARRAY, edit, node -> call.reply()
-                .integer((long) document.size(node) + call.count() - firstValue));
+        change(
+                call,
+                documents,
+                document,
+                path,
+                JsonKind.ARRAY,
+                edit,
+                node -> call.reply().integer((long) document.size(node) + call.count() - firstValue));
     }
 
     static void pop(Call call, Documents documents) {
@@ -161,8 +173,14 @@ final class Changes {
                 edits.removeRange(match, first + kept, size);
             }
         };
-        change(call, documents, document, path, JsonKind.ARRAY, edit, node -> call.reply()
-                .integer(kept(start, stop, document.size(node))));
+        change(
+                call,
+                documents,
+                document,
+                path,
+                JsonKind.ARRAY,
+                edit,
+                node -> call.reply().integer(kept(start, stop, document.size(node))));
     }
 
     private static int kept(long start, long stop, int size) {

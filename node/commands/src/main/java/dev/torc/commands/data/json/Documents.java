@@ -67,8 +67,7 @@ final class Documents {
     }
 
     /** Returns a record's document, or null for 0. Each call returns the same object. */
-    @Nullable
-    Document open(long record) {
+    @Nullable Document open(long record) {
         return exists(record) ? open(values.select(record)) : null;
     }
 
@@ -77,17 +76,15 @@ final class Documents {
     }
 
     /** Finds the command's key to read it. */
-    @Nullable
-    Document read() {
+    @Nullable Document read() {
         return open(call.find(call.key()));
     }
 
     /**
-     * Finds the command's key to change a part. If the key is missing, values that clients are loading for it are out of
-     * date: they may lack the change.
+     * Finds the command's key to change a part. If the key is missing, values that clients are loading for it are out
+     * of date: they may lack the change.
      */
-    @Nullable
-    Document findToChange() {
+    @Nullable Document findToChange() {
         Document document = open(call.find(call.key(), Access.WRITE));
         if (document == null) {
             call.partition(call.key()).outdate(call.db(), call.key());

@@ -64,8 +64,7 @@ final class GetCommands {
             }
         }
         if (paths.size() > PATHS_MAX) {
-            throw new CommandException(
-                    "ERR " + paths.size() + " paths (expected: at most " + PATHS_MAX + ")");
+            throw new CommandException("ERR " + paths.size() + " paths (expected: at most " + PATHS_MAX + ")");
         }
         if (paths.isEmpty()) {
             paths.add(call.count());

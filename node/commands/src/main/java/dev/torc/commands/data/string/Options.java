@@ -8,8 +8,8 @@ import dev.torc.store.Extension;
 import dev.torc.store.Record;
 
 /**
- * The options of SET, GETEX and JSON.SET in a long: one bit for each given option, and in the upper half the argument with the
- * time. As in Redis, an option may be repeated, and the last of two times of one kind counts.
+ * The options of SET, GETEX and JSON.SET in a long: one bit for each given option, and in the upper half the argument
+ * with the time. As in Redis, an option may be repeated, and the last of two times of one kind counts.
  */
 public final class Options {
     public static final int NX = 1;

@@ -31,7 +31,20 @@ final class EventNames {
     }
 
     private static final Map<String, Integer> CLASSES = Map.of(
-            "generic", GENERIC, "string", STRING, "hash", HASH, "list", LIST, "set", SET, "sorted_set", SORTED_SET, "module", MODULE);
+            "generic",
+            GENERIC,
+            "string",
+            STRING,
+            "hash",
+            HASH,
+            "list",
+            LIST,
+            "set",
+            SET,
+            "sorted_set",
+            SORTED_SET,
+            "module",
+            MODULE);
 
     private static final Map<String, Rule> RULES = new HashMap<>();
 

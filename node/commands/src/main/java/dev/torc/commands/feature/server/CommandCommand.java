@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.server;
 
-import dev.torc.commands.call.spec.Modules;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.AclCategory;
@@ -12,6 +11,7 @@ import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.LaterArguments;
+import dev.torc.commands.call.spec.Modules;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;

@@ -14,8 +14,8 @@ import dev.torc.store.hashing.Key;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Decides what a reader of a string or a JSON document gets: the value, a miss, or a wait for another client's load. Commands call it with
- * the key's partition locked.
+ * Decides what a reader of a string or a JSON document gets: the value, a miss, or a wait for another client's load.
+ * Commands call it with the key's partition locked.
  *
  * <p>Transactions, scripts and clients that WATCH always see what is there, at once. They may build on a miss. So do
  * clients with NO-TOUCH, which look at the cache and load nothing.
@@ -29,7 +29,8 @@ public final class ShieldedReads {
 
     private static final long PAUSE_MS_MIN = 2;
 
-    private static final NativeBuffer JSON_SET = NativeBuffer.permanent(8).put(0, "json.set".getBytes(StandardCharsets.US_ASCII));
+    private static final NativeBuffer JSON_SET =
+            NativeBuffer.permanent(8).put(0, "json.set".getBytes(StandardCharsets.US_ASCII));
 
     private ShieldedReads() {}
 
@@ -79,7 +80,8 @@ public final class ShieldedReads {
 
     // ---- hits
 
-    private static long hit(Call call, PartitionShield shield, Key key, long record, int type, boolean hasWaitedAtProxy) {
+    private static long hit(
+            Call call, PartitionShield shield, Key key, long record, int type, boolean hasWaitedAtProxy) {
         long expireAtMs = Record.expireAtMs(record, Record.layout(record));
         boolean isAgeing = expireAtMs != Record.NEVER
                 && (expireAtMs - call.nowMs()) * EARLY_SHARE_MAX
@@ -102,7 +104,8 @@ public final class ShieldedReads {
      * Returns whether this reader is to load the value again. The first reader near the value's end only sets the time
      * for that, so a key that is seldom read just expires.
      */
-    private static boolean refreshes(Call call, PartitionShield shield, Key key, int type, ActiveRule rule, long expireAtMs) {
+    private static boolean refreshes(
+            Call call, PartitionShield shield, Key key, int type, ActiveRule rule, long expireAtMs) {
         long leadMs = (long) ((expireAtMs - call.nowMs()) * EARLY_SHARE_MAX);
         if (leadMs >= Math.min(rule.history.leadMs(), rule.rule().withinMs()) || !mayBeMisled(call)) {
             return false;

@@ -13,7 +13,8 @@ import dev.torc.store.hashing.Xxh3;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a string or a JSON document that a client stores is kept. Commands call it with the key's partition locked.
+ * Decides whether a string or a JSON document that a client stores is kept. Commands call it with the key's partition
+ * locked.
  *
  * <p>A value that is not kept is as if it had been evicted at once: its client hears OK, and the key is missing. It
  * reaches neither the journal nor any listener.

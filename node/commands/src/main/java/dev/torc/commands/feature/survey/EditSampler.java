@@ -35,7 +35,8 @@ public final class EditSampler {
     private static final Set<String> EDITS =
             Set.of("incr", "incrby", "incrbyfloat", "increx", "decr", "decrby", "append", "setrange", "getdel");
     private static final Set<String> EDITED_GROUPS = Set.of("bitmap", "hyperloglog");
-    private static final Set<String> OTHER_TYPES = Set.of("hash", "list", "set", "sorted-set", "geo", "stream", "bloom");
+    private static final Set<String> OTHER_TYPES =
+            Set.of("hash", "list", "set", "sorted-set", "geo", "stream", "bloom");
 
     private final Call call;
 

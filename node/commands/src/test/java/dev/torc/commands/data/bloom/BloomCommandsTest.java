@@ -267,7 +267,9 @@ class BloomCommandsTest {
     @Test
     void onlyChangesArePublished() {
         run("config set notify-keyspace-events Kg");
-        KeyWatch.of(commands.server()).publishEvents(commands.server().settings().server.keyspaceEvents.value());
+        KeyWatch.of(commands.server())
+                .publishEvents(
+                        commands.server().settings().server.keyspaceEvents.value());
         Client listener = commands.newClient();
         commands.run(listener, "subscribe", "__keyspace@0__:k");
 

@@ -70,7 +70,8 @@ class CachedDocumentsTest {
     @Test
     void eventsHaveRedisNames() {
         KeyWatch.of(server.commands.server())
-                .publishEvents(KeyspaceEventsSetting.KEYSPACE | KeyspaceEventsSetting.MODULE | KeyspaceEventsSetting.GENERIC);
+                .publishEvents(
+                        KeyspaceEventsSetting.KEYSPACE | KeyspaceEventsSetting.MODULE | KeyspaceEventsSetting.GENERIC);
         server.send(other, "hello 3");
         server.send(other, "subscribe __keyspace@0__:k");
 
@@ -102,7 +103,10 @@ class CachedDocumentsTest {
     @Test
     void valueThatGoesToManyMatchesNeedsRoomForEach() {
         server.send("json.set k $ [" + "0,".repeat(999) + "0]");
-        server.commands.keyspace().memory().maxmemory(server.commands.keyspace().memory().usedBytesNow() + (4 << 20));
+        server.commands
+                .keyspace()
+                .memory()
+                .maxmemory(server.commands.keyspace().memory().usedBytesNow() + (4 << 20));
         String value = "\"" + "x".repeat(10_000) + "\"";
 
         assertThat(server.send("json.set k $[*] " + value)).startsWith("-OOM");
@@ -111,11 +115,18 @@ class CachedDocumentsTest {
 
     @Test
     void documentsAreEvicted() {
-        server.commands.keyspace().memory().evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, server.commands.nowMs());
-        server.commands.keyspace().memory().maxmemory(server.commands.keyspace().memory().usedBytesNow() + (1 << 20));
+        server.commands
+                .keyspace()
+                .memory()
+                .evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, server.commands.nowMs());
+        server.commands
+                .keyspace()
+                .memory()
+                .maxmemory(server.commands.keyspace().memory().usedBytesNow() + (1 << 20));
 
         for (int i = 0; i < 200; i++) {
-            assertThat(server.send("json.set k" + i + " $ \"" + "x".repeat(20_000) + "\"")).isEqualTo("+OK");
+            assertThat(server.send("json.set k" + i + " $ \"" + "x".repeat(20_000) + "\""))
+                    .isEqualTo("+OK");
         }
 
         assertThat(server.commands.keyspace().size(0)).isBetween(1L, 100L);

@@ -39,9 +39,10 @@ class OpaqueKeysTest {
         assertThat(source.run("memory usage k")).matches(":[1-9]\\d*\r\n");
         assertThat(source.run("mget k")).isEqualTo("*1\r\n$-1\r\n");
         assertThat(source.run("sort list by nosort get *")).isEqualTo("*1\r\n$-1\r\n");
-        for (String line : ("get k;append k x;setrange k 1 x;strlen k;incr k;getdel k;set k v get;setbit k 9 1;pfadd k x;"
-                        + "bitop not d k;lpush k x;hget k f;sadd k x;sunion k;zunion 1 k;xlen k;sort k;geopos k m")
-                .split(";")) {
+        for (String line :
+                ("get k;append k x;setrange k 1 x;strlen k;incr k;getdel k;set k v get;setbit k 9 1;pfadd k x;"
+                                + "bitop not d k;lpush k x;hget k f;sadd k x;sunion k;zunion 1 k;xlen k;sort k;geopos k m")
+                        .split(";")) {
             assertThat(source.run(line)).as(line).startsWith("-WRONGTYPE");
         }
         List.of("copy k a", "rename a b", "move b 1", "select 1").forEach(source::run);
@@ -74,7 +75,8 @@ class OpaqueKeysTest {
         String first = pieces.getFirst();
         target.apply("k", first.substring(0, VALUE + 1) + "\377".repeat(first.length() - VALUE - 1));
 
-        assertThat(target.apply("k", String.join("", pieces.subList(1, pieces.size())))).startsWith("-MISFIT");
+        assertThat(target.apply("k", String.join("", pieces.subList(1, pieces.size()))))
+                .startsWith("-MISFIT");
 
         assertThat(target.run("exists k")).isEqualTo(":0\r\n");
     }
@@ -109,7 +111,8 @@ class OpaqueKeysTest {
         source.run("bf.reserve k 0.01 20000000");
         String grow = source.get("k").get(1);
         target.apply("k", source.get("k").getFirst());
-        assertThat(target.run("config set maxmemory-policy noeviction maxmemory 16mb")).isEqualTo(OK);
+        assertThat(target.run("config set maxmemory-policy noeviction maxmemory 16mb"))
+                .isEqualTo(OK);
 
         assertThat(target.apply("k", grow)).startsWith("-OOM");
         assertThat(target.run("set small v")).isEqualTo(OK);
