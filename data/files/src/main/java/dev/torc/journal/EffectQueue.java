@@ -67,7 +67,8 @@ public final class EffectQueue implements AutoCloseable {
     private void send() {
         EffectChunk full = open;
         if (full != null) {
-            CompletableFuture<?> prepared = CompletableFuture.runAsync(this::preparePages, executor);
+            CompletableFuture<?> prepared =
+                    CompletableFuture.completedFuture(full).thenRunAsync(this::preparePages, executor);
             sent.add(new Sent(full, CompletableFuture.allOf(prepared, lanes.apply(List.of(full), lastMs))));
             open = null;
         }

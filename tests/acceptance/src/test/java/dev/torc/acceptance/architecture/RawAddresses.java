@@ -21,7 +21,7 @@ final class RawAddresses {
     /** Those who may read and write through {@code Memory}. */
     static final List<String> MEMORY_USERS = names("""
             # The store.
-            memory values values.json values.stream store store.eviction store.hashing tier
+            memory values values.json values.opaque values.stream store store.eviction store.hashing tier
             # A request's way from the socket to its handler and back, in a server and in the proxy.
             transport.epoll transport.netty protocol.request protocol.reply protocol.text protocol.memcached
             protocol.client server.session proxy.client proxy.link proxy.topology
@@ -47,7 +47,7 @@ final class RawAddresses {
 
     /** Those who may use an arena, or turn a segment into an address and back: they hand memory to the system. */
     static final List<String> SEGMENT_USERS = names("""
-            memory transport.epoll.Libc tier.FileDrive storage.ChannelFile storage.DirectFile
+            memory transport.epoll.Libc tier.FileDrive storage.ChannelFile storage.DirectFile storage.UncachedPieces
             server.BootTimeClock app.process.SystemdNotice commands.data.geo.Trigonometry
             # The JDK's CRC32C takes a buffer.
             journal.Checksum tier.Entry

@@ -235,6 +235,7 @@ class MonitoringTest {
         return redis.info(section)
                 .lines()
                 .filter(line -> line.indexOf(':') > 0)
+                .filter(line -> !line.startsWith("module:")) // the one name that comes twice
                 .collect(Collectors.toMap(
                         line -> line.substring(0, line.indexOf(':')), line -> line.substring(line.indexOf(':') + 1)));
     }
