@@ -129,8 +129,7 @@ class OpaqueValuesTest {
 
     @Test
     void aSmallValueWhoseTextExceedsABlockIsSaved() throws Exception {
-        String member = "{\"" + OpaqueSamples.letters(2_000) + "\":1}";
-        String value = OpaqueSamples.document("[" + (member + ",").repeat(300) + "0]");
+        String value = OpaqueSamples.document("\"" + "\\u0001".repeat(50_000) + "\"");
         put("k", JsonType.TYPE, value);
         data.set(3, "other", "v", Record.NEVER);
 
