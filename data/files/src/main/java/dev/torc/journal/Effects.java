@@ -362,8 +362,11 @@ public final class Effects {
                         || !Extension.isWellFormed(at + HEADER + keyLength + valueLength, extensionLength))) {
             return "extension of " + extensionLength + " bytes that makes no sense";
         }
+        int type = detail & 15;
+        if (kind == SET && Record.isOpaqueType(type) && !OpaqueTypes.exists(type)) {
+            return "type " + type + " (expected: one that this version knows)";
+        }
         if (kind == EDIT) {
-            int type = detail & 15;
             if (Record.isOpaqueType(type) && OpaqueTypes.exists(type)) {
                 return Patch.isWellFormed(at + HEADER + keyLength, valueLength) ? "" : "a patch that makes no sense";
             }

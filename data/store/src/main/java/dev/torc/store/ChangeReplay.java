@@ -4,7 +4,6 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.notes.Notes;
-import dev.torc.store.types.ValueType;
 import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
@@ -201,7 +200,7 @@ public final class ChangeReplay {
 
     private static void requireValue(Change change) {
         int type = change.type();
-        if (!ValueType.exists(type)) {
+        if (type != Record.STRING && !Kind.exists(type) && !Record.isOpaqueType(type)) {
             throw new MisfitException("type " + type + " (expected: one that this version knows)");
         }
         if (Record.isOpaqueType(type) && !change.beginsWithItsType()) {
