@@ -109,7 +109,7 @@ public final class CommandsPage {
     }
 
     private static String anchor(String title) {
-        return title.toLowerCase(Locale.ROOT).replace(' ', '-');
+        return title.toLowerCase(Locale.ROOT).replace(' ', '-').replace(".", "");
     }
 
     private static String cell(String text) {
