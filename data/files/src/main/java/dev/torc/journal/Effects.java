@@ -9,7 +9,6 @@ import dev.torc.store.Keyspace;
 import dev.torc.store.ReadAhead;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Slots;
-import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.Kind;
 import dev.torc.values.Operations;
 import dev.torc.values.opaque.Patch;
@@ -362,12 +361,9 @@ public final class Effects {
                         || !Extension.isWellFormed(at + HEADER + keyLength + valueLength, extensionLength))) {
             return "extension of " + extensionLength + " bytes that makes no sense";
         }
-        int type = detail & 15;
-        if (kind == SET && Record.isOpaqueType(type) && !OpaqueTypes.exists(type)) {
-            return "type " + type + " (expected: one that this version knows)";
-        }
         if (kind == EDIT) {
-            if (Record.isOpaqueType(type) && OpaqueTypes.exists(type)) {
+            int type = detail & 15;
+            if (Record.isOpaqueType(type) && type <= Record.LAST_OPAQUE) {
                 return Patch.isWellFormed(at + HEADER + keyLength, valueLength) ? "" : "a patch that makes no sense";
             }
             if (!Kind.exists(type)) {

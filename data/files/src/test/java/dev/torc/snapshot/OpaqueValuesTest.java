@@ -18,6 +18,7 @@ import dev.torc.store.types.BloomType;
 import dev.torc.store.types.Dialect;
 import dev.torc.store.types.JsonType;
 import dev.torc.store.types.OpaqueType;
+import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.opaque.Patch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +52,14 @@ class OpaqueValuesTest {
 
     @AutoClose
     private final Data loaded = new Data(2);
+
+    @Test
+    void eachNumberUpToTheLastHasItsType() {
+        assertThat(OpaqueTypes.ALL.stream().map(OpaqueType::number))
+                .containsExactlyElementsOf(IntStream.rangeClosed(Record.FIRST_OPAQUE, Record.LAST_OPAQUE)
+                        .boxed()
+                        .toList());
+    }
 
     private static String hex(String digits) {
         return new String(HexFormat.of().parseHex(digits), ISO_8859_1);

@@ -200,7 +200,7 @@ public final class ChangeReplay {
 
     private static void requireValue(Change change) {
         int type = change.type();
-        if (type != Record.STRING && !Kind.exists(type) && !Record.isOpaqueType(type)) {
+        if (type < Record.STRING || type > Record.LAST_OPAQUE) {
             throw new MisfitException("type " + type + " (expected: one that this version knows)");
         }
         if (Record.isOpaqueType(type) && !change.beginsWithItsType()) {

@@ -66,6 +66,9 @@ public final class Record {
     /** Types from this number up to 15 are {@linkplain dev.torc.values.opaque opaque}. Their encoding is 0. */
     public static final int FIRST_OPAQUE = 8;
 
+    /** The highest type that this version knows. */
+    public static final int LAST_OPAQUE = 9;
+
     /** Encoding of a collection that Redis would store in a compact form. */
     public static final int COMPACT = 0;
 

@@ -599,6 +599,9 @@ public final class RdbReader extends RdbInput {
                 throw RdbFormatException.unsupported(Rdb.name(code), 0);
             }
             readValue();
+            if (!starved && first == Rdb.TYPE_MODULE_2 && type == 0 && payloadVersion <= Rdb.VERSION) {
+                throw RdbFormatException.expected("value type", first, "that of a module which Torc has", 0);
+            }
         }
         if (starved) {
             throw new RdbFormatException("the payload ends within what starts", 0);

@@ -14,7 +14,7 @@ public final class OpaqueTypes {
     private OpaqueTypes() {}
 
     public static boolean exists(int number) {
-        return number >= Record.FIRST_OPAQUE && number < Record.FIRST_OPAQUE + ALL.size();
+        return number >= Record.FIRST_OPAQUE && number <= Record.LAST_OPAQUE;
     }
 
     /** @throws IllegalArgumentException if no opaque type has this number */

@@ -35,8 +35,7 @@ public final class EditSampler {
     private static final Set<String> EDITS =
             Set.of("incr", "incrby", "incrbyfloat", "increx", "decr", "decrby", "append", "setrange", "getdel");
     private static final Set<String> EDITED_GROUPS = Set.of("bitmap", "hyperloglog");
-    private static final Set<String> OTHER_TYPES =
-            Set.of("hash", "list", "set", "sorted-set", "geo", "stream", "bloom");
+    private static final Set<String> OTHER_TYPES = Set.of("hash", "list", "set", "sorted-set", "geo", "stream");
 
     private final Call call;
 
@@ -81,7 +80,9 @@ public final class EditSampler {
         signs = Arrays.copyOf(signs, size);
         isKnown[spec.index()] = true;
         boolean edits = EDITS.contains(spec.name()) || EDITED_GROUPS.contains(spec.group());
-        signs[spec.index()] = edits ? Sign.EDITS : OTHER_TYPES.contains(spec.group()) ? Sign.OTHER_TYPES : null;
+        boolean isOther = OTHER_TYPES.contains(spec.group())
+                || !spec.makes().isEmpty() && !spec.group().equals("json");
+        signs[spec.index()] = edits ? Sign.EDITS : isOther ? Sign.OTHER_TYPES : null;
     }
 
     private boolean isDue() {

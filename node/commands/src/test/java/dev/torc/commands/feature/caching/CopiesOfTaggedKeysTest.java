@@ -169,10 +169,11 @@ class CopiesOfTaggedKeysTest {
             for (int i = 0; i < 1_000; i++) {
                 Memory.putInt(value.address(), 2 * (13 + random.nextInt(1_000))); // more entries than bytes
                 Memory.putLong(value.address() + 4, random.nextLong());
+                int type = i % 7 == 6 ? Record.LAST_OPAQUE + 1 : Record.LIST + i % 7;
                 Change set = new Change()
                         .begin(Change.Effect.SET, Change.Cause.COMMAND, 0, 0)
                         .key(name.address(), 1)
-                        .value(Record.LIST + i % 7, 0, value.address(), 16);
+                        .value(type, 0, value.address(), 16);
                 assertThatThrownBy(() -> ChangeReplay.apply(copy.keyspace(), set, key, 0))
                         .isInstanceOf(MisfitException.class);
             }
