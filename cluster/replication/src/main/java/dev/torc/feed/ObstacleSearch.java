@@ -5,10 +5,10 @@ import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Downgrade;
 import dev.torc.links.Outbox;
 import dev.torc.store.CollectionView;
-import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Record;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.types.ValueType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class ObstacleSearch {
         try {
             requireNone(to, ranges);
         } catch (BeyondLevelException e) {
-            out.refuse(new FormatLimit(to.level(), reader).refusal(e.what(), FormatLevel.STREAMS));
+            out.refuse(new FormatLimit(to.level(), reader).refusal(e.what(), e.level()));
             throw e;
         }
     }
@@ -60,7 +60,7 @@ public final class ObstacleSearch {
     }
 
     private void search(Downgrade to, List<HashRange> ranges) throws BeyondLevelException {
-        List<String> obstacles = new ArrayList<>();
+        List<BeyondLevelException> obstacles = new ArrayList<>();
         CollectionView view = new CollectionView();
         HashRange.visit(keyspace, ranges, obstacles::isEmpty, (db, hash, record) -> {
             String obstacle = to.obstacle(db, Record.type(record));
@@ -69,11 +69,12 @@ public final class ObstacleSearch {
             }
             if (obstacle != null) {
                 found = hash;
-                obstacles.add(obstacle);
+                obstacles.add(new BeyondLevelException(
+                        obstacle, ValueType.ofRecord(record).formatLevel()));
             }
         });
         if (!obstacles.isEmpty()) {
-            throw new BeyondLevelException(obstacles.getFirst());
+            throw obstacles.getFirst();
         }
     }
 }

@@ -178,6 +178,15 @@ class OlderReplicasTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {FormatLevel.FIRST, FormatLevel.STREAMS, FormatLevel.ANNOUNCED})
+    void noReleasedLevelGetsACopyWithAnOpaqueValue(int level) throws IOException {
+        primary.ask("json.set d $ 1");
+        try (OlderReplica late = new OlderReplica(primary, level)) {
+            assertThat(late.follow()).startsWith("-OLDNODE").contains("a JSON document", "(expected: 4;");
+        }
+    }
+
     @Test
     void aStreamWithProducersIsNotCarriedInBesideTheSecondLevel() throws IOException {
         try (RespConnection client = new RespConnection("127.0.0.1", primary.port)) {
