@@ -3,13 +3,11 @@ package dev.torc.store.types;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.hashing.Xxh3;
 import dev.torc.values.bloom.BloomFilter;
-import dev.torc.values.bloom.Sizing;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.ModuleInput;
 import dev.torc.values.opaque.ModuleOutput;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Bloom filters. TYPE gives them Redis's name. In RDB they have a name of their own, because Redis's filters set other
@@ -59,14 +57,5 @@ public final class BloomType extends OpaqueType {
     @Override
     public void build(OpaqueBytes value, BuildCommands to) {
         to.leaveOut("a Bloom filter, which cannot list its items");
-    }
-
-    @Override
-    public void show(OpaqueBytes value, OpaqueBuffer text) {
-        Sizing sizing = BloomFilter.sizing(value);
-        String summary = "Bloom filter: items " + BloomFilter.items(value) + ", capacity " + BloomFilter.capacity(value)
-                + ", error rate " + sizing.rate()
-                + (sizing.expansion() == 0 ? ", does not grow" : ", expansion " + sizing.expansion());
-        text.add(summary.getBytes(StandardCharsets.UTF_8));
     }
 }

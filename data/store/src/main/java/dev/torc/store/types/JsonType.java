@@ -40,7 +40,7 @@ public final class JsonType extends OpaqueType {
     @Override
     public void save(OpaqueBytes value, ModuleOutput to) {
         OpaqueBuffer text = to.scratch();
-        show(value, text);
+        print(value, text);
         to.string(text, 0, text.length());
     }
 
@@ -64,13 +64,13 @@ public final class JsonType extends OpaqueType {
     public void build(OpaqueBytes value, BuildCommands to) throws IOException {
         try (PageHeap pages = new PageHeap(2L * OpaqueBuffer.LENGTH_MAX);
                 OpaqueBuffer text = new OpaqueBuffer(pages)) {
-            show(value, text);
+            print(value, text);
             to.command("JSON.SET", "$", text.toArray(0, text.length()));
         }
     }
 
-    @Override
-    public void show(OpaqueBytes value, OpaqueBuffer text) {
+    /** Adds a document's text to a buffer, without white space. */
+    public void print(OpaqueBytes value, OpaqueBuffer text) {
         Document document = new Document().open(value);
         try {
             document.print(document.root(), text);

@@ -68,7 +68,4 @@ public abstract non-sealed class OpaqueType extends ValueType {
 
     /** Writes the commands that build a value under a key that does not exist, or leaves it out if there are none. */
     public abstract void build(OpaqueBytes value, BuildCommands to) throws IOException;
-
-    /** Adds a text for people and tools to a buffer, in UTF-8: the value itself if it has one, or else a summary. */
-    public abstract void show(OpaqueBytes value, OpaqueBuffer text);
 }

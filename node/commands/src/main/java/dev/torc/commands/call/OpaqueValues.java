@@ -8,7 +8,6 @@ import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.types.JsonType;
 import dev.torc.store.types.OpaqueType;
-import dev.torc.store.types.OpaqueTypes;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
@@ -87,13 +86,13 @@ public final class OpaqueValues {
     }
 
     /**
-     * Replies with the text of a record's value, or with an error in its place. Needs no {@link #handler}.
+     * Replies with the text of a record's document, or with an error in its place. Needs no {@link #handler}.
      *
      * @return the text's length in bytes
      */
     public int replyText(long of) {
         try {
-            OpaqueTypes.of(Record.type(of)).show(select(of), scratch());
+            JsonType.TYPE.print(select(of), scratch());
             call.reply().bulk(scratch.address(0, scratch.length()), scratch.length());
             return scratch.length();
         } catch (DamagedValueException e) {

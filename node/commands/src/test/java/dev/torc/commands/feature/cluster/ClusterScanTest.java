@@ -127,6 +127,8 @@ class ClusterScanTest {
         assertThat(iterate(" SLOT 15495", _ -> {})).hasSize(2000);
         assertThat(iterate(" SLOT 1 MATCH {a}*", _ -> {})).isEmpty();
         assertThat(iterate(" TYPE hash", _ -> {})).isEmpty();
+        servers.getLast().run("JSON.SET", "{a}doc", "$", "1");
+        assertThat(iterate(" TYPE ReJSON-RL", _ -> {})).containsExactly("{a}doc");
     }
 
     @ParameterizedTest
