@@ -23,10 +23,10 @@ final class DeadTags {
 
     /** The dead tags of the partitions in one area of a {@link TagReach}. Guarded by all of their locks together. */
     static final class Area {
-        private final TagMemory memory;
+        private final CountedHeap memory;
         private final List<DeadTags> partitions = new ArrayList<>();
 
-        Area(TagMemory memory) {
+        Area(CountedHeap memory) {
             this.memory = memory;
         }
 
@@ -123,7 +123,7 @@ final class DeadTags {
         }
     }
 
-    private final TagMemory memory;
+    private final CountedHeap memory;
     private final List<Layer> layers = new ArrayList<>();
     private final List<Layer> atCut = new ArrayList<>();
     private final List<Layer> inSweep = new ArrayList<>();
@@ -136,7 +136,7 @@ final class DeadTags {
 
     private volatile int rows;
 
-    private DeadTags(TagMemory memory) {
+    private DeadTags(CountedHeap memory) {
         this.memory = memory;
     }
 

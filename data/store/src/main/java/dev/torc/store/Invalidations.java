@@ -107,7 +107,7 @@ public final class Invalidations {
     Invalidations(Keyspace keyspace, ClockSkewLimit skewLimit) {
         this.skewLimit = skewLimit;
         this.keyspace = keyspace;
-        TagMemory memory = keyspace.memory().tags();
+        CountedHeap memory = keyspace.memory().tags();
         this.used = new UsedTags(memory);
         this.oldestLease = new OldestLease(keyspace);
         this.recent = new RecentTags(memory, keyspace.memory(), oldestLease, this::neededAbove);

@@ -1,6 +1,8 @@
 package dev.torc.store;
 
 import dev.torc.store.eviction.EvictionPolicy;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * What the data of all partitions takes, and eviction.
  *
  * <p>{@code maxmemory} bounds what counts as data: chunks of records and index and the eviction policy's own
- * structures, summed over the partitions, and the tables of tags. Each of these adds its changes to the total in steps
+ * structures, summed over the partitions, and each {@link CountedHeap}. Each of these adds its changes to the total in steps
  * so small that all of them together stay under 0.25 % of the limit. Room is made before a command runs
  * ({@link #makeRoom}), for what it is about to bring.
  *
@@ -60,7 +62,8 @@ public final class KeyspaceMemory {
     private final Partition[] partitions;
     private final AtomicLong used = new AtomicLong();
     private final AtomicLong reserved = new AtomicLong();
-    private final TagMemory tags;
+    private final List<CountedHeap> heaps = new CopyOnWriteArrayList<>();
+    private final CountedHeap tags;
     private final PartitionSizes sizes;
     private final PartitionSizes nonOffloadable;
     private volatile long maxmemory;
@@ -82,7 +85,7 @@ public final class KeyspaceMemory {
     KeyspaceMemory(Keyspace keyspace, Partition[] partitions) {
         this.keyspace = keyspace;
         this.partitions = partitions;
-        this.tags = new TagMemory(keyspace.pages(), this);
+        this.tags = newHeap();
         this.sizes = new PartitionSizes(partitions.length);
         this.nonOffloadable = new PartitionSizes(partitions.length);
     }
@@ -99,7 +102,10 @@ public final class KeyspaceMemory {
      * limits.
      */
     public long usedBytesNow() {
-        long bytes = tags.usedBytes();
+        long bytes = 0;
+        for (CountedHeap heap : heaps) {
+            bytes += heap.usedBytes();
+        }
         for (Partition partition : partitions) {
             bytes += partition.memory().usedBytes();
         }
@@ -108,7 +114,7 @@ public final class KeyspaceMemory {
 
     /** Bytes of the pages that data lies in. */
     public long heldBytes() {
-        return tags.heldBytes() + keyspace.sum(partition -> partition.memory().heldBytes());
+        return heaps.stream().mapToLong(CountedHeap::heldBytes).sum() + keyspace.sum(partition -> partition.memory().heldBytes());
     }
 
     /** Sum over the partitions of one of {@link dev.torc.memory.Heap}'s kinds, in bytes. */
@@ -116,7 +122,7 @@ public final class KeyspaceMemory {
         return keyspace.sum(partition -> partition.memory().usedBytes(kind));
     }
 
-    /** A partition, or the memory of tags, adds what has changed to the total once it is at least so much. */
+    /** A partition or a {@link CountedHeap} adds what has changed to the total once it is at least so much. */
     long publishStep() {
         return publishStep;
     }
@@ -146,12 +152,23 @@ public final class KeyspaceMemory {
         return (long) (maxmemory * Math.clamp(share, 1.0 / partitions.length, 1));
     }
 
-    TagMemory tags() {
+    CountedHeap tags() {
         return tags;
     }
 
-    /** Adds a change of the tables of tags to the total. */
-    void publishTags(long moreBytes) {
+    /** Returns an empty heap that counts towards {@code maxmemory} until it is closed. */
+    public CountedHeap newHeap() {
+        CountedHeap heap = new CountedHeap(keyspace.pages(), this);
+        heaps.add(heap);
+        return heap;
+    }
+
+    void forget(CountedHeap closed) {
+        heaps.remove(closed);
+    }
+
+    /** Adds a change of a {@link CountedHeap} to the total. */
+    void publish(long moreBytes) {
         used.addAndGet(moreBytes);
     }
 
@@ -167,7 +184,7 @@ public final class KeyspaceMemory {
                 ? PUBLISH_STEP_MAX
                 : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * (partitions.length + 1)));
         maxmemory = bytes;
-        tags.publishNow();
+        heaps.forEach(CountedHeap::publishNow);
         keyspace.forEachPartition(partition -> partition.memory().publishNow());
         keyspace.forEachPartition(partition -> partition.memory().updateBudget()); // the total is exact only now
         keyspace.curve().settingsChanged();
@@ -397,7 +414,7 @@ public final class KeyspaceMemory {
 
     /** Throws AssertionError if the total is not what the partitions hold, all of which are locked. */
     void check() {
-        tags.publishNow();
+        heaps.forEach(CountedHeap::publishNow);
         for (Partition partition : partitions) {
             partition.memory().publishNow();
         }

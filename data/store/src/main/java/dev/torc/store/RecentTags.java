@@ -53,7 +53,7 @@ final class RecentTags {
 
     private final AtomicInteger nextToTidy = new AtomicInteger();
 
-    RecentTags(TagMemory memory, KeyspaceMemory total, OldestLease oldestLease, LongUnaryOperator neededAbove) {
+    RecentTags(CountedHeap memory, KeyspaceMemory total, OldestLease oldestLease, LongUnaryOperator neededAbove) {
         this.parts = TagTable.parts(PARTS, memory);
         this.total = total;
         this.oldestLease = oldestLease;

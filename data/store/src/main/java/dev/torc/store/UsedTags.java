@@ -20,7 +20,7 @@ final class UsedTags {
     private final TagTable[] parts;
     private final LongAdder size = new LongAdder();
 
-    UsedTags(TagMemory memory) {
+    UsedTags(CountedHeap memory) {
         this.parts = TagTable.parts(PARTS, memory);
     }
 

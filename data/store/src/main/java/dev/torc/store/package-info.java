@@ -50,7 +50,7 @@
  *   uses    records index keyspace editors maxmemory tags changes
  *
  * maxmemory: counts memory, compacts it, and evicts what the policy chooses
- *   shared  KeyspaceMemory PartitionMemory VictimSearch AgeSweeper AccessHistory TagMemory
+ *   shared  KeyspaceMemory PartitionMemory VictimSearch AgeSweeper AccessHistory CountedHeap
  *   own     NonOffloadableMemory PartitionSizes VictimsAhead
  *   uses    records index keyspace editors ssd cuts
  *

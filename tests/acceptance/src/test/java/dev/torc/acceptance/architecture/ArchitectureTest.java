@@ -44,6 +44,7 @@ class ArchitectureTest {
         "dev.torc.store..",
         "dev.torc.journal..",
         "dev.torc.snapshot..",
+        "dev.torc.search..",
         "dev.torc.protocol..",
         "dev.torc.script..",
         "dev.torc.settings..",
@@ -88,6 +89,11 @@ class ArchitectureTest {
     @Test
     void arrowsBetweenPackagesOfTheStoreRunDownward() {
         store().check(main);
+    }
+
+    @Test
+    void arrowsBetweenPackagesOfSearchRunDownward() {
+        search().check(main);
     }
 
     @Test
@@ -277,6 +283,7 @@ class ArchitectureTest {
                 .definedBy("dev.torc.transport..", "dev.torc.protocol..")
                 .layer("data")
                 .definedBy(
+                        "dev.torc.search..",
                         "dev.torc.snapshot..",
                         "dev.torc.journal..",
                         "dev.torc.store..",
@@ -309,7 +316,9 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture data() {
-        return packages("snapshot", "journal", "store", "values", "storage", "tier", "filelock", "text", "memory")
+        return packages("search", "snapshot", "journal", "store", "values", "storage", "tier", "filelock", "text", "memory")
+                .whereLayer("search")
+                .mayOnlyAccessLayers("store", "values", "memory")
                 .whereLayer("text")
                 .mayNotAccessAnyLayer()
                 .whereLayer("snapshot")
@@ -354,6 +363,24 @@ class ArchitectureTest {
                 .whereLayer("store.lock")
                 .mayNotAccessAnyLayer()
                 .whereLayer("store.hashing")
+                .mayNotAccessAnyLayer();
+    }
+
+    private static LayeredArchitecture search() {
+        return packages("search.request", "search.index", "search.terms", "search.vector", "search.query", "search.document", "search.text", "search.schema")
+                .whereLayer("search.request")
+                .mayNotBeAccessedByAnyLayer()
+                .whereLayer("search.index")
+                .mayOnlyBeAccessedByLayers("search.request")
+                .whereLayer("search.terms")
+                .mayOnlyBeAccessedByLayers("search.index")
+                .whereLayer("search.vector")
+                .mayOnlyAccessLayers("search.schema")
+                .whereLayer("search.document")
+                .mayOnlyAccessLayers("search.text", "search.schema")
+                .whereLayer("search.text")
+                .mayOnlyAccessLayers("search.schema")
+                .whereLayer("search.schema")
                 .mayNotAccessAnyLayer();
     }
 

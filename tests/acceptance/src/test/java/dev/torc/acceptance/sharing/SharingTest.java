@@ -55,7 +55,7 @@ class SharingTest {
             # Each invalidation takes the next number.
             100 TAG          Invalidations.last
             # A table of tags gets its first row, or grows by 44 %. Those of dead tags begin anew with each sweep.
-            100 TAG.*TAG     TagMemory Heap Pool Bins Chunk SlabClass UsedTags.size
+            100 TAG.*TAG     CountedHeap Heap Pool Bins Chunk SlabClass UsedTags.size
             # These tables add a step to the total. It is 2 KB in this small cache, and 256 KB in a large one.
              40 full.*TAG    KeyspaceMemory.used
             # A load lease, once in a slice of housekeeping.

@@ -5,10 +5,10 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 
 /**
- * The memory of all {@link TagTable}s of a keyspace. It lies outside the Java heap and counts as data. Every command
- * reads the keyspace's total, so that learns of changes in steps, as it does from a partition. Any thread.
+ * Memory outside the Java heap that counts as data, and belongs to no partition: the tables of tags, or a search index.
+ * Every command reads the keyspace's total, so that learns of changes in steps, as it does from a partition. Any thread.
  */
-final class TagMemory {
+public final class CountedHeap implements AutoCloseable {
     private final Heap heap;
     private final KeyspaceMemory total;
     private volatile long usedBytes;
@@ -17,21 +17,25 @@ final class TagMemory {
     /** What the total has of {@link #usedBytes}. */
     private long published;
 
-    TagMemory(PageHeap pages, KeyspaceMemory total) {
+    CountedHeap(PageHeap pages, KeyspaceMemory total) {
         this.heap = new Heap(pages);
         this.total = total;
     }
 
-    long usedBytes() {
+    public long usedBytes() {
         return usedBytes;
     }
 
-    long heldBytes() {
+    public long heldBytes() {
         return heldBytes;
     }
 
-    /** Returns the address of so many zero bytes. */
-    long allocate(long bytes) {
+    /**
+     * Returns the address of so many zero bytes.
+     *
+     * @throws dev.torc.memory.MemoryExhaustedException if the system has none
+     */
+    public long allocate(long bytes) {
         long address;
         synchronized (this) {
             address = heap.allocate(bytes, Heap.OTHER);
@@ -41,7 +45,7 @@ final class TagMemory {
         return address;
     }
 
-    synchronized void free(long address) {
+    public synchronized void free(long address) {
         heap.free(address, Heap.OTHER);
         publish();
     }
@@ -55,8 +59,17 @@ final class TagMemory {
     }
 
     /** Adds all changes so far to the total. */
-    synchronized void publishNow() {
-        total.publishTags(usedBytes - published);
+    public synchronized void publishNow() {
+        total.publish(usedBytes - published);
         published = usedBytes;
+    }
+
+    /** Frees all chunks at once. The heap must not be used again. */
+    @Override
+    public synchronized void close() {
+        heap.clear();
+        publish();
+        publishNow();
+        total.forget(this);
     }
 }

@@ -1,0 +1,7 @@
+/**
+ * Keeps indexes in step with the store, and finds the live entries that match a query.
+ */
+@NullMarked
+package dev.torc.search.index;
+
+import org.jspecify.annotations.NullMarked;

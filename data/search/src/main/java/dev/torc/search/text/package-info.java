@@ -1,0 +1,7 @@
+/**
+ * Splits texts into words, and finds their stems.
+ */
+@NullMarked
+package dev.torc.search.text;
+
+import org.jspecify.annotations.NullMarked;
