@@ -45,6 +45,7 @@ public final class ClientLoop {
     private final WarmUp warmUp;
     private final NodesPolicy nodesPolicy;
     private final ReplicaReads replicaReads = new ReplicaReads();
+    private final SearchTurns searches = new SearchTurns();
     private final @Nullable HotKeys hotKeys;
     private final MemcachedDispatcher memcached;
     private final LoopStats stats;
@@ -214,6 +215,10 @@ public final class ClientLoop {
     /** Returns the loop's hot keys, or null if the proxy keeps none. */
     @Nullable HotKeys hotKeys() {
         return hotKeys;
+    }
+
+    SearchTurns searches() {
+        return searches;
     }
 
     ReplicaReads replicaReads() {

@@ -85,8 +85,11 @@ final class ClientRequest extends Request {
      */
     boolean watched;
 
-    /** Whether the request needs a connection of its own, because it may block. */
+    /** Whether the request needs a connection of its own, because it may block or is a search. */
     boolean alone;
+
+    /** Whether the request is a command of search, which takes one of the {@link SearchTurns}. */
+    boolean isSearch;
 
     /** The command if it waits for a key; otherwise null. */
     @Nullable BlockingCommand blocking;
@@ -132,6 +135,16 @@ final class ClientRequest extends Request {
         this.queue = queue;
     }
 
+    /** Whether the request may wait on a node for a key or for replicas. */
+    boolean mayBlock() {
+        return alone && !isSearch;
+    }
+
+    /** Sends the bytes that the request has kept. */
+    void sendKept() {
+        queue.sendKept(this);
+    }
+
     @Override
     protected void passed(long address, int replyLength) {
         if (blocking != null) {
@@ -146,11 +159,19 @@ final class ClientRequest extends Request {
     @Override
     protected void replied(long address, int replyLength) {
         queue.replied(this, address, replyLength);
+        endTurn();
     }
 
     @Override
     protected void failed(Fate fate, String why) {
         queue.failed(this, fate, why);
+        endTurn();
+    }
+
+    private void endTurn() {
+        if (isSearch) {
+            queue.searches().ended();
+        }
     }
 
     /** Keeps a reply until its turn has come. Returns false if there is no memory for it. */

@@ -97,6 +97,10 @@ final class Dispatcher {
             refusal = "ERR only some settings are served by the proxy (expected: sent to a node itself, or one of "
                     + String.join(", ", new TreeSet<>(SETTINGS_SHOWN)) + ")";
         }
+        if (refusal == null && route == Route.SEARCH && hasUnconnectedServers()) {
+            refusal = "ERR no search through a proxy for pools or routes, as their servers know nothing of each other"
+                    + " (expected: a proxy for one server or one cluster)";
+        }
         User user = client.user();
         if (refusal == null
                 && user != null
@@ -181,6 +185,7 @@ final class Dispatcher {
             }
             case ALL -> splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
+            case SEARCH -> search(client, spec);
             case SCAN -> scans.send(client, words);
             case SUBSCRIBE, USERS, REFUSED -> {
                 if (spec.fullName().equals("script|debug")) {
@@ -197,10 +202,30 @@ final class Dispatcher {
      * pass INVALIDATE and the shield's rules on; the servers of a pool do not.
      */
     private boolean isForEachServer(CommandSpec spec) {
+        return Merges.isPubSub(spec) || Merges.isPassedOn(spec) && hasUnconnectedServers();
+    }
+
+    private boolean hasUnconnectedServers() {
         Placement placement = loop.placement();
-        return Merges.isPubSub(spec)
-                || Merges.isPassedOn(spec)
-                        && placement.connected().size() < placement.shards().size();
+        return placement.connected().size() < placement.shards().size();
+    }
+
+    /**
+     * Sends a command of search. It may concern any key, so it waits for the client's earlier commands, and the later
+     * ones wait for it.
+     */
+    private boolean search(Client client, CommandSpec spec) {
+        if (client.mustWaitForAll()) {
+            return false;
+        }
+        ClientRequest request = new ClientRequest(client.queue());
+        request.readOnly = spec.isReadonly();
+        request.needsPrimary = true;
+        request.alone = true;
+        request.isSearch = true;
+        send(client, request, encoder.all(words));
+        client.waitForAll();
+        return true;
     }
 
     /** Returns the command if it needs a connection of its own, because it may wait for a key. */
@@ -391,6 +416,13 @@ final class Dispatcher {
 
     /** Returns null, or the reason why the request cannot be sent now. */
     @Nullable String trySend(Client client, ClientRequest request, long address, int length) {
+        if (request.isSearch && loop.searches().isFull()) {
+            if (!request.keep(loop.memory().pool(), address, length)) {
+                return LinkTable.NO_MEMORY;
+            }
+            loop.searches().await(request);
+            return null;
+        }
         NodeAddress node = request.redirect;
         boolean fromReplica = false;
         if (node == null) {
@@ -420,6 +452,9 @@ final class Dispatcher {
         }
         request.own = request.alone ? link : request.own;
         if (link.send(request, address, length, request.repliesBefore)) {
+            if (request.isSearch) {
+                loop.searches().began();
+            }
             return null;
         }
         return link.isUsable() ? LinkTable.NO_MEMORY : node + " takes no request";

@@ -124,6 +124,10 @@ final class RequestQueue {
         return loadWait;
     }
 
+    SearchTurns searches() {
+        return loop.searches();
+    }
+
     /** Whether a request is a whole command, and all that the client has sent since its last reply. */
     boolean hasComeAlone(ClientRequest request) {
         return request.isFirst && size == 1 && client.hasOneCommand();
@@ -187,7 +191,7 @@ final class RequestQueue {
         if (request.demandsFreshness) {
             freshness.asked();
         }
-        if (request.alone && !blocked) {
+        if (request.mayBlock() && !blocked) {
             blocked = true;
             loop.proxy().blockedClients().incrementAndGet();
         }
@@ -239,7 +243,7 @@ final class RequestQueue {
 
     /** Returns the requests that may be waiting on a node for a key or for replicas. */
     List<ClientRequest> blocking() {
-        return those(request -> request.alone);
+        return those(ClientRequest::mayBlock);
     }
 
     private List<ClientRequest> those(Predicate<ClientRequest> wanted) {
@@ -340,11 +344,16 @@ final class RequestQueue {
 
     /** Sends a read again for the next step of a {@link LoadWait}. */
     void askAgain(ClientRequest request, ProxyReads step) {
+        request.reads = step;
+        sendKept(request);
+    }
+
+    /** Sends a request that has waited in the proxy. */
+    void sendKept(ClientRequest request) {
         if (gone) {
             drop(request);
             return;
         }
-        request.reads = step;
         request.attemptNs = loop.nowNs();
         String problem = groupsHold()
                 ? loop.dispatcher().trySend(client, request, request.address(), request.length())

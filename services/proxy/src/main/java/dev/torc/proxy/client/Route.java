@@ -27,6 +27,8 @@ enum Route {
     SCAN,
     /** Sent to the node that has its keys, on a connection of its own if it may block. */
     BLOCKING,
+    /** Sent to any primary, which asks the other shards. It may take long, so it has a connection of its own. */
+    SEARCH,
     /** Sent on connections of its own, on which messages follow. */
     SUBSCRIBE,
     /** Sent to any node for users of the nodes, who may be allowed to manage users. Refused to others. */
@@ -92,6 +94,9 @@ enum Route {
         }
         if (container != null && container.name().equals("shield")) {
             return spec.tips().contains(ALL_NODES) ? ALL : ANY;
+        }
+        if (name.startsWith("ft.")) {
+            return SEARCH;
         }
         boolean lacksMerge = spec.tips().contains("response_policy:special") && !MERGED_HERE.contains(name);
         boolean admin = spec.has(CommandFlag.ADMIN) || lacksMerge;
