@@ -13,7 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection on an event loop, for commands with replies of one line. It sends a batch of commands, collects their
+ * A connection on an event loop, for commands with replies of one line or one string. It sends a batch of commands, collects their
  * replies, and then asks its user for the next batch. Only the loop uses it, unless a method says otherwise.
  */
 public final class LineConnection implements ConnectionHandler {
@@ -21,6 +21,16 @@ public final class LineConnection implements ConnectionHandler {
     public interface User {
         /** Called just before sending, while no replies are awaited. May call {@link #ask}. */
         void mayAsk(LineConnection connection);
+
+        /**
+         * Returns an array of a length, which the connection fills with a reply's string; null to skip the string. Its
+         * line among the replies is the {@code $} with the length.
+         *
+         * @throws IOException if no such reply is expected
+         */
+        default byte @Nullable [] roomFor(int length) throws IOException {
+            throw new IOException(Login.NO_LINE);
+        }
 
         /** Called once, when the connection has closed. */
         void ended(LineConnection connection, IOException why);
@@ -32,8 +42,10 @@ public final class LineConnection implements ConnectionHandler {
         void accept(List<String> lines) throws IOException;
     }
 
+    private static final int INPUT_BYTES = 16 << 10;
     private static final int OUTPUT_BYTES = 16 << 10;
-    private static final long CHECK_NS = 500_000_000;
+    private static final long CHECK_MS = 500;
+    private static final long CHECK_NS = CHECK_MS * 1_000_000;
 
     /** Checks without a byte after which a connection ends that awaits replies: five seconds. */
     private static final int SILENT_CHECKS = 10;
@@ -44,7 +56,7 @@ public final class LineConnection implements ConnectionHandler {
     private final Connection connection;
     private final User user;
     private final Runnable wake;
-    private final NativeBuffer input = NativeBuffer.automatic(Login.LINE_MAX);
+    private final NativeBuffer input = NativeBuffer.automatic(INPUT_BYTES);
     private final NativeBuffer output = NativeBuffer.automatic(OUTPUT_BYTES);
     private int inputLength;
     private int outputStart;
@@ -58,6 +70,13 @@ public final class LineConnection implements ConnectionHandler {
     private int asked;
     private List<String> lines = List.of();
     private int quietChecks;
+    private long silentChecks = SILENT_CHECKS;
+
+    /** The line that has announced a string, until the string and its line end have come. */
+    private @Nullable String announced;
+
+    private byte @Nullable [] string;
+    private int stringLeft;
 
     /** Why the connection ends, or null while it is open. */
     private @Nullable IOException ending;
@@ -71,6 +90,12 @@ public final class LineConnection implements ConnectionHandler {
 
     /** Sends commands in RESP. No other replies may be awaited. */
     public void ask(List<byte[]> commands, Replies then) {
+        ask(commands, 0, then);
+    }
+
+    /** @param workMs how long the commands may take, beyond the usual patience */
+    public void ask(List<byte[]> commands, long workMs, Replies then) {
+        silentChecks = SILENT_CHECKS + Math.ceilDiv(workMs, CHECK_MS);
         unsent.addAll(commands);
         asked = commands.size();
         lines = new ArrayList<>(asked);
@@ -106,7 +131,7 @@ public final class LineConnection implements ConnectionHandler {
     }
 
     private void check() {
-        if (++quietChecks > (awaited == null ? UNUSED_CHECKS : SILENT_CHECKS)) {
+        if (++quietChecks > (awaited == null ? UNUSED_CHECKS : silentChecks)) {
             end(new IOException("no answer"));
         } else if (ending == null) {
             connection.loop().schedule(this::check, CHECK_NS);
@@ -122,7 +147,7 @@ public final class LineConnection implements ConnectionHandler {
 
     @Override
     public int readCapacity() {
-        return Login.LINE_MAX - inputLength;
+        return INPUT_BYTES - inputLength;
     }
 
     @Override
@@ -131,13 +156,16 @@ public final class LineConnection implements ConnectionHandler {
         long start = input.address();
         long end = start + inputLength + bytes;
         try {
-            for (long at = end - bytes; at < end && ending == null; at++) {
-                if (Memory.getByte(at) == '\n') {
-                    line(Memory.toLatin1(start, (int) Math.max(0, at - start - 1)));
-                    start = at + 1;
+            for (long at = end - bytes; at < end && ending == null; ) {
+                if (stringLeft > 0) {
+                    at += takeString(at, (int) Math.min(stringLeft, end - at));
+                    start = at;
+                } else if (Memory.getByte(at++) == '\n') {
+                    line(Memory.toLatin1(start, (int) Math.max(0, at - start - 2)));
+                    start = at;
                 }
             }
-            if (end - start == Login.LINE_MAX) {
+            if (end - start >= Login.LINE_MAX) {
                 throw new IOException(Login.NO_LINE);
             }
             inputLength = (int) (end - start);
@@ -147,16 +175,45 @@ public final class LineConnection implements ConnectionHandler {
         }
     }
 
+    private int takeString(long address, int bytes) {
+        if (string != null) {
+            Memory.copy(address, string, string.length - stringLeft, bytes);
+        }
+        stringLeft -= bytes;
+        return bytes;
+    }
+
     private void line(String line) throws IOException {
         Replies then = awaited;
-        if (then == null || line.isEmpty()) {
+        String head = announced;
+        if (then == null || line.isEmpty() == (head == null)) {
             throw new IOException(line.startsWith("-") ? line.substring(1) : Login.NO_LINE);
         }
-        lines.add(line);
+        if (head == null && line.startsWith("$")) {
+            stringLeft = lengthOf(line);
+            string = user.roomFor(stringLeft);
+            announced = line;
+            return;
+        }
+        announced = null;
+        string = null;
+        lines.add(head == null ? line : head);
         if (lines.size() == asked) {
             awaited = null;
             then.accept(lines);
         }
+    }
+
+    private static int lengthOf(String head) throws IOException {
+        try {
+            int length = Integer.parseInt(head, 1, head.length(), 10);
+            if (length >= 0) {
+                return length;
+            }
+        } catch (NumberFormatException _) {
+            // refused below, like a negative length
+        }
+        throw new IOException(Login.NO_LINE);
     }
 
     @Override

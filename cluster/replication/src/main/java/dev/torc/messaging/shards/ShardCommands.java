@@ -5,6 +5,8 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.links.Login;
 import dev.torc.links.LoopConnector;
 import dev.torc.protocol.client.RespClient;
 import java.nio.ByteBuffer;
@@ -12,18 +14,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands on all shards' primaries, each as a {@link Broadcast}. An event loop sends them and reads the answers,
+ * Runs commands on all shards' primaries, each as a {@link Broadcast} or a {@link Gathering}. An event loop sends them and reads the answers,
  * so a command that all confirm needs no other thread and no timer.
  */
 public final class ShardCommands implements AllShards, AutoCloseable {
+    /** Most questions of this node at a time. */
+    private static final int QUESTIONS_MAX = 10_000;
+
+    /** Most bytes of questions and of their answers, and of hints on their way. */
+    private static final int GATHERED_BYTES_MAX = 64 << 20;
+
+    private static final int HINT_BYTES_MAX = 4 << 20;
+
     private final ServerState server;
     private final ShardLinks links;
     private final HotCopies copies;
-    private final Set<Broadcast> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<Rounds> underWay = ConcurrentHashMap.newKeySet();
+    private final Semaphore questions = new Semaphore(QUESTIONS_MAX);
+    private final Semaphore gatheredBytes = new Semaphore(GATHERED_BYTES_MAX);
+    private final Semaphore hintBytes = new Semaphore(HINT_BYTES_MAX);
 
     public ShardCommands(ServerState server, LoopConnector connector) {
         this.server = server;
@@ -59,6 +73,29 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     }
 
     @Override
+    public void gather(int loop, List<String> words, long workMs, Gatherer gatherer) {
+        if (!questions.tryAcquire()) {
+            gatherer.failed("TRYAGAIN " + QUESTIONS_MAX + " searches of this node wait for shards");
+            return;
+        }
+        Gathering gathering = new Gathering(server, links, loop, Login.command(words), workMs, gatheredBytes);
+        underWay.add(gathering);
+        gathering.begin(gatherer, () -> {
+            underWay.remove(gathering);
+            questions.release();
+        });
+    }
+
+    @Override
+    public void hint(ClusterView view, ClusterView.Shard shard, List<String> words) {
+        byte[] command = Login.command(words);
+        int bytes = command.length;
+        if (hintBytes.tryAcquire(bytes)) {
+            var _ = links.forHints(view, shard).send(command).whenComplete((_, _) -> hintBytes.release(bytes));
+        }
+    }
+
+    @Override
     public int keepCopies(byte[] key, long forMs) {
         return copies.keep(key, forMs);
     }
@@ -70,9 +107,9 @@ public final class ShardCommands implements AllShards, AutoCloseable {
             return;
         }
         links.closeOutdated(cluster.view());
-        for (Broadcast broadcast : underWay) {
-            if (broadcast.isOverdue()) {
-                broadcast.finish();
+        for (Rounds rounds : underWay) {
+            if (rounds.isOverdue()) {
+                rounds.finish();
             }
         }
         copies.look(cluster);

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to one database of a shard's primary, for commands with replies of one line. It is opened when it is
+ * A connection to one database of a shard's primary, for commands with replies of one line or one string. It is opened when it is
  * needed, and an event loop serves it. Commands that have gathered meanwhile are sent together.
  *
  * <p>Thread-safe. Answers are completed outside this object's monitor, so their callbacks may send again.
@@ -34,7 +34,16 @@ final class ShardLink implements LineConnection.User {
      */
     record Answer(long epoch, String line, long number) {}
 
-    private record Sent(byte[] command, CompletableFuture<Answer> answer) {}
+    /** Takes the reply of a command that may work for a while, and returns a string. */
+    interface Receiver {
+        /** Returns how long the command may work. */
+        long workMs();
+
+        /** Returns an array of a length for the string, or null to skip it. The answer says when it is filled. */
+        byte @Nullable [] roomFor(int length);
+    }
+
+    private record Sent(byte[] command, @Nullable Receiver receiver, CompletableFuture<Answer> answer) {}
 
     private final LoopConnector connector;
     private final ServerState server;
@@ -66,14 +75,19 @@ final class ShardLink implements LineConnection.User {
      * @return the answer, which an event loop completes; it fails if the topology has changed meanwhile, or with the
      *     primary's error
      */
-    synchronized CompletableFuture<Answer> send(byte[] command) {
+    CompletableFuture<Answer> send(byte[] command) {
+        return send(command, null);
+    }
+
+    /** @param receiver null if the reply is a line. Otherwise the link must have no other command until the answer */
+    synchronized CompletableFuture<Answer> send(byte[] command, @Nullable Receiver receiver) {
         if (closed != null) {
             return CompletableFuture.failedFuture(closed);
         }
         if (waiting.size() == WAITING_MAX) {
             return CompletableFuture.failedFuture(new IOException(WAITING_MAX + " commands wait for it"));
         }
-        Sent sent = new Sent(command, new CompletableFuture<>());
+        Sent sent = new Sent(command, receiver, new CompletableFuture<>());
         waiting.add(sent);
         if (connection == null && !isConnecting) {
             isConnecting = true;
@@ -126,7 +140,18 @@ final class ShardLink implements LineConnection.User {
         commands.add(ALONE);
         commands.add(LAST_NUMBER);
         underWay = together;
-        open.ask(commands, replies -> answer(together, replies));
+        Receiver receiver = together.getFirst().receiver;
+        open.ask(commands, receiver == null ? 0 : receiver.workMs(), replies -> answer(together, replies));
+    }
+
+    @Override
+    public byte @Nullable [] roomFor(int length) throws IOException {
+        Receiver receiver = receiver();
+        return receiver == null ? LineConnection.User.super.roomFor(length) : receiver.roomFor(length);
+    }
+
+    private synchronized @Nullable Receiver receiver() {
+        return underWay.isEmpty() ? null : underWay.getFirst().receiver;
     }
 
     /** @param replies those of the commands, between two versions of the topology, and then the last number */

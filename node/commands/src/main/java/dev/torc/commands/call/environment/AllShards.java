@@ -2,6 +2,7 @@ package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,26 @@ import org.jspecify.annotations.Nullable;
  * harm. Any thread.
  */
 public interface AllShards {
+    /** Begins the error of a shard that would give the same error again. The client's error follows. */
+    String FAILED = "FAILED ";
+
+    /** A shard's reply to {@link #gather}. */
+    @SuppressWarnings("ArrayRecordComponent") // may be large, and is never compared
+    record Gathered(String shard, byte[] bytes) {}
+
+    /** Gets the outcome of {@link #gather}: one call, on any thread. It must not wait. */
+    interface Gatherer {
+        /**
+         * Takes the shards' replies, in the order of the topology.
+         *
+         * @return completes when the replies are not needed any more; their bytes count towards a limit until then
+         */
+        CompletionStage<?> answered(List<Gathered> replies);
+
+        /** Takes the error for the client, which names the shard that has caused it. */
+        void failed(String error);
+    }
+
     /**
      * Runs a command on all shards' primaries.
      *
@@ -26,6 +47,19 @@ public interface AllShards {
 
     /** Runs a command on all shards' primaries without a client. A failure is logged. */
     void run(int db, List<byte[]> words);
+
+    /**
+     * Asks the primaries of all shards that have slots, until all have answered under one version of the topology. A
+     * primary replies with a string. After an error it is asked again, unless that begins with {@link #FAILED}.
+     *
+     * @param loop the number of the event loop that asks
+     * @param words the command, in Latin-1
+     * @param workMs how long a primary may work on it; the shards get a second more
+     */
+    void gather(int loop, List<String> words, long workMs, Gatherer gatherer);
+
+    /** Sends a command to a shard's primary, without waiting. It is dropped if the primary is away or far behind. */
+    void hint(ClusterView view, ClusterView.Shard shard, List<String> words);
 
     /**
      * Keeps read copies of a string on other shards, as {@code {0}hot:KEY} and so on. All partitions are locked.
