@@ -27,6 +27,8 @@ public final class Memory {
             ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
+    private static final ValueLayout.OfFloat FLOAT =
+            ValueLayout.JAVA_FLOAT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
 
     private static final VarHandle SHARED =
             ValueLayout.JAVA_LONG.withOrder(ByteOrder.LITTLE_ENDIAN).varHandle();
@@ -210,6 +212,19 @@ public final class Memory {
             copy(UNSAFE, null, from, to, offsetIn(to, offset, length), length);
         } else {
             MemorySegment.copy(ALL, BYTE, from, to, offset, length);
+        }
+    }
+
+    /** Copies {@code count} floats into an array. */
+    public static void copy(long from, float[] to, int offset, int count) {
+        if (CheckedMode.ON) {
+            Poison.refuseRange(from, (long) count * Float.BYTES);
+        }
+        if (UNSAFE != null) {
+            long first = (long) Objects.checkFromIndexSize(offset, count, to.length) * Float.BYTES;
+            UNSAFE.copyMemory(null, from, to, Unsafe.ARRAY_FLOAT_BASE_OFFSET + first, (long) count * Float.BYTES);
+        } else {
+            MemorySegment.copy(ALL, FLOAT, from, to, offset, count);
         }
     }
 

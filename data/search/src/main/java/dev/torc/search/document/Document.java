@@ -24,6 +24,11 @@ public interface Document {
     /** Returns a field's words in their order, in lower case and without stop words. */
     List<String> words(Field field);
 
+    /** Returns the {@link #words} of each of a field's values. A phrase must lie within one of them. */
+    default List<List<String>> passages(Field field) {
+        return List.of(words(field));
+    }
+
     /** Returns a field's vector, or null if it has none. */
     float @Nullable [] vector(Field field);
 

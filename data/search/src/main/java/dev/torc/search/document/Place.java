@@ -7,7 +7,15 @@ public final class Place {
 
     private static final double STEPS = 0xFFFF_FFFFL;
 
+    /** Redis's indexes reach as far north and south as a Mercator map. */
+    private static final double LATITUDE_MAX = 85.05112878;
+
     private Place() {}
+
+    /** Returns whether documents and queries may have these coordinates. */
+    public static boolean isValid(double longitude, double latitude) {
+        return Math.abs(longitude) <= 180 && Math.abs(latitude) <= LATITUDE_MAX;
+    }
 
     /** Returns the place at a longitude from -180 to 180 degrees, and a latitude from -90 to 90. */
     public static long of(double longitude, double latitude) {

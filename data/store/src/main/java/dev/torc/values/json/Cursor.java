@@ -157,6 +157,32 @@ final class Cursor {
         return Format.node(childDepth, tag, payload);
     }
 
+    /** Copies the rest of an array's leaf to its indexes in {@code into}. Returns false unless the leaf is packed. */
+    boolean copyPacked(float[] into) {
+        if (left == 0) {
+            descend(index, Integer.MIN_VALUE);
+        }
+        if (packedTag == 0) {
+            return false;
+        }
+        int width = packedTag == Format.FLOAT ? Float.BYTES : Double.BYTES;
+        if ((long) left * width != end - at || left > size - index) {
+            throw Format.damaged("count of a packed leaf", left, "one that agrees with its length and its array");
+        }
+        long address = value.address(at, end - at);
+        if (packedTag == Format.FLOAT) {
+            Memory.copy(address, into, index, left);
+        } else {
+            for (int i = 0; i < left; i++) {
+                into[index + i] = (float) Double.longBitsToDouble(Memory.getLong(address + (long) i * Double.BYTES));
+            }
+        }
+        index += left;
+        at = end;
+        left = 0;
+        return true;
+    }
+
     private int passName() {
         int tag = value.getByte(at);
         if (tag > Format.TINY_STRING_MAX && tag != Format.SHORT_STRING && tag != Format.STRING) {

@@ -87,6 +87,24 @@ public final class Document implements Nodes {
         return isBeyondLong(node) ? 2.0 * (integer >>> 1 | (integer & 1)) : (double) integer;
     }
 
+    /** Copies an array of numbers. Returns false if the node is something else, or has another length. */
+    public boolean floats(long node, float[] into) {
+        if (kind(node) != JsonKind.ARRAY || cursor.open(value, node).size() != into.length) {
+            return false;
+        }
+        while (cursor.hasNext()) {
+            if (!cursor.copyPacked(into)) {
+                int at = cursor.index();
+                long element = cursor.next();
+                if (!isNumber(kind(element))) {
+                    return false;
+                }
+                into[at] = (float) real(element);
+            }
+        }
+        return true;
+    }
+
     @Override
     public byte[] string(long node) {
         byte[] bytes = new byte[cursor.open(value, node).size()];

@@ -23,7 +23,7 @@ final class RawAddresses {
             # The store.
             memory values values.json values.opaque values.stream store store.eviction store.hashing tier
             # Search indexes, which lie beside the store.
-            search.index search.terms search.vector
+            search.document search.index search.terms search.vector
             # A request's way from the socket to its handler and back, in a server and in the proxy.
             transport.epoll transport.netty protocol.request protocol.reply protocol.text protocol.memcached
             protocol.client server.session proxy.client proxy.link proxy.topology
