@@ -22,6 +22,9 @@ final class Leaf {
     private int end = START;
     private int next = START;
 
+    /** Where the last posting was inserted if the leaf begins with the same term, and otherwise 0. */
+    private int endOfRun;
+
     /** The posting at the cursor, which is also the last one that was appended. */
     final byte[] posting = new byte[POSTING_MAX];
 
@@ -138,6 +141,9 @@ final class Leaf {
             }
             common += equal;
         }
+        int termLength = addedLength - Integer.BYTES;
+        boolean isRun = Arrays.equals(bytes, START + 2, START + 2 + termLength, added, 0, termLength);
+        endOfRun = isRun ? at : 0;
         int room = 2 + addedLength - common;
         System.arraycopy(bytes, at, bytes, at + room, end - at);
         end += room;
@@ -153,10 +159,13 @@ final class Leaf {
         end -= more;
     }
 
-    /** Moves the upper half of the postings into another leaf. */
+    /**
+     * Moves the upper half of the postings into another leaf. A common term mostly gets higher and higher numbers, so
+     * its postings before the new one all stay.
+     */
     void split(Leaf upper) {
         rewind();
-        while (next < end / 2) {
+        while (next < Math.max(end / 2, endOfRun)) {
             advance();
         }
         int cut = next;
