@@ -13,7 +13,7 @@ import dev.torc.values.ShortScores;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the changes of one partition's keys to the keyspace's sink and to the key listeners, and counts what commands
+ * Reports the changes of one partition's keys to the keyspace's sink, key listeners and search indexes, and counts what commands
  * change. All reports reuse one {@link Change}. Without a sink, a report costs a null check.
  *
  * <p>The partition's lock guards this object. It is held while the sink receives a change.
@@ -162,6 +162,10 @@ final class ChangeReporter {
         KeyListener toAll = observer;
         if (toAll != null) {
             toAll.changed(db, hash, key, length, cause);
+        }
+        SecondaryIndexes indexes = keyspace.indexes();
+        if (indexes != null && db == SecondaryIndexes.DB) {
+            indexes.changed(partition, key, length, cause == Cause.EVICTED);
         }
     }
 
@@ -359,7 +363,7 @@ final class ChangeReporter {
             partition.changes++;
         }
         ChangeSink sink = keyspace.sink();
-        if (sink != null || listener != null || observer != null || deleteListener != null) {
+        if (sink != null || listener != null || observer != null || deleteListener != null || keyspace.indexes() != null) {
             long layout = Record.layout(record);
             long key = Record.keyAddress(record, layout);
             int length = Record.keyLength(layout);

@@ -17,6 +17,8 @@ public final class CountedHeap implements AutoCloseable {
     /** What the total has of {@link #usedBytes}. */
     private long published;
 
+    private boolean isDiscarded;
+
     CountedHeap(PageHeap pages, KeyspaceMemory total) {
         this.heap = new Heap(pages);
         this.total = total;
@@ -60,8 +62,16 @@ public final class CountedHeap implements AutoCloseable {
 
     /** Adds all changes so far to the total. */
     public synchronized void publishNow() {
-        total.publish(usedBytes - published);
-        published = usedBytes;
+        long counted = isDiscarded ? 0 : usedBytes;
+        total.publish(counted - published);
+        published = counted;
+    }
+
+    /** Stops counting the heap, because it is closed soon. Its chunks stay valid until then. */
+    public synchronized void discard() {
+        isDiscarded = true;
+        publishNow();
+        total.forget(this);
     }
 
     /** Frees all chunks at once. The heap must not be used again. */
@@ -69,7 +79,6 @@ public final class CountedHeap implements AutoCloseable {
     public synchronized void close() {
         heap.clear();
         publish();
-        publishNow();
-        total.forget(this);
+        discard();
     }
 }

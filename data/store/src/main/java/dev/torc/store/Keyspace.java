@@ -57,6 +57,7 @@ public final class Keyspace {
     private final EncodingLimits encodingLimits = new EncodingLimits();
     private volatile @Nullable LargeValueListener largeValues;
     private volatile @Nullable ChangeSink sink;
+    private volatile @Nullable SecondaryIndexes indexes;
     private volatile @Nullable PassingNotes passingNotes;
     private @Nullable ChangeSink journal;
     private @Nullable ChangeSink follower;
@@ -345,6 +346,7 @@ public final class Keyspace {
             curve.flushed(db);
         }
         flushes = flushes + 1;
+        tellIndexesOfReplaced(db);
         ChangeSink to = sink;
         // A replica that does not have the whole databases yet would refuse the effect, and lose its link.
         if (to != null && (hadKeys || !whole.has(db))) {
@@ -509,6 +511,9 @@ public final class Keyspace {
         curve.flushed(a);
         curve.flushed(b);
         swaps = swaps + 1;
+        if (a != b) {
+            tellIndexesOfReplaced(Math.min(a, b));
+        }
         ChangeSink to = sink;
         if (to != null) {
             Change change = new Change();
@@ -561,6 +566,23 @@ public final class Keyspace {
         LargeValueListener to = largeValues;
         if (to != null && db != hidden()) {
             to.stored(db, key, bytes);
+        }
+    }
+
+    /** Returns the search indexes, or null while there is none. */
+    public @Nullable SecondaryIndexes indexes() {
+        return indexes;
+    }
+
+    /** Needs no lock. A partition reports all changes from the next time on that it is locked. */
+    public void indexes(@Nullable SecondaryIndexes to) {
+        indexes = to;
+    }
+
+    private void tellIndexesOfReplaced(int db) {
+        SecondaryIndexes to = indexes;
+        if (to != null && db == SecondaryIndexes.DB) {
+            to.replaced();
         }
     }
 

@@ -62,6 +62,10 @@ public final class KeyspaceMemory {
     private final Partition[] partitions;
     private final AtomicLong used = new AtomicLong();
     private final AtomicLong reserved = new AtomicLong();
+
+    /** The part of {@link #used} that belongs to the {@link #heaps}. */
+    private final AtomicLong usedByHeaps = new AtomicLong();
+
     private final List<CountedHeap> heaps = new CopyOnWriteArrayList<>();
     private final CountedHeap tags;
     private final PartitionSizes sizes;
@@ -170,6 +174,7 @@ public final class KeyspaceMemory {
     /** Adds a change of a {@link CountedHeap} to the total. */
     void publish(long moreBytes) {
         used.addAndGet(moreBytes);
+        usedByHeaps.addAndGet(moreBytes);
     }
 
     // ---- settings
@@ -341,6 +346,7 @@ public final class KeyspaceMemory {
         long before = used.get();
         return evict(0, 0, entries, null, nowMs, random)
                 && isShortOf(0)
+                && !indexesWillShrink()
                 && (keyspace.mayDelete() || used.get() < before);
     }
 
@@ -357,7 +363,7 @@ public final class KeyspaceMemory {
         long freed = 0;
         int barren = 0;
         boolean someAreOffloadable = keyspace.ssd() != null;
-        for (int i = 0; isShortOf(bytes) && (i < entries || freed < owed || barren > 0); i++) {
+        for (int i = 0; isShortOf(bytes) && (freed < owed || barren > 0 || i < entries && !indexesWillShrink()); i++) {
             if (barren > 2 * partitions.length || !evictionPolicy.evicts()) {
                 nothingToMoveUntilMs = nowMs + REST_MS;
                 return !keyspace.mayDelete() && mayExceed(bytes);
@@ -389,9 +395,15 @@ public final class KeyspaceMemory {
         return true;
     }
 
+    /** Whether search indexes are about to free memory. Until then a command evicts only as much as it brings. */
+    private boolean indexesWillShrink() {
+        SecondaryIndexes indexes = keyspace.indexes();
+        return indexes != null && indexes.willShrink();
+    }
+
     /** Whether the data that cannot be offloaded has filled its share of the memory. */
     private boolean isNonOffloadableShareFull() {
-        return nonOffloadable.total() > maxmemory * SsdTier.NON_OFFLOADABLE_SHARE;
+        return nonOffloadable.total() + usedByHeaps.get() > maxmemory * SsdTier.NON_OFFLOADABLE_SHARE;
     }
 
     /** Whether so many more bytes may be stored although nothing can be deleted now. */

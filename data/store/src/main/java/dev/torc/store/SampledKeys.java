@@ -47,7 +47,7 @@ final class SampledKeys {
         if (record == 0) {
             sampler.missed(db, hash, isUse, nowMs);
         } else {
-            long bytes = bytes(record) + LargeCollections.nodeBytes(record);
+            long bytes = bytes(db, record) + LargeCollections.nodeBytes(record);
             sampler.hit(db, hash, bytes, expireAtMs(record), tags(record), isUse, nowMs);
         }
     }
@@ -69,7 +69,7 @@ final class SampledKeys {
 
     private void reportWrite(int db, long hash, long record, boolean isLarge) {
         if (db != keyspace.hidden() && record != 0) {
-            long bytes = bytes(record) + (isLarge ? LargeCollections.nodeBytes(record) : 0);
+            long bytes = bytes(db, record) + (isLarge ? LargeCollections.nodeBytes(record) : 0);
             sampler.written(db, hash, bytes, expireAtMs(record), tags(record));
         }
     }
@@ -109,8 +109,14 @@ final class SampledKeys {
         }
     }
 
-    private long bytes(long record) {
-        return partition.heap.capacity(record) + (Record.isOffloaded(record) ? Record.stringLength(record) : 0);
+    private long bytes(int db, long record) {
+        long bytes = partition.heap.capacity(record) + (Record.isOffloaded(record) ? Record.stringLength(record) : 0);
+        SecondaryIndexes indexes = keyspace.indexes();
+        if (indexes == null || db != SecondaryIndexes.DB) {
+            return bytes;
+        }
+        long layout = Record.layout(record);
+        return bytes + indexes.bytesFor(Record.keyAddress(record, layout), Record.keyLength(layout));
     }
 
     private static long expireAtMs(long record) {

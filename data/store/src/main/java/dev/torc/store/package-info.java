@@ -30,7 +30,7 @@
  *
  * keyspace: finds, stores and deletes keys; creates the other rooms' objects, which reach each other through it
  *   shared  Keyspace Partition Databases DiscardedDatabases PartitionStats
- *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns
+ *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns SecondaryIndexes
  *   own     FormatLevel KeyGuard PartitionCheck PartitionCounters
  *   uses    records index editors walks expiry maxmemory ssd tags cuts changes sampling
  *
@@ -78,6 +78,10 @@
  * replay: applies reported changes, on a replica or after a restart
  *   own     ChangeReplay HashTypes
  *   uses    records keyspace editors maxmemory tags changes sampling
+ *
+ * search: shows records to search indexes
+ *   own     IndexedRecords
+ *   uses    records index keyspace expiry ssd
  *
  * sampling: feeds the hit curve
  *   shared  SampledKeys StoreFigures

@@ -33,6 +33,7 @@ import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
+import dev.torc.store.SecondaryIndexes;
 import dev.torc.store.SsdTier;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,7 +151,9 @@ final class Admission {
             return Verdict.REFUSED;
         }
         boolean writes = mayWrite(spec);
-        return waits(client, spec, writes, nowMs, writes ? journaledBytes(spec) : 0) || awaitsValues(client, spec)
+        return waits(client, spec, writes, nowMs, writes ? journaledBytes(spec) : 0)
+                        || writes && isDelayedByIndex(client, spec) && awaitsIndexes(client)
+                        || awaitsValues(client, spec)
                 ? Verdict.POSTPONED
                 : Verdict.RUN;
     }
@@ -165,12 +168,19 @@ final class Admission {
         Cluster cluster = server.cluster();
         boolean allows = (cluster == null || slots.leads(cluster.view(), client, hash))
                 && !server.pause().isOn(nowMs)
-                && (!spec.isWrite() || keyspace.memory().hasRoomAtHand(ENTRY_BYTES + bytes) && log.hasRoomFor(bytes));
+                && (!spec.isWrite() || hasRoomAtHand(bytes));
         if (CheckedMode.ON && allows) {
             CheckedKeys.of(call).hasRights(spec);
             CheckedKeys.of(call).hasSlots(spec);
         }
         return allows;
+    }
+
+    private boolean hasRoomAtHand(int bytes) {
+        SecondaryIndexes indexes = keyspace.indexes();
+        return keyspace.memory().hasRoomAtHand(ENTRY_BYTES + bytes)
+                && log.hasRoomFor(bytes)
+                && (indexes == null || !indexes.areBehind());
     }
 
     /** Whether the client's rights and the features allow a command again that they have just allowed. */
@@ -263,6 +273,7 @@ final class Admission {
         long neededBytes = 0;
         long journaledBytes = 0;
         boolean deniesOom = false;
+        boolean isDelayed = false;
         String refusal = checks.refusal(client, exec, AdmissionCheck.Context.COMMAND);
         int slot = -1;
         boolean mayEvict = keyspace.memory().maxmemory() != 0;
@@ -305,6 +316,7 @@ final class Admission {
             if (mayWrite(spec)) {
                 strictest = spec;
                 journaledBytes += journaledBytes(spec);
+                isDelayed |= isDelayedByIndex(client, spec);
             }
         }
         call.request(outer);
@@ -318,6 +330,7 @@ final class Admission {
         }
         SsdTier tier = keyspace.ssd();
         return waits(client, strictest, registry.mayWrite(strictest), nowMs, journaledBytes)
+                        || isDelayed && awaitsIndexes(client)
                         || tier != null && values.fetch(tier, client)
                 ? Verdict.POSTPONED
                 : Verdict.RUN;
@@ -519,6 +532,32 @@ final class Admission {
         waiting.add(client);
         boolean cameJustNow = log.hasRoomFor(bytes);
         return !cameJustNow || !waiting.takeBack(client);
+    }
+
+    /** Whether a key of the call's command belongs to a search index that is far behind the writes. */
+    private boolean isDelayedByIndex(Client client, CommandSpec spec) {
+        SecondaryIndexes indexes = keyspace.indexes();
+        if (indexes == null || !indexes.areBehind() || client.db() != SecondaryIndexes.DB) {
+            return false;
+        }
+        KeyPositions keys = call.keys(spec);
+        for (int i = 0; i < keys.count(); i++) {
+            if (indexes.delays(call.address(keys.position(i)), call.length(keys.position(i)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Postpones the client until a search index has caught up. Returns false if it may go on at once. */
+    private boolean awaitsIndexes(Client client) {
+        SecondaryIndexes indexes = keyspace.indexes();
+        if (indexes == null) {
+            return false;
+        }
+        WaitingClients waiting = server.waitingForRoom();
+        waiting.add(client);
+        return indexes.whenCaughtUp(waiting::release) || !waiting.takeBack(client);
     }
 
     /** Returns about how many bytes the command adds to memory; 0 if it may run when memory is full. */
