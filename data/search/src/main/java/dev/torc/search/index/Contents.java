@@ -94,16 +94,16 @@ final class Contents {
         return unlinked;
     }
 
-    Figures figures(double builtShare, long waitingKeys, long searches) {
+    Figures figures(long living, Backlog backlog, long searches) {
         Failures failed = failures;
         return new Figures(
-                size(),
+                living,
                 terms.size(),
                 heap.usedBytes(),
                 terms.bytes(),
                 vectorIndexes.stream().mapToLong(VectorIndex::bytes).sum(),
-                builtShare,
-                waitingKeys,
+                backlog.builtShare(),
+                backlog.waitingKeys(),
                 unlinkedVectors(),
                 searches,
                 failed.count,

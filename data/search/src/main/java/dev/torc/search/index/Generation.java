@@ -1,6 +1,5 @@
 package dev.torc.search.index;
 
-import dev.torc.search.index.SearchIndex.Figures;
 import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
@@ -75,10 +74,6 @@ final class Generation {
 
     Pace pace() {
         return pace;
-    }
-
-    Figures figures(long searches) {
-        return contents.figures(backlog.builtShare(), backlog.waitingKeys(), searches);
     }
 
     // ---- changes

@@ -1,5 +1,6 @@
 package dev.torc.search.index;
 
+import dev.torc.search.query.Query;
 import dev.torc.search.query.Selection;
 import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Schema;
@@ -47,6 +48,10 @@ final class LiveIndex implements SearchIndex {
     @Override
     public <T> T search(Selection selection, Scope scope, Function<Matches, T> reader) {
         searches.increment();
+        return run(selection, scope, reader);
+    }
+
+    private <T> T run(Selection selection, Scope scope, Function<Matches, T> reader) {
         while (true) {
             Generation generation = generation();
             generation.catchUp(scope.deadline());
@@ -64,19 +69,23 @@ final class LiveIndex implements SearchIndex {
     @Override
     public Figures figures() {
         Generation generation = current;
-        return generation == null
-                ? new Figures(0, 0, 0, 0, 0, 0, 0, 0, searches.sum(), 0, null, null)
-                : generation.figures(searches.sum());
+        return figures(generation, generation == null ? 0 : generation.contents().size());
     }
 
     @Override
     public Figures figures(Deadline deadline) {
         try {
-            generation().catchUp(deadline);
+            long living = run(new Selection(Query.ALL, null), new Scope(null, null, deadline), Matches::skipRest);
+            return figures(current, living);
         } catch (SearchException e) {
-            // The figures tell how far the index has come.
+            return figures(); // they tell how far the index has come
         }
-        return figures();
+    }
+
+    private Figures figures(@Nullable Generation generation, long documents) {
+        return generation == null
+                ? new Figures(0, 0, 0, 0, 0, 0, 0, 0, searches.sum(), 0, null, null)
+                : generation.contents().figures(documents, generation.backlog(), searches.sum());
     }
 
     // ---- generations

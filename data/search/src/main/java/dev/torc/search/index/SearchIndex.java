@@ -45,6 +45,9 @@ public interface SearchIndex {
     /** Returns the figures at once, even during a long search. */
     Figures figures();
 
-    /** Returns the figures after the writes so far are indexed, or else when the time is over. */
+    /**
+     * Returns the figures after the writes so far are indexed, or else when the time is over. In the first case, entries
+     * that have ended do not count as documents.
+     */
     Figures figures(Deadline deadline);
 }
