@@ -1,5 +1,6 @@
 package dev.torc.app;
 
+import dev.torc.app.warmup.Priorities;
 import com.sun.net.httpserver.HttpHandler;
 import dev.torc.app.console.ServerConsole;
 import dev.torc.app.logging.Logging;
@@ -266,6 +267,11 @@ final class ServerCommand implements Callable<Integer> {
         @Override
         public boolean isWarm() {
             return warmUp.isWarm();
+        }
+
+        @Override
+        public void giveWay(boolean isBackground) {
+            Priorities.giveWay(isBackground);
         }
 
         @Override

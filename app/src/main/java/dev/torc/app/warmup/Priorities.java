@@ -74,6 +74,20 @@ public final class Priorities {
         rank(COMPILER_NICE, SCHED_OTHER, 0, SHORT_SLICE_NS);
     }
 
+    /**
+     * Lets the calling thread leave the core to an event loop that wakes up. A background thread also gets no more of a
+     * busy core than a compiler, but no less: it holds locks that searches wait for.
+     */
+    public static void giveWay(boolean isBackground) {
+        try {
+            if (SCHED_SETATTR != 0) {
+                set(THIS_THREAD, SCHED_BATCH, nice(Path.of("/proc/self/stat")) + (isBackground ? COMPILER_NICE : 0), 0);
+            }
+        } catch (IOException e) {
+            // There is no /proc.
+        }
+    }
+
     /** Lowers the first compiler too. A warm server has only code left for it that runs seldom. */
     static void lowerFirstCompiler() {
         rank(COMPILER_NICE);

@@ -40,6 +40,9 @@ public final class FormatLevel {
     /** The level from which there are opaque values: JSON documents and Bloom filters. */
     public static final int OPAQUE_VALUES = BOUNDED_READS;
 
+    /** The level from which a server builds search indexes. Older ones keep their definitions, and pass over them. */
+    public static final int SEARCH = BOUNDED_READS;
+
     /** The level of this version. */
     public static final int CURRENT = BOUNDED_READS;
 

@@ -1,5 +1,9 @@
 package dev.torc.commands;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.commands.call.environment.ServerProcess;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +61,30 @@ public final class FakeProcess implements ServerProcess {
     @Override
     public void startThread(Runnable task) {
         Thread.ofPlatform().daemon().start(task);
+    }
+
+    /** Returns real threads: searches wait for the upkeep of their index. */
+    @Override
+    public TaskPool newPool(String name, int threads, boolean isBackground) {
+        ScheduledThreadPoolExecutor pool = new ScheduledThreadPoolExecutor(
+                threads, Thread.ofPlatform().daemon().name(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
+        pool.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return new TaskPool() {
+            @Override
+            public void after(long delayNs, Runnable task) {
+                var _ = pool.schedule(task, delayNs, TimeUnit.NANOSECONDS);
+            }
+
+            @Override
+            public void stop() {
+                pool.close();
+            }
+        };
+    }
+
+    @Override
+    public int cores() {
+        return 1;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.torc.persistence;
 
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.environment.Cluster;
@@ -156,6 +157,7 @@ public final class DiskPersistence implements Persistence, AutoCloseable {
         live.followFsync();
         data.requireNoFolderInPlaceOfSnapshot();
         Shield shield = Shield.of(server); // it has to be there for the notes of recent deletes
+        StoredIndexes.of(server); // from now on, a definition that is loaded makes its index
         Recovery recovery = new Recovery(server.keyspace(), settings, loading, log);
         boolean hasJournal = settings.appendOnly.isOn();
         try (Storage snapshots = data.openSnapshots()) {

@@ -1,5 +1,7 @@
 package dev.torc.server;
 
+import org.slf4j.LoggerFactory;
+import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.TransportConfig;
@@ -145,6 +147,19 @@ abstract class JvmProcess implements ServerProcess {
     @Override
     public int scriptStackBytes() {
         return TransportConfig.STACK_BYTES / 4 * 3;
+    }
+
+    @Override
+    public TaskPool newPool(String name, int threads, boolean isBackground) {
+        return new TaskThread(name, threads, () -> giveWay(isBackground), LoggerFactory.getLogger(TaskThread.class));
+    }
+
+    /** Lowers the rank of the calling thread, see {@link #newPool}. */
+    void giveWay(boolean isBackground) {}
+
+    @Override
+    public int cores() {
+        return Runtime.getRuntime().availableProcessors();
     }
 
     @Override

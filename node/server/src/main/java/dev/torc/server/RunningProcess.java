@@ -33,6 +33,11 @@ final class RunningProcess extends JvmProcess {
     }
 
     @Override
+    void giveWay(boolean isBackground) {
+        surroundings.giveWay(isBackground);
+    }
+
+    @Override
     public int port() {
         Settings settings = server.state().settings();
         int port = settings.network.port.intValue();

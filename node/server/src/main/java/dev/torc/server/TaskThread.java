@@ -1,12 +1,13 @@
 package dev.torc.server;
 
+import dev.torc.commands.call.environment.TaskPool;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
-/** Runs tasks one after the other on a thread that exists while it has work. It logs failures and continues. */
-public final class TaskThread {
+/** Runs tasks in their order on a thread, or several, that exists while it has work. It logs failures and continues. */
+public final class TaskThread implements TaskPool {
     private static final int IDLE_SECONDS = 10;
 
     private final String name;
@@ -14,10 +15,17 @@ public final class TaskThread {
     private final ScheduledThreadPoolExecutor executor;
 
     public TaskThread(String name, Logger log) {
+        this(name, 1, () -> {}, log);
+    }
+
+    /** @param prepare run by each new thread before its first task */
+    TaskThread(String name, int threads, Runnable prepare, Logger log) {
         this.name = name;
         this.log = log;
-        this.executor = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name(name).daemon().factory());
+        this.executor = new ScheduledThreadPoolExecutor(threads, work -> Thread.ofPlatform().name(name).daemon().unstarted(() -> {
+            prepare.run();
+            work.run();
+        }));
         executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         executor.allowCoreThreadTimeOut(true);
     }
@@ -28,6 +36,7 @@ public final class TaskThread {
     }
 
     /** Runs a task after a delay, like {@link #submit}. */
+    @Override
     public void after(long delayNs, Runnable task) {
         try {
             executor.schedule(() -> carryOut(task), delayNs, TimeUnit.NANOSECONDS);
@@ -57,6 +66,13 @@ public final class TaskThread {
     /** Drops the tasks that wait, and interrupts the one that runs. */
     public void abort() {
         executor.shutdownNow();
+    }
+
+    @Override
+    public void stop() {
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        executor.getQueue().clear();
+        end();
     }
 
     /** Ends the thread after the tasks that wait. */

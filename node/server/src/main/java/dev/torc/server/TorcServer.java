@@ -1,5 +1,6 @@
 package dev.torc.server;
 
+import dev.torc.commands.feature.search.StoredIndexes;
 import com.sun.net.httpserver.HttpHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
@@ -123,6 +124,9 @@ public final class TorcServer implements AutoCloseable {
         default boolean isWarm() {
             return true;
         }
+
+        /** Lets the calling thread give way to the event loops, and a background thread to other threads too. */
+        default void giveWay(boolean isBackground) {}
 
         /** Returns the source of time and random numbers. */
         default ServerState.World world() {
@@ -569,6 +573,7 @@ public final class TorcServer implements AutoCloseable {
             persistence.giveUp();
             transport.close();
             persistence.close();
+            StoredIndexes.of(state).close();
             SsdThreads values = ssd;
             if (values != null) {
                 values.close();

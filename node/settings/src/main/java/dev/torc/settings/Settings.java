@@ -39,6 +39,7 @@ public final class Settings {
     public final RegionSettings regions = new RegionSettings();
     public final DataTypeSettings dataTypes = new DataTypeSettings();
     public final ProducerSettings producers = new ProducerSettings();
+    public final SearchSettings search = new SearchSettings();
     private final NewerServersSettings newerServers = new NewerServersSettings();
 
     private final List<SettingGroup> groups;
@@ -69,6 +70,7 @@ public final class Settings {
                 regions,
                 dataTypes,
                 producers,
+                search,
                 newerServers);
         for (SettingGroup group : groups) {
             for (Setting<?> setting : group.settings()) {

@@ -122,6 +122,8 @@ final class SettingsLoader {
             users.add(String.join(" ", words));
         } else if (name.equals("loadmodule") && count >= 2) {
             directivesWithoutEffect.add(name);
+        } else if (name.startsWith(SearchSettings.PREFIX) && count >= 2) {
+            directivesWithoutEffect.add(name);
         } else if (name.indexOf('.') >= 0) {
             if (count < 2) {
                 throw new InvalidValueException("a value is missing");

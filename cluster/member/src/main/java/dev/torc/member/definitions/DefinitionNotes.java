@@ -1,5 +1,6 @@
 package dev.torc.member.definitions;
 
+import dev.torc.store.notes.IndexDefinition;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
@@ -21,11 +22,12 @@ import org.slf4j.Logger;
  * Definitions as {@link Notes} of a shard, which is where older versions keep them.
  *
  * <p>Once the managers have the definitions, a primary's notes only repeat some. Snapshots and backups find the
- * libraries and the shield's stored rules there. An older version finds the default user, so that it does not let
+ * libraries, the shield's stored rules and the indexes there. An older version finds the default user, so that it does not let
  * everybody in. Not thread-safe.
  */
 final class DefinitionNotes {
     private static final Subject DEFAULT_USER = new Subject(Kind.USER, User.DEFAULT);
+    private static final Set<Kind> REPEATED = Set.of(Kind.LIBRARY, Kind.RULE, Kind.INDEX);
 
     private final Keyspace keyspace;
     private final Logger log;
@@ -54,6 +56,9 @@ final class DefinitionNotes {
                 found.put(new Subject(Kind.LIBRARY, Libraries.nameIn(source)), source);
             } else if (text.startsWith(Notes.SHIELD)) {
                 found.put(new Subject(Kind.RULE, text.substring(Notes.SHIELD.length())), Long.toString(note.number()));
+            } else if (text.startsWith(Notes.INDEX)) {
+                String definition = text.substring(Notes.INDEX.length());
+                found.put(new Subject(Kind.INDEX, IndexDefinition.nameIn(definition)), definition);
             } else if (text.startsWith(Notes.USER)) {
                 String[] parts = text.split(" ", 3);
                 found.put(
@@ -67,7 +72,7 @@ final class DefinitionNotes {
     /** Takes over the definitions that have changed. */
     void take(Map<Subject, String> changes) {
         changes.forEach((key, text) -> {
-            if (key.kind() == Kind.LIBRARY || key.kind() == Kind.RULE || key.equals(DEFAULT_USER)) {
+            if (REPEATED.contains(key.kind()) || key.equals(DEFAULT_USER)) {
                 isWantedNew = true;
                 wanted.compute(key, (_, _) -> text.equals(Definitions.NONE) ? null : note(key, text));
             }
@@ -78,6 +83,7 @@ final class DefinitionNotes {
         return switch (key.kind()) {
             case LIBRARY -> new Notes.Note(0, Notes.FUNCTION + text, 1);
             case RULE -> new Notes.Note(0, Notes.SHIELD + key.name(), StoredRules.optionsIn(text));
+            case INDEX -> new Notes.Note(0, Notes.INDEX + text, 1);
             default -> new Notes.Note(0, Notes.USER + key.name() + " " + ClusterUsers.rulesIn(text), 1);
         };
     }
@@ -127,7 +133,7 @@ final class DefinitionNotes {
         if (lacksRoom && isWantedNew) {
             log.error(
                     "Snapshots and backups of this shard lack {} (expected: at most 1,000 libraries, of 4 MB)",
-                    Plural.of(missing.size(), "library or rule", "libraries or rules"));
+                    Plural.of(missing.size(), "library, rule or index", "libraries, rules or indexes"));
         }
     }
 

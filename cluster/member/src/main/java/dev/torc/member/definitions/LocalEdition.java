@@ -1,5 +1,6 @@
 package dev.torc.member.definitions;
 
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.feature.scripting.Libraries;
@@ -80,6 +81,7 @@ final class LocalEdition {
             Map<Subject, String> news = shown.head().isComplete() ? changes : edition.all();
             Libraries.of(server).take(news);
             Shield.of(server).store().take(news);
+            StoredIndexes.of(server).take(news);
             notes.take(news);
         }
         shown = edition;

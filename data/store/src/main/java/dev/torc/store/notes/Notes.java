@@ -28,6 +28,9 @@ public final class Notes {
     /** First word of texts that are the shield's stored rules. The pattern follows, and the number has the options. */
     public static final String SHIELD = "shield ";
 
+    /** First word of texts that define search indexes. An {@link IndexDefinition#text} follows. */
+    public static final String INDEX = "index ";
+
     /** First word of texts that are patterns whose keys INVALIDATE MATCH has yet to delete. */
     public static final String MATCH = "match ";
 
@@ -75,6 +78,7 @@ public final class Notes {
     private final SparedNotes spared = new SparedNotes();
 
     private Consumer<List<Note>> shield = _ -> {};
+    private Consumer<List<Note>> indexes = _ -> {};
     private int characters;
     private int definitions;
     private int definitionCharacters;
@@ -139,6 +143,12 @@ public final class Notes {
         listener.accept(of(SHIELD));
     }
 
+    /** Tells a listener the notes that begin with {@link #INDEX}, in the same way as {@link #tellShield}. */
+    public synchronized void tellIndexes(Consumer<List<Note>> listener) {
+        indexes = listener;
+        listener.accept(of(INDEX));
+    }
+
     /** See {@link NotesEditor#put}. */
     synchronized boolean put(int db, String text, long number) {
         if (text.startsWith(SPARED)) {
@@ -162,6 +172,8 @@ public final class Notes {
             patterns = of(MATCH).size();
         } else if (text.startsWith(SHIELD)) {
             shield.accept(of(SHIELD));
+        } else if (text.startsWith(INDEX)) {
+            indexes.accept(of(INDEX));
         }
         return true;
     }
@@ -174,9 +186,9 @@ public final class Notes {
         }
     }
 
-    /** Returns whether a text is about something that all shards of a cluster share: a library, a user or a rule. */
+    /** Returns whether a text is about something that all shards share: a library, a user, a rule or an index. */
     public static boolean isShared(String text) {
-        return isDefinition(text) || text.startsWith(SHIELD);
+        return isDefinition(text) || text.startsWith(SHIELD) || text.startsWith(INDEX);
     }
 
     private static boolean isDefinition(String text) {

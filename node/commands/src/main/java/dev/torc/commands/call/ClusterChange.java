@@ -1,5 +1,6 @@
 package dev.torc.commands.call;
 
+import java.util.function.UnaryOperator;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Definitions;
@@ -64,11 +65,16 @@ public final class ClusterChange {
 
     /** Begins a change in place of a reply. Only for handlers within {@link #around}, if {@link #isNeeded}. */
     public static void begin(Call call, Definitions.Edit edit) {
+        begin(call, edit, UnaryOperator.identity());
+    }
+
+    /** Begins a change like the other method of this name, and rewords its answer. */
+    public static void begin(Call call, Definitions.Edit edit, UnaryOperator<String> reword) {
         Client client = call.client();
         Cluster cluster = Objects.requireNonNull(call.server().cluster());
         Definitions definitions = Objects.requireNonNull(cluster.definitions());
         if (!call.mayWait()) { // a transaction cannot be postponed halfway, so its event loop waits
-            write(definitions.changeAtOnce(edit), call.reply());
+            write(reword.apply(definitions.changeAtOnce(edit)), call.reply());
             return;
         }
         ClusterChange change = new ClusterChange();
@@ -77,7 +83,7 @@ public final class ClusterChange {
         client.postponed(true);
         definitions.change(edit, answer -> {
             synchronized (change) {
-                change.answer = answer;
+                change.answer = reword.apply(answer);
             }
             client.connection().resume();
         });

@@ -1,5 +1,6 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.feature.search.SearchGroup;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.data.bitmap.BitmapCommands;
 import dev.torc.commands.data.bloom.BloomCommands;
@@ -45,6 +46,7 @@ public final class CommandGroups {
             GeoCommands::register,
             StreamCommands::register,
             JsonCommands::register,
+            SearchGroup::register,
             CachingCommands::register,
             ShieldCommands::register,
             RegionCommands::register,

@@ -179,6 +179,15 @@ final class InfoMetrics {
             counter("tag_refused_values", "tag_refused_values_total", "Replicated values dropped for doubtful tags"),
             counter("tag_numbers_replaced", "tag_numbers_replaced_total", "Wrong numbers of invalidations replaced"),
             gauge("shield_rules", "shield_rules", "Rules of the shield that are in force"),
+            gauge("search_number_of_indexes", "search_indexes", "Search indexes that are defined"),
+            gauge("search_indexes_building", "search_indexes_building", "Indexes that lack some of the existing keys"),
+            gauge("search_documents", "search_documents", "Entries in all indexes"),
+            gauge("search_used_memory_indexes", "search_memory_bytes", "Bytes of all indexes"),
+            gauge("search_waiting_keys", "search_waiting_keys", "Changes that are still to be indexed"),
+            gauge("search_unlinked_vectors", "search_unlinked_vectors", "Vectors that each search has to scan"),
+            gauge("search_indexing_failures", "search_indexing_failures", "Entries left out because of a wrong value"),
+            gauge("search_waiting_queries", "search_waiting_queries", "Searches that wait for a thread"),
+            counter("search_rejected_queries", "search_rejected_queries_total", "Searches refused as too many waited"),
             counter("evicted_scripts", "evicted_scripts_total", "Scripts forgotten to make room for others"),
             gauge("tag_memory", "tag_memory_bytes", "Bytes of the tables of tags"));
 

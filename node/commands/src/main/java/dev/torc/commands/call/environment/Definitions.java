@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The users, the libraries of functions and the shield's rules of a cluster. The managers keep them under one version,
+ * The users, the libraries of functions, the shield's rules and the search indexes of a cluster. The managers keep them under one version,
  * and each node follows it. Any thread.
  */
 public interface Definitions {
@@ -20,7 +20,9 @@ public interface Definitions {
         /** A stored rule of the shield. The name is its pattern, and the text its options as a number. */
         RULE,
         /** A rule in a node's setting {@code shield}. The name is the node's id, a space and the pattern. */
-        NODE_RULE
+        NODE_RULE,
+        /** A search index. The text has the arguments of FT.CREATE: {@code IndexDefinition}. */
+        INDEX
     }
 
     /** @param name in Latin-1, like the definition's text */

@@ -70,6 +70,16 @@ public interface ServerProcess {
     /** Runs a task on a thread of its own, which does not keep the process alive. */
     void startThread(Runnable task);
 
+    /**
+     * Makes a pool whose threads give way to the event loops.
+     *
+     * @param isBackground whether they also give way to the threads of other pools, for which clients wait
+     */
+    TaskPool newPool(String name, int threads, boolean isBackground);
+
+    /** Returns how many cores the process may use. */
+    int cores();
+
     /** Returns the memory of the machine in bytes. */
     long machineMemoryBytes();
 

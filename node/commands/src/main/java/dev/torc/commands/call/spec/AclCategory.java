@@ -31,7 +31,8 @@ public enum AclCategory {
     TRANSACTION,
     SCRIPTING,
     JSON,
-    BLOOM;
+    BLOOM,
+    SEARCH;
 
     private static final AclCategory[] VALUES = values();
 

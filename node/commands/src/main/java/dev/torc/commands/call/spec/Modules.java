@@ -14,7 +14,7 @@ public final class Modules {
     /** The version of the modules of {@link RedisVersion#TEXT}, with two digits for each part. */
     public static final int VERSION = 8_08_00;
 
-    public static final List<BuiltIn> BUILT_IN = List.of(new BuiltIn("ReJSON", "json."), new BuiltIn("bf", "bf."));
+    public static final List<BuiltIn> BUILT_IN = List.of(new BuiltIn("ReJSON", "json."), new BuiltIn("bf", "bf."), new BuiltIn("search", "ft."));
 
     private static final Set<String> OF_VECTOR_SETS = Set.of(
             "vadd",
@@ -56,11 +56,15 @@ public final class Modules {
                         module.name().equals(name) && command.fullName().startsWith(module.prefix()));
     }
 
+    /** Returns whether a command would belong to Redis's search. */
+    static boolean isOfSearch(String command) {
+        return command.toLowerCase(Locale.ROOT).matches("_?ft\\..*");
+    }
+
     /** Returns the words for the missing module that a command belongs to, or null if it belongs to none. */
     static @Nullable String missing(String command) {
         String name = command.toLowerCase(Locale.ROOT);
         return switch (name.substring(0, name.indexOf('.') + 1)) {
-            case "ft.", "_ft." -> "search";
             case "ts." -> "time series";
             case "cf." -> "cuckoo filters";
             case "cms." -> "count-min sketches";

@@ -27,10 +27,14 @@ public final class Rejection {
             return "ERR Torc sends no keys to other servers: there is no '" + name
                     + "' (expected: torc sync, or DUMP here and RESTORE there)";
         }
+        if (Modules.isOfSearch(name)) {
+            return "ERR unknown command '" + name + "': Torc does not support this part of search"
+                    + " (it has FT.CREATE, FT.SEARCH, FT.AGGREGATE, FT.INFO, FT._LIST and FT.DROPINDEX)";
+        }
         String missing = Modules.missing(name);
         if (missing != null) {
             return "ERR unknown command '" + name + "': Torc lacks the module for " + missing
-                    + " (it has JSON and Bloom filters, and loads no other modules)";
+                    + " (it has JSON, Bloom filters and search, and loads no other modules)";
         }
         StringBuilder quoted = new StringBuilder();
         for (int i = 1; i < args.count() && quoted.length() < QUOTED_MAX; i++) {

@@ -33,6 +33,7 @@ final class SpecReader {
             "geo",
             "stream",
             "json",
+            "search",
             "transactions",
             "pubsub",
             "scripting",

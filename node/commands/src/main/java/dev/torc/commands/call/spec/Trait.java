@@ -41,6 +41,8 @@ public enum Trait {
     ENDS_TAG_FAMILIES,
     /** The command adds a rule of the shield, which servers below format level 4 do not obey. */
     MAKES_SHIELD_RULE,
+    /** The command defines a search index, which servers below format level 4 do not build. */
+    MAKES_INDEX,
     /** The command changes users. Nodes of format level 1 cannot hold a cluster's users. */
     CHANGES_USERS,
     /** The command's third argument is a payload of DUMP, which may be of any type. */

@@ -56,6 +56,9 @@ public final class FormatCheck implements AdmissionCheck {
         if (limit.level() < FormatLevel.SHIELD && spec.has(Trait.MAKES_SHIELD_RULE)) {
             return limit.refusal("a rule of the shield", FormatLevel.SHIELD);
         }
+        if (limit.level() < FormatLevel.SEARCH && spec.has(Trait.MAKES_INDEX)) {
+            return limit.refusal("a search index", FormatLevel.SEARCH);
+        }
         String what = limit.level() < FormatLevel.STREAMS ? createdBy(spec, arguments) : null;
         if (what != null) {
             return limit.refusal(what, FormatLevel.STREAMS);

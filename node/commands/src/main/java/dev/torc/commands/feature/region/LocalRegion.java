@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.region;
 
+import dev.torc.store.hashing.Key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
@@ -100,6 +101,13 @@ public final class LocalRegion {
             }
         }
         return keys.count() == 0 || call.server().commands().locking(call.spec(), call) == Locking.ALL;
+    }
+
+    /** Whether a key of database 0 may be written here, because no other region is its home. */
+    public boolean mayWrite(Key key) {
+        RegionConfig now = config;
+        String home = now.home(key.address(), key.length());
+        return home == null || home.equals(now.name());
     }
 
     /** Returns what is wrong with the settings that the server starts with, or null. */

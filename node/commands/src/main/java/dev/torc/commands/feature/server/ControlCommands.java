@@ -1,5 +1,7 @@
 package dev.torc.commands.feature.server;
 
+import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
@@ -14,8 +16,8 @@ public final class ControlCommands {
     private ControlCommands() {}
 
     public static void register(CommandRegistry.Builder commands) {
-        commands.on("flushdb", Locking.ALL, call -> flush(call, call.db(), call.db()))
-                .on("flushall", Locking.ALL, ControlCommands::flushAll)
+        commands.on("flushdb", Locking.ALL, ClusterChange.around(call -> flush(call, call.db(), call.db())))
+                .on("flushall", Locking.ALL, ClusterChange.around(ControlCommands::flushAll))
                 .on("swapdb", Locking.ALL, ControlCommands::swap)
                 .on("monitor", ControlCommands::monitor)
                 .on("shutdown", ControlCommands::shutdown)
@@ -28,16 +30,21 @@ public final class ControlCommands {
         call.server().persistence().flushed();
     }
 
-    /** Empties databases. */
+    /** Empties databases. With database 0 the search indexes go, as in Redis. */
     private static void flush(Call call, int first, int last) {
         // SYNC and ASYNC are the same here: memory is always freed in slices behind the command.
         if (call.count() > 2 || call.count() == 2 && !call.is(1, "async") && !call.is(1, "sync")) {
             throw new CommandException(Errors.SYNTAX);
         }
-        for (int db = first; db <= last; db++) {
+        if (first == StoredIndexes.DB) {
+            StoredIndexes.of(call.server()).flush(call);
+        } else {
+            call.keyspace().flush(first);
+            call.reply().ok();
+        }
+        for (int db = first + 1; db <= last; db++) {
             call.keyspace().flush(db);
         }
-        call.reply().ok();
     }
 
     private static void swap(Call call) {

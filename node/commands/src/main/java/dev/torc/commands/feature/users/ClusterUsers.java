@@ -70,7 +70,7 @@ public final class ClusterUsers {
             switch (key.kind()) {
                 case USER -> take(key.name(), text);
                 case CONFIGURED -> configured.add(key.name());
-                case LIBRARY, RULE, NODE_RULE -> {}
+                case LIBRARY, RULE, NODE_RULE, INDEX -> {}
             }
         });
         users.endConnections();

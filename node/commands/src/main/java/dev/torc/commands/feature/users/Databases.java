@@ -101,7 +101,7 @@ final class Databases {
                 || has(Numbers.parseLong(arguments.address(i), arguments.length(i)));
     }
 
-    private boolean has(long db) {
+    boolean has(long db) {
         return numbers == null || db == (int) db && Arrays.binarySearch(numbers, (int) db) >= 0;
     }
 }

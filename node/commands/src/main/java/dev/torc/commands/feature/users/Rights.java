@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.users;
 
+import java.util.stream.Stream;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -234,6 +235,11 @@ final class Rights {
 
     boolean readsAllKeys() {
         return keys.stream().anyMatch(pattern -> pattern.reads() && pattern.matchesAll());
+    }
+
+    /** Returns the patterns of keys that hold in a database. */
+    Stream<KeyPattern> keysIn(int db) {
+        return databases.has(db) ? keys.stream() : Stream.empty();
     }
 
     boolean allowsCommand(CommandSpec spec) {

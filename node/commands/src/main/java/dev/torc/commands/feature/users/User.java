@@ -1,5 +1,7 @@
 package dev.torc.commands.feature.users;
 
+import dev.torc.protocol.text.Glob;
+import java.util.function.Predicate;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
@@ -259,6 +261,28 @@ public final class User {
     /** Returns whether one set of rights allows a command and reading every key of every database. */
     boolean mayRunOnAllKeys(CommandSpec spec) {
         return allRights().anyMatch(each -> each.allowsOnAllKeys(spec));
+    }
+
+    /** Returns which keys of a database the user may read by any set of its rights, or null for all. */
+    public @Nullable Predicate<String> readableKeys(int db) {
+        List<KeyPattern> patterns = keysIn(db).filter(KeyPattern::reads).toList();
+        return patterns.stream().anyMatch(KeyPattern::matchesAll) ? null : matching(patterns);
+    }
+
+    /** Returns which keys of a database the user may write by any set of its rights. */
+    public Predicate<String> writableKeys(int db) {
+        return matching(keysIn(db).filter(KeyPattern::writes).toList());
+    }
+
+    private Stream<KeyPattern> keysIn(int db) {
+        return allRights().flatMap(each -> each.keysIn(db));
+    }
+
+    private static Predicate<String> matching(List<KeyPattern> patterns) {
+        return key -> {
+            byte[] name = key.getBytes(StandardCharsets.ISO_8859_1);
+            return patterns.stream().anyMatch(each -> each.matchesAll() || Glob.matches(each.glob(), name, false));
+        };
     }
 
     /** Returns whether the user may subscribe to a channel or pattern. */

@@ -36,6 +36,7 @@ public final class InfoCommand {
             new Section("ssd", true, SsdSection::ssd),
             new Section("tags", true, TagsSection::tags),
             new Section("shield", true, ShieldSection::shield),
+            new Section("search", true, SearchSection::search),
             new Section("curve", false, CurveSection::curve),
             new Section("keyspace", true, KeyspaceSection::keyspace),
             new Section("objectives", true, Objectives::section));
@@ -49,6 +50,7 @@ public final class InfoCommand {
             "ssd",
             "tags",
             "shield",
+            "search",
             "curve",
             "keyspace",
             "objectives");

@@ -1,0 +1,61 @@
+package dev.torc.commands.feature.search;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
+import dev.torc.search.schema.SchemaParser;
+import dev.torc.search.schema.SearchException;
+import dev.torc.store.notes.IndexDefinition;
+import java.util.stream.IntStream;
+
+/** FT.CREATE and FT.DROPINDEX. */
+final class IndexCommands {
+    static final String EXISTS = "Index already exists";
+
+    private IndexCommands() {}
+
+    static void create(Call call) {
+        if (call.db() != StoredIndexes.DB) {
+            throw new CommandException("Cannot create index on db != 0");
+        }
+        StoredIndexes stored = StoredIndexes.of(call.server());
+        // Some libraries create their indexes before each write, so this error must not wait for the managers.
+        if (stored.all().containsKey(call.text(1))) {
+            throw new CommandException(EXISTS);
+        }
+        IndexDefinition definition = new IndexDefinition(
+                IntStream.range(1, call.count()).mapToObj(call::text).toList());
+        try {
+            var _ = SchemaParser.parse(definition.words());
+        } catch (SearchException e) {
+            throw new CommandException(e.reply());
+        }
+        stored.change(call, changes -> stored.create(definition, changes));
+    }
+
+    static void drop(Call call) {
+        String name = call.text(1);
+        StoredIndexes stored = StoredIndexes.of(call.server());
+        if (DocumentDeletion.isPartOfAnotherNode(call)) {
+            SearchState.guarded(call, () -> DocumentDeletion.doPart(call));
+            return;
+        }
+        // redis-py sends an empty word in place of DD.
+        boolean deletes = call.count() == 3 && call.is(2, "dd");
+        if (call.count() > 3 || call.count() == 3 && !deletes && call.length(2) > 0) {
+            throw new CommandException("Unknown argument (expected: FT.DROPINDEX index [DD])");
+        }
+        if (!stored.all().containsKey(name)) {
+            throw new CommandException(nothingToDrop(name));
+        }
+        SearchState.guarded(call, () -> {
+            if (!deletes || DocumentDeletion.goOn(call)) {
+                stored.change(call, changes -> stored.drop(name, changes));
+            }
+        });
+    }
+
+    /** Returns the error for a missing index. Redis writes "Index" with a capital only here. */
+    static String nothingToDrop(String name) {
+        return "Unknown Index name " + SearchState.quoted(name) + ": no such index";
+    }
+}
