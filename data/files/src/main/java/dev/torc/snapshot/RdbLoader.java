@@ -48,6 +48,8 @@ final class RdbLoader {
     /** The checksum of the parts that are decoded. */
     private long sum;
 
+    private long searchIndexes;
+
     RdbLoader(RdbDecoder.Load load) {
         this.load = load;
         this.keyspace = load.keyspace();
@@ -73,7 +75,8 @@ final class RdbLoader {
                 reader.offset(),
                 reader.checksum() != 0,
                 aux,
-                load.unsupported());
+                load.unsupported(),
+                searchIndexes);
     }
 
     /** Cuts the file into parts, and submits them. */
@@ -131,6 +134,7 @@ final class RdbLoader {
                 }
             }
             case FUNCTION -> functions.add(text(reader.value()));
+            case SEARCH_INDEXES -> searchIndexes = reader.size();
             case SELECT_DB -> SnapshotLoader.checkDatabase(reader, keyspace.databases());
             case RESIZE_DB -> {
                 long keys = Math.min(reader.size(), keysLeft);

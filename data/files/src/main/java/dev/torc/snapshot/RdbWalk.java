@@ -22,6 +22,9 @@ public final class RdbWalk {
         /** Receives a library of functions. The reader's value is its text. */
         default void function(RdbReader reader) throws IOException {}
 
+        /** Receives the number of Redis's search indexes. Their definitions are passed over. */
+        default void searchIndexes(long count) {}
+
         /** Receives a fact about the whole file. The reader's key is its name. */
         default void aux(RdbReader reader) throws IOException {}
     }
@@ -108,6 +111,7 @@ public final class RdbWalk {
                 }
                 case FUNCTION -> visitor.function(reader);
                 case AUX -> visitor.aux(reader);
+                case SEARCH_INDEXES -> visitor.searchIndexes(reader.size());
                 case RESIZE_DB, PASSED -> {}
             }
         }

@@ -28,6 +28,7 @@ public final class SnapshotLoader {
      *     then
      * @param aux the file's own fields, in their order
      * @param unsupported keys left out because Torc cannot store their values
+     * @param searchIndexes number of Redis's search indexes, whose definitions are left out
      */
     public record Result(
             long loaded,
@@ -35,7 +36,8 @@ public final class SnapshotLoader {
             long bytes,
             boolean hasChecksum,
             Map<String, String> aux,
-            UnsupportedKeys unsupported) {}
+            UnsupportedKeys unsupported,
+            long searchIndexes) {}
 
     private final Keyspace keyspace;
     private final Executor executor;
@@ -116,7 +118,7 @@ public final class SnapshotLoader {
             } catch (MisfitException e) {
                 throw new RdbFormatException(e.getMessage() + ", before what starts", reader.bytesRead());
             }
-            return new Result(keys() - keysBefore, 0, reader.bytesRead(), true, reader.facts(), unsupported);
+            return new Result(keys() - keysBefore, 0, reader.bytesRead(), true, reader.facts(), unsupported, 0);
         }
     }
 

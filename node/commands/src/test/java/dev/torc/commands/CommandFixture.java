@@ -1,5 +1,7 @@
 package dev.torc.commands;
 
+import java.util.concurrent.locks.LockSupport;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
@@ -63,7 +65,7 @@ public final class CommandFixture implements AutoCloseable {
     private final long loopChunk = arena.allocate(LOOP_CHUNK, 64).address();
     private final Map<Client, Output> outputs = new HashMap<>();
     private final Client client;
-    private long nowMs = START_MS;
+    private volatile long nowMs = START_MS;
     private long nextClientId = 1;
     private boolean grouping;
     private long clockReadings;
@@ -152,7 +154,9 @@ public final class CommandFixture implements AutoCloseable {
 
             @Override
             public long random() {
-                return random.nextLong();
+                synchronized (random) {
+                    return random.nextLong();
+                }
             }
         };
     }
@@ -169,6 +173,19 @@ public final class CommandFixture implements AutoCloseable {
         try (Prepared prepared = prepare(by, words)) {
             return text(prepared.execute());
         }
+    }
+
+    /** Runs a command, and again each time that another thread resumes its postponed client. Needs a process. */
+    public String runToEnd(Client by, String... words) {
+        String text = run(by, words);
+        while (by.postponed()) {
+            while (!((FakeConnection) by.connection()).takeResumed()) {
+                LockSupport.parkNanos(20_000);
+            }
+            by.postponed(false);
+            text = run(by, words);
+        }
+        return text;
     }
 
     /** Runs commands as one batch, until the client has to wait. Returns all their replies. */
@@ -325,12 +342,13 @@ public final class CommandFixture implements AutoCloseable {
     }
 
     public void advance(long ms) {
-        nowMs += ms;
+        nowMs = nowMs + ms;
     }
 
     @Override
     public void close() {
         try {
+            StoredIndexes.of(server).close();
             keyspace.check();
         } finally {
             pages.close();

@@ -30,7 +30,7 @@ public final class FakeConnection implements ClientConnection {
     private long nowNs;
     private boolean hasOneRequest = true;
     private boolean killed;
-    private boolean resumed;
+    private volatile boolean resumed;
 
     public FakeConnection() {
         this("127.0.0.1");
@@ -57,7 +57,9 @@ public final class FakeConnection implements ClientConnection {
     /** Returns whether the client was resumed since this was last asked. */
     public boolean takeResumed() {
         boolean was = resumed;
-        resumed = false;
+        if (was) {
+            resumed = false;
+        }
         return was;
     }
 

@@ -190,6 +190,12 @@ final class Recovery {
                     result.expired(),
                     size,
                     time);
+            if (result.searchIndexes() > 0) {
+                log.warn(
+                        "{} has {} of Redis, which Torc does not load. FT.CREATE builds an index again",
+                        name,
+                        Plural.of(result.searchIndexes(), "search index", "search indexes"));
+            }
             return result;
         } catch (RdbFormatException e) {
             throw new IOException("snapshot '" + name + "' in " + storage.location() + ": " + e.getMessage(), e);

@@ -132,6 +132,11 @@ public final class Restore {
                 }
             });
             definitions.carryRules(ShardNotes.rules(notes), true, false);
+            definitions.carryIndexes(ShardNotes.indexes(notes), true, false);
+            if (ShardNotes.indexesOfRedis(notes) > 0) {
+                remarks.add(Plural.of(ShardNotes.indexesOfRedis(notes), "search index", "search indexes")
+                        + " of Redis left out: FT.CREATE builds an index again");
+            }
             carryPast(notes, client, remarks);
             lowerMarks(marks, client, remarks);
             Map<String, String> users = ShardNotes.users(notes);
@@ -145,7 +150,7 @@ public final class Restore {
             watch.check(losses);
             losses.lines().forEach(line -> remarks.add(VisibleText.of(line)));
             Set<Loss> failures = losses.reasons();
-            failures.removeAll(Set.of(Loss.USERS, Loss.ATTRIBUTES, Loss.SHIELD_RULES));
+            failures.removeAll(Set.of(Loss.USERS, Loss.ATTRIBUTES, Loss.SHIELD_RULES, Loss.INDEXES));
             if (options.replaces) {
                 failures.remove(Loss.EVICTED); // a cache in use evicts all the time
             }

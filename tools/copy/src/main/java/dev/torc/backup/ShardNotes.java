@@ -1,5 +1,6 @@
 package dev.torc.backup;
 
+import dev.torc.store.notes.IndexDefinition;
 import dev.torc.copy.DatabaseKey;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Glob;
@@ -25,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Gathers the {@link Notes} that a shard had at the end of its file: functions, rules, users and unfinished work. */
+/** Gathers the {@link Notes} that a shard had at the end of its file: functions, rules, indexes, users and unfinished work. */
 final class ShardNotes implements RdbWalk.Visitor {
     /** A note in a dump: database, number and text. */
     private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) ([0-9]{1,18}) (.*)");
@@ -37,6 +38,7 @@ final class ShardNotes implements RdbWalk.Visitor {
     private final Predicate<DatabaseKey> isOwn;
     private int lastDatabase;
     private long dumpedKeys;
+    private long indexesOfRedis;
 
     /** @param isOwn tells the keys of the file's slots. A dump also has those that are moving */
     ShardNotes(Predicate<DatabaseKey> isOwn) {
@@ -77,6 +79,11 @@ final class ShardNotes implements RdbWalk.Visitor {
     @Override
     public void function(RdbReader reader) {
         notes.add(new Notes.Note(0, Notes.FUNCTION + latin1(reader.value().toArray()), 1));
+    }
+
+    @Override
+    public void searchIndexes(long count) {
+        indexesOfRedis = count;
     }
 
     @Override
@@ -143,6 +150,21 @@ final class ShardNotes implements RdbWalk.Visitor {
         Map<String, ShieldRule> all = new TreeMap<>();
         shards.forEach(shard -> all.putAll(shard.rules));
         return all;
+    }
+
+    /** Returns the search indexes by name: the arguments of FT.CREATE. A damaged definition has only a name. */
+    static Map<String, List<String>> indexes(List<ShardNotes> shards) {
+        Map<String, List<String>> all = new TreeMap<>();
+        shards.stream().flatMap(shard -> shard.after(Notes.INDEX)).forEach(text -> {
+            IndexDefinition definition = IndexDefinition.of(text);
+            all.put(IndexDefinition.nameIn(text), definition == null ? List.of(text) : definition.words());
+        });
+        return all;
+    }
+
+    /** Returns how many search indexes the dumps of Redis have, whose definitions Torc cannot read. */
+    static long indexesOfRedis(List<ShardNotes> shards) {
+        return shards.stream().mapToLong(shard -> shard.indexesOfRedis).max().orElse(0);
     }
 
     /** Returns the users' lines of ACL LIST, by name. Format level 2 also notes users that are deleted. */

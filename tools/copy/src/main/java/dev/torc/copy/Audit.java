@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Carries a source's functions, rules and users to a target, and counts the losses that no write shows: such things and
+ * Carries a source's functions, rules, indexes and users to a target, and counts the losses that no write shows: such things and
  * scripts that stay behind, and keys that the target has evicted. It also notices when moving slots or a failing target
  * spoil a copy. It asks both sides, so it works for every kind of source. Safe for use by several threads.
  *
@@ -93,6 +93,10 @@ public final class Audit implements AutoCloseable {
                 Loss.SHIELD_RULES,
                 Definitions::rules,
                 (wanted, deletes) -> definitions.carryRules(wanted, replaces, deletes));
+        carry(
+                Loss.INDEXES,
+                Definitions::indexes,
+                (wanted, deletes) -> definitions.carryIndexes(wanted, replaces, deletes));
         carryUsers();
         countScripts();
     }
@@ -102,6 +106,10 @@ public final class Audit implements AutoCloseable {
         if (!addsUsers) {
             carryUsers();
         }
+        carry(Loss.INDEXES, Definitions::indexes, (wanted, _) -> {
+            wanted.values().removeIf(Definitions::isWhole);
+            definitions.carryIndexes(wanted, false, false);
+        });
         countScripts();
         return losses.lines();
     }

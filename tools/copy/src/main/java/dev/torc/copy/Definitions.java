@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what a server has beside its keys to a target: libraries of functions, rules of the shield, and users. One
+ * Carries what a server has beside its keys to a target: libraries of functions, rules of the shield, search indexes, and users. One
  * thread uses it.
  *
  * <p>Users are carried only with {@code --users}, because a copy of data must not open the target to new passwords
@@ -37,6 +37,9 @@ public final class Definitions {
 
     /** The patterns of the rules that were wanted at the last call, or could not be removed. */
     private final Set<String> knownRules = new HashSet<>();
+
+    /** The names of the indexes that were wanted at the last call, or could not be dropped. */
+    private final Set<String> knownIndexes = new HashSet<>();
 
     /** The lines of ACL LIST that were written to the target, by the users' names. */
     private final Map<String, String> created = new TreeMap<>();
@@ -99,9 +102,60 @@ public final class Definitions {
     }
 
     private String shield(String subcommand, List<String> words) throws IOException {
-        return everywhere(Stream.concat(Stream.of("SHIELD", subcommand), words.stream())
-                .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
-                .toArray());
+        return everywhere(latin1(Stream.concat(Stream.of("SHIELD", subcommand), words.stream())));
+    }
+
+    private static Object[] latin1(Stream<String> words) {
+        return words.map(word -> word.getBytes(StandardCharsets.ISO_8859_1)).toArray();
+    }
+
+    /**
+     * Creates search indexes, and counts those that stay behind. The flags are those of {@link #carryLibraries}.
+     *
+     * @param wanted as {@link #indexes} returns them
+     */
+    public void carryIndexes(Map<String, List<String>> wanted, boolean replaces, boolean deletes) throws IOException {
+        Map<String, String> behind = new TreeMap<>();
+        List<Map<String, List<String>>> present = present(wanted, behind, Definitions::indexes);
+        for (String name : knownIndexes) {
+            if (deletes && !wanted.containsKey(name)) {
+                behind.put(name, dropIndex(name));
+            }
+        }
+        knownIndexes.removeIf(name -> behind.getOrDefault(name, "").isEmpty());
+        for (String name : wanted.keySet()) {
+            List<String> words = wanted.get(name);
+            boolean isOther = replaces
+                    && isWhole(words)
+                    && present.stream().anyMatch(at -> isWhole(at.get(name)) && !words.equals(at.get(name)));
+            if (isOther || !present.stream().allMatch(at -> at.containsKey(name))) {
+                String error = isOther ? dropIndex(name) : "";
+                behind.put(name, error.isEmpty() ? createIndex(words) : error);
+            }
+            if (isWhole(words) && behind.getOrDefault(name, "").isEmpty()) {
+                knownIndexes.add(name);
+            }
+        }
+        count(Loss.INDEXES, behind);
+    }
+
+    /** Whether an index is known by more than its name. */
+    public static boolean isWhole(@Nullable List<String> index) {
+        return index != null && index.size() > 1;
+    }
+
+    /** In a cluster the first primary creates the index for all, and the others have it then. */
+    private String createIndex(List<String> words) throws IOException {
+        if (!isWhole(words)) {
+            return "create it again at the target, by FT.CREATE";
+        }
+        String error = everywhere(latin1(Stream.concat(Stream.of("FT.CREATE"), words.stream())));
+        return error.contains("Index already exists") ? "" : error;
+    }
+
+    private String dropIndex(String name) throws IOException {
+        String error = everywhere(latin1(Stream.of("FT.DROPINDEX", name)));
+        return error.matches("(?i).*(unknown index|no such index|index not found).*") ? "" : error;
     }
 
     /**
@@ -218,6 +272,30 @@ public final class Definitions {
                 }
             }
             return rules;
+        });
+    }
+
+    /**
+     * Returns the search indexes of each primary by name: the arguments of FT.CREATE, in Latin-1. Of an index of Redis
+     * only the first is known, its name.
+     *
+     * @throws RefusedException if this user may not list them
+     */
+    public static List<Map<String, List<String>>> indexes(ClusterClient side) throws IOException {
+        return side.atAll(node -> {
+            Map<String, List<String>> indexes = new TreeMap<>();
+            if (node.info("search").number("search_number_of_indexes") == 0) {
+                return indexes; // this user need not have the right to list them
+            }
+            boolean isTorc = !node.info("server").text("torc_version").isEmpty();
+            for (RespValue index : isTorc ? list(node, "FT._LIST", "DEFINITIONS") : list(node, "FT._LIST")) {
+                List<String> words = (isTorc ? index.items() : List.of(index))
+                        .stream()
+                                .map(word -> new String(Objects.requireNonNull(word.bytes()), StandardCharsets.ISO_8859_1))
+                                .toList();
+                indexes.put(words.getFirst(), words);
+            }
+            return indexes;
         });
     }
 

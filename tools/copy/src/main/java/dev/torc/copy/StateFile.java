@@ -105,8 +105,8 @@ public final class StateFile {
     public void save(List<String> now, Losses losses) throws IOException {
         if (file != null) {
             Set<Loss> reasons = losses.reasons();
-            reasons.removeAll(
-                    Set.of(Loss.FUNCTIONS, Loss.SHIELD_RULES, Loss.USERS, Loss.SCRIPTS)); // each run counts these anew
+            // Each run counts these anew.
+            reasons.removeAll(Set.of(Loss.FUNCTIONS, Loss.SHIELD_RULES, Loss.INDEXES, Loss.USERS, Loss.SCRIPTS));
             reasons.addAll(earlier);
             Path draft = Path.of(file + ".part");
             Files.writeString(

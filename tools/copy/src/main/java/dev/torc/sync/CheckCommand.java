@@ -57,6 +57,7 @@ final class CheckCommand extends TerminalCommand {
             comparison.confirm();
             List<String> definitions = new ArrayList<>(comparison.compareFunctions());
             definitions.addAll(comparison.compareRules());
+            definitions.addAll(comparison.compareIndexes());
             long count = comparison.count() + definitions.size();
             line.end();
             definitions.forEach(definition -> terminal.println(VisibleText.of(definition)));

@@ -251,6 +251,25 @@ final class Comparison implements AutoCloseable {
         }
     }
 
+    /** Returns a line for each search index that the target lacks, or has with another definition. */
+    List<String> compareIndexes() throws IOException {
+        Map<String, List<String>> wanted = new TreeMap<>();
+        Map<String, String> lines = new TreeMap<>();
+        try {
+            Definitions.indexes(from.client).forEach(wanted::putAll);
+            List<Map<String, List<String>>> present = wanted.isEmpty() ? List.of() : Definitions.indexes(to.client);
+            present.forEach(at -> wanted.forEach((name, words) -> {
+                List<String> there = at.get(name);
+                if (there == null || Definitions.isWhole(words) && Definitions.isWhole(there) && !words.equals(there)) {
+                    lines.put(name, "index " + name + (there == null ? ": missing at the target" : ": another definition"));
+                }
+            }));
+            return List.copyOf(lines.values());
+        } catch (RefusedException e) {
+            return List.of("the search indexes cannot be compared: " + e.getMessage());
+        }
+    }
+
     /** Returns a line for each library of functions that differs. */
     List<String> compareFunctions() throws IOException {
         Map<String, String> wanted = new TreeMap<>();

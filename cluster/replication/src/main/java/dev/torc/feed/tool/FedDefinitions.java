@@ -1,5 +1,6 @@
 package dev.torc.feed.tool;
 
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.shield.Shield;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells a tool the server's functions, users and stored rules as notes: first all, then what changes. The journal
+ * Tells a tool the server's functions, users, stored rules and indexes as notes: first all, then what changes. The journal
  * cannot do that, because it has neither a server's users nor a cluster's definitions. Not thread-safe.
  */
 final class FedDefinitions {
@@ -25,6 +26,7 @@ final class FedDefinitions {
     private List<String> libraries = List.of();
     private List<User> users = List.of();
     private List<ShieldRule> rules = List.of();
+    private Map<String, String> indexes = Map.of();
 
     /** The notes that the tool has, by what they define. A user's new note replaces the old one. */
     private Map<String, Notes.Note> told = Map.of();
@@ -34,7 +36,7 @@ final class FedDefinitions {
         this.withUsers = withUsers;
     }
 
-    /** Returns whether a change is a note of a function, a user or a rule, which a tool gets only from this class. */
+    /** Returns whether a change is a note of a function, a user, a rule or an index, which a tool gets only from this class. */
     static boolean isDefinition(Change change) {
         return change.effect() == Change.Effect.NOTE
                 && Notes.isShared(new String(change.valueToArray(), StandardCharsets.ISO_8859_1));
@@ -45,12 +47,14 @@ final class FedDefinitions {
         List<String> librariesNow = Libraries.of(server).sources();
         List<User> usersNow = withUsers ? Users.of(server).all() : List.of();
         List<ShieldRule> rulesNow = Shield.of(server).store().all();
-        if (librariesNow.equals(libraries) && usersNow.equals(users) && rulesNow.equals(rules)) {
+        Map<String, String> indexesNow = StoredIndexes.of(server).all();
+        if (librariesNow.equals(libraries) && usersNow.equals(users) && rulesNow.equals(rules) && indexesNow.equals(indexes)) {
             return;
         }
         libraries = librariesNow;
         users = usersNow;
         rules = rulesNow;
+        indexes = indexesNow;
         Map<String, Notes.Note> now = notes();
         told.forEach((name, note) -> {
             if (!now.containsKey(name)) {
@@ -75,6 +79,9 @@ final class FedDefinitions {
         }
         for (ShieldRule rule : rules) {
             notes.put(Notes.SHIELD + rule.pattern(), new Notes.Note(0, Notes.SHIELD + rule.pattern(), rule.options()));
+        }
+        for (String text : indexes.values()) {
+            notes.put(Notes.INDEX + text, new Notes.Note(0, Notes.INDEX + text, 1));
         }
         return notes;
     }

@@ -1,5 +1,6 @@
 package dev.torc.replication.replica;
 
+import dev.torc.store.notes.IndexDefinition;
 import dev.torc.settings.ShieldRule;
 import dev.torc.store.Change;
 import dev.torc.store.InvalidatedTags;
@@ -83,6 +84,10 @@ final class ChangedKeys {
             add(0, shieldCommand(text, number));
             return;
         }
+        if (text.startsWith(Notes.INDEX)) {
+            add(0, indexCommand(text, number));
+            return;
+        }
         Matcher name = LIBRARY.matcher(text);
         if (text.startsWith(Notes.FUNCTION) && name.find()) {
             String source = text.substring(Notes.FUNCTION.length());
@@ -102,6 +107,15 @@ final class ChangedKeys {
                 ? List.of("SHIELD", "REMOVE", pattern)
                 : Stream.concat(Stream.of("SHIELD", "ADD"), rule.words().stream())
                         .toList();
+    }
+
+    /** Returns the command that makes or removes the note of an index. */
+    static List<String> indexCommand(String note, long number) {
+        String text = note.substring(Notes.INDEX.length());
+        IndexDefinition definition = IndexDefinition.of(text);
+        return number == 0 || definition == null
+                ? List.of("FT.DROPINDEX", IndexDefinition.nameIn(text))
+                : Stream.concat(Stream.of("FT.CREATE"), definition.words().stream()).toList();
     }
 
     /** The journal has only the hashes of tags, and only REGION takes these. A family needs its whole hash. */

@@ -117,7 +117,7 @@ final class DivergedWrites {
         }
     }
 
-    /** Writes all functions, rules and keys, and returns the number of keys. */
+    /** Writes all functions, rules, indexes and keys, and returns the number of keys. */
     private static long writeAll(Keyspace keyspace, EntryCommands to) throws IOException {
         record Name(int db, String text) {}
         for (Notes.Note note : keyspace.notes().of(Notes.FUNCTION)) {
@@ -125,6 +125,9 @@ final class DivergedWrites {
         }
         for (Notes.Note note : keyspace.notes().of(Notes.SHIELD)) {
             to.command(0, ChangedKeys.shieldCommand(note.text(), note.number()).toArray(String[]::new));
+        }
+        for (Notes.Note note : keyspace.notes().of(Notes.INDEX)) {
+            to.command(0, ChangedKeys.indexCommand(note.text(), note.number()).toArray(String[]::new));
         }
         writePatterns(keyspace, to);
         RangeWalk walk = new RangeWalk(keyspace);

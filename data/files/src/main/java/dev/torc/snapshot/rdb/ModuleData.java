@@ -1,5 +1,6 @@
 package dev.torc.snapshot.rdb;
 
+import java.util.function.LongConsumer;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.OpaqueTypes;
 
@@ -11,6 +12,9 @@ final class ModuleData {
     private static final int FLOAT = 3;
     static final int DOUBLE = 4;
     static final int STRING = 5;
+
+    private static final String SEARCH = "ft_index0";
+    private static final int BEFORE_KEYS = 1;
 
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     private static final int NAME_LETTERS = 9;
@@ -51,13 +55,30 @@ final class ModuleData {
         return type == null ? 0 : type.number();
     }
 
+    /** Skips a module's id and its data that belongs to no key. Returns how many search indexes that defines. */
+    static long passAux(RdbReader reader, RdbString string) {
+        boolean isSearch = name(reader.number()).equals(SEARCH);
+        long[] first = new long[2]; // whether the data stands before or behind the keys, then the number of indexes
+        int[] count = {0};
+        pass(reader, string, number -> {
+            if (count[0] < first.length) {
+                first[count[0]++] = number;
+            }
+        });
+        return isSearch && first[0] == BEFORE_KEYS ? first[1] : 0;
+    }
+
     /** Skips a module's data up to its end mark. Returns the length of all its strings, once decompressed. */
     static long pass(RdbReader reader, RdbString string) {
+        return pass(reader, string, _ -> {});
+    }
+
+    private static long pass(RdbReader reader, RdbString string, LongConsumer numbers) {
         long bytes = 0;
         long code = reader.length();
         while (code != END && !reader.isStarved()) {
             if (code == SIGNED || code == UNSIGNED) {
-                reader.number();
+                numbers.accept(reader.number());
             } else if (code == FLOAT) {
                 reader.bytes(Float.BYTES);
             } else if (code == DOUBLE) {

@@ -40,6 +40,8 @@ public final class RdbReader extends RdbInput {
         SELECT_DB,
         /** The database's number of entries, {@link RdbReader#size}. It is only a hint. */
         RESIZE_DB,
+        /** The definitions of Redis's search indexes, which are passed over. {@link RdbReader#size} is their number. */
+        SEARCH_INDEXES,
         /** A key with its value. */
         ENTRY,
         /** Nothing for the caller: a module's data, the number of keys in a slot, or field names that hashes share. */
@@ -242,9 +244,8 @@ public final class RdbReader extends RdbInput {
                 yield Item.PASSED;
             }
             case Rdb.MODULE_AUX -> {
-                number();
-                ModuleData.pass(this, value);
-                yield Item.PASSED;
+                size = ModuleData.passAux(this, value);
+                yield size > 0 ? Item.SEARCH_INDEXES : Item.PASSED;
             }
             case Rdb.EOF -> {
                 checksum = hasChecksum() ? fixedLong() : 0;
@@ -633,7 +634,7 @@ public final class RdbReader extends RdbInput {
         return db;
     }
 
-    /** Returns the database's number of entries, after {@link Item#RESIZE_DB}. */
+    /** Returns the database's number of entries, after {@link Item#RESIZE_DB}, or that of {@link Item#SEARCH_INDEXES}. */
     public long size() {
         return size;
     }

@@ -1,5 +1,6 @@
 package dev.torc.acceptance.clients;
 
+import dev.torc.commands.feature.search.StoredIndexes;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.ServerState;
@@ -122,7 +123,7 @@ final class ThreeNodes implements AutoCloseable {
         }
     }
 
-    /** Changes users, functions or the shield's rules on all servers, in place of the managers. */
+    /** Changes users, functions, the shield's rules or indexes on all servers, in place of the managers. */
     private void change(Definitions.Edit edit, Consumer<String> answer) {
         Thread.ofVirtual().start(() -> {
             synchronized (servers) {
@@ -132,6 +133,7 @@ final class ThreeNodes implements AutoCloseable {
                     ClusterUsers.of(server.state()).take(changes);
                     Libraries.of(server.state()).take(changes);
                     Shield.of(server.state()).store().take(changes);
+                    StoredIndexes.of(server.state()).take(changes);
                 }
                 answer.accept(reply);
             }

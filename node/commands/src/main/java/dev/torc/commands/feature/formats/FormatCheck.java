@@ -1,5 +1,7 @@
 package dev.torc.commands.feature.formats;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.CarriedTypes;
 import dev.torc.commands.call.CommandRegistry;
@@ -59,6 +61,9 @@ public final class FormatCheck implements AdmissionCheck {
         if (limit.level() < FormatLevel.SEARCH && spec.has(Trait.MAKES_INDEX)) {
             return limit.refusal("a search index", FormatLevel.SEARCH);
         }
+        if (limit.level() < FormatLevel.SEARCH && sharesRuleOfModules(spec, arguments)) {
+            return limit.refusal("a user's rule about JSON, Bloom filters or search", FormatLevel.SEARCH);
+        }
         String what = limit.level() < FormatLevel.STREAMS ? createdBy(spec, arguments) : null;
         if (what != null) {
             return limit.refusal(what, FormatLevel.STREAMS);
@@ -75,6 +80,17 @@ public final class FormatCheck implements AdmissionCheck {
     @Override
     public boolean allowsRepeats(Client client) {
         return older.limit().level() >= FormatLevel.CURRENT;
+    }
+
+    /** An older node lets no user log in whose rules name a command or a category that it does not know. */
+    private boolean sharesRuleOfModules(CommandSpec spec, Arguments arguments) {
+        return server.cluster() != null
+                && spec.fullName().equals("acl|setuser")
+                && IntStream.range(3, arguments.count())
+                        .mapToObj(arguments::text)
+                        .filter(rule -> !rule.startsWith(">") && !rule.startsWith("<"))
+                        .flatMap(rule -> Stream.of(rule.split(" ", -1)))
+                        .anyMatch(word -> word.matches("(?i)\\(?[+-](@(json|bloom|search)\\)?|(json|bf|ft)\\..*)"));
     }
 
     /** Returns the type that a command may create, if older servers lack it. Otherwise returns null. */

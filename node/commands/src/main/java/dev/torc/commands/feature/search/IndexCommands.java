@@ -1,5 +1,8 @@
 package dev.torc.commands.feature.search;
 
+import dev.torc.protocol.reply.Errors;
+import java.util.Map;
+import java.util.List;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.search.schema.SchemaParser;
@@ -7,10 +10,8 @@ import dev.torc.search.schema.SearchException;
 import dev.torc.store.notes.IndexDefinition;
 import java.util.stream.IntStream;
 
-/** FT.CREATE and FT.DROPINDEX. */
+/** FT.CREATE, FT.DROPINDEX and FT._LIST. */
 final class IndexCommands {
-    static final String EXISTS = "Index already exists";
-
     private IndexCommands() {}
 
     static void create(Call call) {
@@ -20,7 +21,7 @@ final class IndexCommands {
         StoredIndexes stored = StoredIndexes.of(call.server());
         // Some libraries create their indexes before each write, so this error must not wait for the managers.
         if (stored.all().containsKey(call.text(1))) {
-            throw new CommandException(EXISTS);
+            throw new CommandException(StoredIndexes.EXISTS);
         }
         IndexDefinition definition = new IndexDefinition(
                 IntStream.range(1, call.count()).mapToObj(call::text).toList());
@@ -45,7 +46,7 @@ final class IndexCommands {
             throw new CommandException("Unknown argument (expected: FT.DROPINDEX index [DD])");
         }
         if (!stored.all().containsKey(name)) {
-            throw new CommandException(nothingToDrop(name));
+            throw new CommandException(StoredIndexes.missing(name));
         }
         SearchState.guarded(call, () -> {
             if (!deletes || DocumentDeletion.goOn(call)) {
@@ -54,8 +55,21 @@ final class IndexCommands {
         });
     }
 
-    /** Returns the error for a missing index. Redis writes "Index" with a capital only here. */
-    static String nothingToDrop(String name) {
-        return "Unknown Index name " + SearchState.quoted(name) + ": no such index";
+    /** FT._LIST. With Torc's option DEFINITIONS, each name is followed by the other arguments of its FT.CREATE. */
+    static void list(Call call) {
+        if (call.count() > 2 || call.count() == 2 && !call.is(1, "definitions")) {
+            throw new CommandException(Errors.SYNTAX);
+        }
+        Map<String, String> all = StoredIndexes.of(call.server()).all();
+        if (call.count() == 1) {
+            call.reply().set(all.size());
+            all.keySet().forEach(name -> IndexInfo.writeText(call.reply(), name));
+            return;
+        }
+        call.reply().array(all.size());
+        all.forEach((name, text) -> {
+            IndexDefinition definition = IndexDefinition.of(text);
+            call.reply().texts(definition == null ? List.of(name) : definition.words());
+        });
     }
 }

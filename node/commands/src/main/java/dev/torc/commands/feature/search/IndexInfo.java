@@ -197,7 +197,7 @@ final class IndexInfo {
     }
 
     /** Redis sends simple strings, which clients decode as text. A line break needs a bulk string. */
-    private static void writeText(Reply reply, String text) {
+    static void writeText(Reply reply, String text) {
         if (text.indexOf('\r') < 0 && text.indexOf('\n') < 0) {
             reply.simple(text);
         } else {

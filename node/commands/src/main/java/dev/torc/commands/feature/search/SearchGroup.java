@@ -13,8 +13,7 @@ public final class SearchGroup {
                 .on("ft.dropindex", Locking.ALL, ClusterChange.around(call -> IndexCommands.drop(call)))
                 .waitOnlyIf(call -> ClusterChange.isNeeded(call.server()), "ft.create", "ft.dropindex")
                 .check(ClusterChange.outsideOfMulti("ft.create", "ft.dropindex"))
-                .on("ft._list", Locking.NONE, call -> call.reply()
-                        .texts(StoredIndexes.of(call.server()).names()))
+                .on("ft._list", Locking.NONE, call -> IndexCommands.list(call))
                 .on("ft.info", Locking.NONE, call -> SearchState.guarded(call, () -> IndexInfo.info(call)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.torc.commands.feature.search;
 
+import static dev.torc.commands.feature.search.StoredIndexes.quoted;
+
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
@@ -34,9 +36,6 @@ public final class SearchState {
     }
 
     private static final StateKey<Client, Awaited> AWAITED = new StateKey<>();
-
-    /** How many bytes of an index's name an error repeats. */
-    private static final int QUOTED_MAX = 128;
 
     private final ServerState server;
     private final StoredIndexes stored;
@@ -102,7 +101,7 @@ public final class SearchState {
         return indexes;
     }
 
-    /** Returns an index, or throws the error that has the words of several versions of Redis. */
+    /** Returns an index, or throws {@link SearchException}. */
     public SearchIndex require(Call call, String name) {
         SearchIndex index = indexes.find(name);
         if (index != null) {
@@ -112,11 +111,7 @@ public final class SearchState {
                 stored.all().containsKey(name)
                         ? "ERR this server cannot read the definition of the index " + quoted(name)
                                 + ", see its log (expected: FT.DROPINDEX, then FT.CREATE)"
-                        : "Unknown index name " + quoted(name) + ": no such index");
-    }
-
-    static String quoted(String name) {
-        return "'" + name.substring(0, Math.min(name.length(), QUOTED_MAX)).replaceAll("\\p{Cntrl}", "?") + "'";
+                        : StoredIndexes.missing(name));
     }
 
     /**

@@ -27,10 +27,15 @@ public final class StoredIndexes {
     /** The only database that has indexes, as in Redis. */
     public static final int DB = 0;
 
+    static final String EXISTS = "Index already exists";
+
     static final int COUNT_MAX = 100;
 
     /** Most bytes of all definitions. */
     static final int BYTES_MAX = 200_000;
+
+    /** How many bytes of a name an error repeats. */
+    private static final int QUOTED_MAX = 128;
 
     private static final StateKey<ServerState, StoredIndexes> KEY = new StateKey<>(server -> {
         StoredIndexes made = new StoredIndexes(server);
@@ -64,8 +69,13 @@ public final class StoredIndexes {
         return texts;
     }
 
-    List<String> names() {
-        return List.copyOf(texts.keySet());
+    /** Returns the error for a missing index. Libraries look for its first three words, or for its last three. */
+    static String missing(String name) {
+        return "Unknown index name " + quoted(name) + ": no such index";
+    }
+
+    static String quoted(String name) {
+        return "'" + name.substring(0, Math.min(name.length(), QUOTED_MAX)).replaceAll("\\p{Cntrl}", "?") + "'";
     }
 
     /** Returns the state of search, or null if it has never been used. */
@@ -118,7 +128,7 @@ public final class StoredIndexes {
     String create(IndexDefinition definition, Map<Subject, String> changes) {
         Map<String, String> now = texts;
         if (now.containsKey(definition.name())) {
-            return "-" + IndexCommands.EXISTS;
+            return "-" + EXISTS;
         }
         String text = definition.text();
         int bytes = now.values().stream().mapToInt(String::length).sum();
@@ -133,7 +143,7 @@ public final class StoredIndexes {
     /** FT.DROPINDEX as a {@link Definitions.Edit}. */
     String drop(String name, Map<Subject, String> changes) {
         changes.put(new Subject(Kind.INDEX, name), Definitions.NONE);
-        return texts.containsKey(name) ? "+OK" : "-" + IndexCommands.nothingToDrop(name);
+        return texts.containsKey(name) ? "+OK" : "-" + missing(name);
     }
 
     private String dropAll(Map<Subject, String> changes) {
