@@ -45,6 +45,7 @@ class OpaqueValuesTest {
     private static final String JSON_3 = hex("8145e25238df912c03");
 
     private static final String JSON_1023 = hex("8145e25238df912fff");
+    private static final String REDIS_SEARCH_24 = hex("817edfe29dd7b1d018");
     private static final String REDIS_BLOOM_4 = hex("813016e5a289bef804");
 
     @AutoClose
@@ -118,6 +119,20 @@ class OpaqueValuesTest {
         assertThat(result.unsupported().count()).isZero();
         assertThat(data.entries()).containsOnlyKeys("0 k");
         assertThat(new String(dump(0), ISO_8859_1)).contains(entry("k", JSON_3, TEXT));
+    }
+
+    @Test
+    void theSearchIndexesOfRedisAreCountedAndTheKeysLoad() throws Exception {
+        // Each begins with the moment of the load. Before the keys, the number of indexes follows.
+        String before = "\367" + REDIS_SEARCH_24 + "\2\1" + "\2\3" + "\5\3idx" + "\2\7" + "\0";
+        String behind = "\367" + REDIS_SEARCH_24 + "\2\2" + "\0";
+        String other = "\367" + REDIS_BLOOM_4 + "\2\1" + "\2\7" + "\0";
+
+        SnapshotLoader.Result result =
+                data.load(redisFile(before + other + "\376\0" + entry("k", JSON_3, TEXT) + behind));
+
+        assertThat(result.searchIndexes()).isEqualTo(3);
+        assertThat(data.entries()).containsOnlyKeys("0 k");
     }
 
     @Test

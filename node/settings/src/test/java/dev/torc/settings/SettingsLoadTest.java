@@ -339,6 +339,14 @@ class SettingsLoadTest {
     }
 
     @Test
+    void takesTheTimeoutOfRedisSearchAndAcceptsItsOtherSettings() {
+        load("loadmodule redisearch.so\nsearch-timeout 900\nsearch-workers 4");
+
+        assertThat(settings.search.timeoutMs.longValue()).isEqualTo(900);
+        assertThat(settings.warnings()).anyMatch(line -> line.startsWith("Setting 'search-workers' is accepted"));
+    }
+
+    @Test
     void refusesModuleSettingsWithoutAModule() {
         assertThatThrownBy(() -> load("x.y 1")).hasMessageContaining("no loadmodule line");
     }

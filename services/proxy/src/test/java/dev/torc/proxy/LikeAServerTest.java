@@ -77,7 +77,7 @@ class LikeAServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MODULE LIST, ReJSON", "INFO modules, ReJSON", "FT.SEARCH index *, Torc lacks the module for search"})
+    @CsvSource({"MODULE LIST, ReJSON", "INFO modules, ReJSON", "FT.SUGGET key a, does not support this part of search"})
     void modulesAreThoseOfAServer(String command, String told) {
         assertThat(ask(proxy.port(), command)).contains(told).isEqualTo(ask(server.port(), command));
     }

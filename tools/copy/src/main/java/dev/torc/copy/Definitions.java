@@ -287,7 +287,7 @@ public final class Definitions {
             if (node.info("search").number("search_number_of_indexes") == 0) {
                 return indexes; // this user need not have the right to list them
             }
-            boolean isTorc = !node.info("server").text("torc_version").isEmpty();
+            boolean isTorc = node.info("server").isTorc();
             for (RespValue index : isTorc ? list(node, "FT._LIST", "DEFINITIONS") : list(node, "FT._LIST")) {
                 List<String> words = (isTorc ? index.items() : List.of(index))
                         .stream()

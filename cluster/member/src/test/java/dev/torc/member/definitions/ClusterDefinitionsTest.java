@@ -525,4 +525,51 @@ class ClusterDefinitionsTest {
         assertThat(b.ask("SHIELD ADD q:*")).isEqualTo("OK");
         assertThat(b.ask("SHIELD LIST")).contains("pattern p:* source stored within 500 strict 1");
     }
+
+    @Test
+    void anIndexIsDefinedOnceForAllNodesAndTheirRestarts() throws IOException {
+        start("a", with -> with.notes = List.of("index 7:brought 6:SCHEMA 1:t 3:TAG "));
+        FollowingNode a = nodes.getFirst();
+        FollowingNode b = start("b");
+
+        assertThat(b.ask("FT.CREATE made SCHEMA n NUMERIC")).isEqualTo("OK");
+        assertThat(a.ask("FT.CREATE made SCHEMA t TAG")).isEqualTo("Index already exists");
+        assertThat(start("spare").ask("FT._LIST")).isEqualTo("brought made");
+        assertThat(b.ask("FT.DROPINDEX brought")).isEqualTo("OK");
+        assertThat(a.ask("FT._LIST")).isEqualTo("made");
+        await(() -> a.notes().equals(List.of("index 4:made 6:SCHEMA 1:n 7:NUMERIC ")));
+
+        stop(b, "b");
+        FollowingNode restarted = start("b", with -> {
+            with.isCut = true;
+            with.patience = SHORT;
+        });
+        await(() -> restarted.ask("PING").equals("PONG"));
+        assertThat(restarted.ask("FT._LIST")).isEqualTo("made");
+        assertThat(restarted.ask("FLUSHALL")).startsWith("PARTIAL this shard's keys are deleted");
+        assertThat(restarted.ask("FT._LIST")).isEqualTo("made");
+    }
+
+    @Test
+    void aFlushDropsTheIndexesOfAllNodes() throws IOException {
+        FollowingNode a = start("a");
+        FollowingNode b = start("b");
+        assertThat(a.ask("FT.CREATE idx SCHEMA n NUMERIC")).isEqualTo("OK");
+
+        assertThat(b.ask("EVAL", "return redis.call('flushall')", "0")).contains("a flush drops the cluster's indexes");
+        assertThat(a.ask("FT._LIST")).isEqualTo("idx");
+        assertThat(b.ask("FLUSHDB")).isEqualTo("OK");
+        assertThat(a.ask("FT._LIST")).isEmpty();
+    }
+
+    @Test
+    void noUserGetsARuleThatAnOlderNodeCannotRead() throws IOException {
+        FollowingNode a = startAlone();
+        a.lowestLevel(3);
+
+        for (String rule : List.of("+@search", "-FT.SEARCH", "(~a* +@json)", "+bf.add")) {
+            assertThat(a.ask("ACL", "SETUSER", "ann", rule)).as(rule).startsWith("OLDNODE ");
+        }
+        assertThat(a.ask("ACL SETUSER ann >+@search ~+ft.* +@read")).isEqualTo("OK");
+    }
 }

@@ -46,7 +46,7 @@ class SpecRepliesTest {
             Set.of("clusterscan", "commandlog", "client|capa", "script|show", "script|debug");
 
     /** Groups that Redis has in modules, which the redis-server of these tests lacks. */
-    private static final Set<String> OF_MODULES = Set.of("json", "bloom");
+    private static final Set<String> OF_MODULES = Set.of("json", "bloom", "search");
 
     /** Commands that have Valkey's arguments too, so that their COMMAND DOCS differ. */
     private static final Set<String> WITH_MORE_ARGUMENTS = Set.of("bgsave", "client|kill", "client|list");

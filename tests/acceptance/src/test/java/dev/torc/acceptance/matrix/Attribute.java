@@ -48,6 +48,7 @@ final class Attribute {
     private static final String STALE_WITH_CAS = "MEMCACHED $ 'md $ I E4711'";
     private static final String CALL = "FCALL_RO f% 0; FUNCTION LIST LIBRARYNAME % WITHCODE";
     private static final String RULES = "SHIELD LIST";
+    private static final String INDEX = "FT.CREATE % PREFIX 1 %: SCHEMA t TAG SEPARATOR ' '";
     private static final String USER = "ACL SETUSER % on >secret '~a:*' &news +@read -keys '(+set ~b:*)'";
 
     /** What {@code torc follow} leaves in a shard. The time lies in 2023, so the figure is fresh within 31 years. */
@@ -122,6 +123,11 @@ final class Attribute {
             ofServers("shield's rule removed meanwhile", RULES)
                     .then("SHIELD ADD %:*")
                     .meanwhile("SHIELD REMOVE %:*"),
+            ofServers("index", "FT.INFO %").then(INDEX),
+            ofServers("index replaced meanwhile", "FT.INFO %")
+                    .then(INDEX)
+                    .meanwhile("FT.DROPINDEX %", "FT.CREATE % PREFIX 1 %: SCHEMA n NUMERIC"),
+            ofServers("index dropped meanwhile", "FT.INFO %").then(INDEX).meanwhile("FT.DROPINDEX %"),
             ofServers("user", "ACL GETUSER %").then(USER),
             ofServers("user changed meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL SETUSER % off +del"),
             ofServers("user deleted meanwhile", "ACL GETUSER %").then(USER).meanwhile("ACL DELUSER %"),

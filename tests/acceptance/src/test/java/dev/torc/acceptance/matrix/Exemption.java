@@ -37,11 +37,11 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
 
     static final List<Exemption> ALL = List.of(
             new Exemption(
-                    "(function|user|shield).*|marks",
+                    "(function|user|shield|index).*|marks",
                     "COPY|RENAME",
                     STAYS,
                     "they belong to the server, and have no key"),
-            new Exemption("(function|user|shield).*|marks", "DUMP|ENTRY", LEFT_BEHIND, "the commands carry one key"),
+            new Exemption("(function|user|shield|index).*|marks", "DUMP|ENTRY", LEFT_BEHIND, "the commands carry one key"),
             new Exemption("user.*", "reload", STAYS, "a single server's users are settings, and no data"),
             new Exemption(
                     "user.*",
@@ -49,7 +49,7 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
                     LEFT_BEHIND,
                     "a single server's users are settings, which only ACL SAVE and CONFIG REWRITE keep"),
             new Exemption(
-                    "(function|user|shield).*|marks", "regions", LEFT_BEHIND, "each region's cluster has its own"),
+                    "(function|user|shield|index).*|marks", "regions", LEFT_BEHIND, "each region's cluster has its own"),
             new Exemption(
                     "marks",
                     "sync|warm|.*backup|diverged writes",

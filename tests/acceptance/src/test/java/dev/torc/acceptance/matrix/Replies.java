@@ -42,6 +42,7 @@ record Replies(List<String> lines) {
         return switch (command) {
             case "REGION" -> reply.isAggregate() ? reply.items().getLast().text() : reply.text(); // no token, no slots
             case "SHIELD" -> reply.isAggregate() ? ruleOf(key, reply) : reply.text();
+            case "FT.INFO" -> text(reply.items().subList(0, 8), key); // the definition, without the figures
             case "SMEMBERS" ->
                 reply.items().stream()
                         .map(item -> text(item, key))

@@ -70,15 +70,19 @@ class GoldenFilesTest {
             assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
             verifyShared(server);
         }
-        verifyRules(server, build);
+        verifyDefinitions(server, build);
     }
 
-    private static void verifyRules(LocalServer server, Build build) {
+    private static void verifyDefinitions(LocalServer server, Build build) {
         if (build.level >= FormatLevel.SHIELD) {
             assertThat(server.ask("SHIELD LIST"))
                     .contains(
                             "product:* source stored within 2000 strict 0",
                             "report:* source stored within 500 strict 1");
+        }
+        if (build.level >= FormatLevel.SEARCH) {
+            assertThat(server.ask("FT._LIST DEFINITIONS"))
+                    .isEqualTo("early PREFIX 1 doc: SCHEMA t TAG late PREFIX 1 doc: SCHEMA t TAG");
         }
     }
 
@@ -103,7 +107,7 @@ class GoldenFilesTest {
                     .isEqualTo("0");
             if (build.level >= FormatLevel.ANNOUNCED) {
                 assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
-                verifyRules(server, build);
+                verifyDefinitions(server, build);
                 assertThat(server.ask("AUTH shop secret")).isEqualTo("OK");
             }
         }

@@ -72,9 +72,11 @@ class GoldenFilesWriter {
                     client.expect("FUNCTION", "LOAD", LIBRARY);
                 }
                 addRule(client, build, "product:*");
+                addIndex(client, build, "early");
                 client.expect("BGREWRITEAOF");
                 await("the new base").until(() -> server.log().contains("Journal rewritten"));
                 addRule(client, build, "report:*", "WITHIN", "500", "STRICT");
+                addIndex(client, build, "late");
                 if (hasRegions) {
                     client.expect("XREADGROUP", "GROUP", "group", "ann", "COUNT", "1", "STREAMS", "stream", ">");
                     writeRegionEvents(client, build);
@@ -97,6 +99,12 @@ class GoldenFilesWriter {
         if (build.level >= FormatLevel.SHIELD) {
             client.expect(
                     Stream.concat(Stream.of("SHIELD", "ADD"), Stream.of(words)).toArray(String[]::new));
+        }
+    }
+
+    private static void addIndex(RespConnection client, Build build, String name) {
+        if (build.level >= FormatLevel.SEARCH) {
+            client.expect("FT.CREATE", name, "PREFIX", "1", "doc:", "SCHEMA", "t", "TAG");
         }
     }
 
@@ -140,6 +148,8 @@ class GoldenFilesWriter {
                     client.expect("ACL", "SETUSER", "shop", "on", ">secret", "~shop:*", "+get");
                     client.expect("FUNCTION", "LOAD", LIBRARY);
                     addRule(client, build, "product:*", "report:*", "WITHIN", "500", "STRICT");
+                    addIndex(client, build, "early");
+                    addIndex(client, build, "late");
                 }
             }
             String managers = cluster.manager.address();

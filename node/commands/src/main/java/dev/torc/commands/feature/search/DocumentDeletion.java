@@ -3,7 +3,6 @@ package dev.torc.commands.feature.search;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.region.LocalRegion;
@@ -104,7 +103,7 @@ final class DocumentDeletion {
                 call.client().states().set(KEY, this);
                 return false;
             }
-            if (!AllShards.isDone(answer)) {
+            if (!answer.startsWith(":")) {
                 throw new CommandException(answer);
             }
             slot = Slots.COUNT - Integer.parseInt(answer.substring(1));

@@ -10,7 +10,7 @@ import dev.torc.search.schema.SearchException;
 import dev.torc.store.notes.IndexDefinition;
 import java.util.stream.IntStream;
 
-/** FT.CREATE, FT.DROPINDEX and FT._LIST. */
+/** FT.CREATE and FT.DROPINDEX. */
 final class IndexCommands {
     private IndexCommands() {}
 
@@ -52,24 +52,6 @@ final class IndexCommands {
             if (!deletes || DocumentDeletion.goOn(call)) {
                 stored.change(call, changes -> stored.drop(name, changes));
             }
-        });
-    }
-
-    /** FT._LIST. With Torc's option DEFINITIONS, each name is followed by the other arguments of its FT.CREATE. */
-    static void list(Call call) {
-        if (call.count() > 2 || call.count() == 2 && !call.is(1, "definitions")) {
-            throw new CommandException(Errors.SYNTAX);
-        }
-        Map<String, String> all = StoredIndexes.of(call.server()).all();
-        if (call.count() == 1) {
-            call.reply().set(all.size());
-            all.keySet().forEach(name -> IndexInfo.writeText(call.reply(), name));
-            return;
-        }
-        call.reply().array(all.size());
-        all.forEach((name, text) -> {
-            IndexDefinition definition = IndexDefinition.of(text);
-            call.reply().texts(definition == null ? List.of(name) : definition.words());
         });
     }
 }

@@ -192,16 +192,7 @@ final class IndexInfo {
                     write(reply, item);
                 });
             }
-            default -> writeText(reply, value.toString());
-        }
-    }
-
-    /** Redis sends simple strings, which clients decode as text. A line break needs a bulk string. */
-    static void writeText(Reply reply, String text) {
-        if (text.indexOf('\r') < 0 && text.indexOf('\n') < 0) {
-            reply.simple(text);
-        } else {
-            reply.bulk(text);
+            default -> SearchGroup.writeText(reply, value.toString());
         }
     }
 }

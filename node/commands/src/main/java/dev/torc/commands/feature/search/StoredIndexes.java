@@ -195,7 +195,6 @@ public final class StoredIndexes {
             throw new CommandException("ERR a flush drops the cluster's indexes, which a transaction or a script cannot"
                     + " wait for (expected: the command alone, or FT.DROPINDEX first)");
         }
-        server.keyspace().flush(DB);
         if (changesCluster) {
             ClusterChange.begin(
                     call,
@@ -207,6 +206,7 @@ public final class StoredIndexes {
         } else {
             ClusterChange.write(changeNotes(this::dropAll), call.reply());
         }
+        server.keyspace().flush(DB);
     }
 
     /** Ends the threads of search, and frees the indexes. The event loops have ended. */

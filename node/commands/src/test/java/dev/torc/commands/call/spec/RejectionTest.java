@@ -37,8 +37,6 @@ class RejectionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "FT.SEARCH, search",
-        "ft._list, search",
         "TS.ADD, time series",
         "CF.ADD, cuckoo filters",
         "CMS.INCRBY, count-min sketches",
@@ -50,7 +48,15 @@ class RejectionTest {
     void namesTheModuleThatIsMissing(String command, String module) {
         assertThat(Rejection.unknown(TABLE, Words.of(command, "key")))
                 .isEqualTo("ERR unknown command '" + command + "': Torc lacks the module for " + module
-                        + " (it has JSON and Bloom filters, and loads no other modules)");
+                        + " (it has JSON, Bloom filters and search, and loads no other modules)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FT.SUGADD", "ft.alter", "_FT.DEBUG"})
+    void namesWhatSearchHasInPlaceOfItsOtherCommands(String command) {
+        assertThat(Rejection.unknown(TABLE, Words.of(command, "index")))
+                .startsWith("ERR unknown command '" + command + "': Torc does not support this part of search")
+                .contains("FT.SEARCH");
     }
 
     @ParameterizedTest
