@@ -2,7 +2,6 @@ package dev.torc.messaging.shards;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.AllShards;
-import dev.torc.commands.call.environment.AllShards.Gathered;
 import dev.torc.commands.call.environment.AllShards.Gatherer;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Shard;
@@ -77,9 +76,9 @@ final class Gathering extends Rounds {
         }
     }
 
-    private List<Gathered> replies() {
+    private List<byte[]> replies() {
         return asked().stream()
-                .map(shard -> new Gathered(shard.id(), Objects.requireNonNull(strings.get(shard.id()))))
+                .map(shard -> Objects.requireNonNull(strings.get(shard.id())))
                 .toList();
     }
 

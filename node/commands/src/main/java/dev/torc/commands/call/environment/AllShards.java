@@ -13,10 +13,6 @@ public interface AllShards {
     /** Begins the error of a shard that would give the same error again. The client's error follows. */
     String FAILED = "FAILED ";
 
-    /** A shard's reply to {@link #gather}. */
-    @SuppressWarnings("ArrayRecordComponent") // may be large, and is never compared
-    record Gathered(String shard, byte[] bytes) {}
-
     /** Gets the outcome of {@link #gather}: one call, on any thread. It must not wait. */
     interface Gatherer {
         /**
@@ -24,7 +20,7 @@ public interface AllShards {
          *
          * @return completes when the replies are not needed any more; their bytes count towards a limit until then
          */
-        CompletionStage<?> answered(List<Gathered> replies);
+        CompletionStage<?> answered(List<byte[]> replies);
 
         /** Takes the error for the client, which names the shard that has caused it. */
         void failed(String error);

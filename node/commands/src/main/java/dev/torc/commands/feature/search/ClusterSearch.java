@@ -1,0 +1,155 @@
+package dev.torc.commands.feature.search;
+
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.AllShards;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.search.schema.Deadline;
+import dev.torc.search.schema.Schema;
+import dev.torc.search.schema.SearchException;
+import dev.torc.store.hashing.Slots;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/**
+ * One search of a whole cluster, on the node that its client has asked. The primaries find their parts
+ * ({@link ShardSearch}), and a worker here merges them. No thread waits for a shard.
+ */
+final class ClusterSearch<P> implements AllShards.Gatherer {
+    /** Most keys in one TORC USED, which runs on an event loop. */
+    private static final int USED_KEYS_MAX = 500;
+
+    /** What is done with parts of the type {@code P}. It ends with {@link #finish}, or else with {@link #fail}. */
+    interface Job<P> {
+        /** Finds this server's part, on a worker. */
+        P own();
+
+        P decode(byte[] part);
+
+        P merge(P one, P other);
+
+        /** Takes the part of all shards, on a worker. */
+        void finish(P all);
+
+        /** Takes what any step has thrown, on any thread. */
+        void fail(Throwable problem);
+    }
+
+    private final ServerState server;
+    private final int loop;
+    private final Executor workers;
+    private final long limitMs;
+    private final List<String> words;
+    private final Job<P> job;
+
+    private ClusterSearch(Call call, Schema schema, Deadline deadline, ShardSearch.Question question, Job<P> job) {
+        this.server = call.server();
+        this.loop = call.client().connection().loopNumber();
+        this.workers = SearchState.of(server).workers(call.client().user());
+        this.limitMs = Math.max(1, Math.ceilDiv(deadline.leftNs(), 1_000_000));
+        this.words = ShardSearch.command(call, schema, limitMs, question);
+        this.job = job;
+    }
+
+    /**
+     * Begins a job for the call's command, whose arguments the shards get.
+     *
+     * @param began the topology from before the job's scope was made
+     * @throws SearchException if too many searches wait
+     */
+    static <P> void start(
+            Call call, ClusterView began, Schema schema, Deadline deadline, ShardSearch.Question question, Job<P> job) {
+        ClusterSearch<P> search = new ClusterSearch<>(call, schema, deadline, question, job);
+        if (hasAllSlots(began) && ShardSearch.obstacle(call.server(), began) == null) {
+            search.workers.execute(() -> search.guarded(() -> search.searchAlone(began)));
+        } else {
+            search.askShards();
+        }
+    }
+
+    private static boolean hasAllSlots(ClusterView view) {
+        ClusterView.Shard mine = view.myShard();
+        return mine != null
+                && view.slots(view.shards().indexOf(mine)).equals(List.of(new ClusterView.SlotRange(0, Slots.COUNT - 1)));
+    }
+
+    private void searchAlone(ClusterView began) {
+        P own = job.own();
+        if (ShardSearch.obstacle(server, began) == null) {
+            job.finish(own);
+        } else {
+            askShards();
+        }
+    }
+
+    private void askShards() {
+        server.replication().allShards().gather(loop, words, limitMs, this);
+    }
+
+    @Override
+    public CompletionStage<?> answered(List<byte[]> replies) {
+        CompletableFuture<?> merged = new CompletableFuture<>();
+        try {
+            workers.execute(() -> {
+                guarded(() -> job.finish(merge(replies)));
+                merged.complete(null);
+            });
+        } catch (SearchException e) {
+            job.fail(e);
+            merged.complete(null);
+        }
+        return merged;
+    }
+
+    /** Decodes one part at a time, so that only two are in memory beside their bytes. */
+    private P merge(List<byte[]> replies) {
+        P all = job.decode(replies.getFirst());
+        for (byte[] reply : replies.subList(1, replies.size())) {
+            all = job.merge(all, job.decode(reply));
+        }
+        return all;
+    }
+
+    @Override
+    public void failed(String error) {
+        job.fail(new SearchException(error));
+    }
+
+    private void guarded(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            job.fail(e);
+        }
+    }
+
+    /** Counts keys as used, each on its shard's primary. Does not wait for other nodes. */
+    static void touch(ServerState server, List<String> keys) {
+        ClusterView view = Objects.requireNonNull(server.cluster()).view();
+        Map<ClusterView.Shard, List<String>> byShard = new IdentityHashMap<>();
+        for (String key : keys) {
+            ClusterView.Shard owner = view.owner(Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
+            if (owner != null) {
+                byShard.computeIfAbsent(owner, _ -> new ArrayList<>()).add(key);
+            }
+        }
+        byShard.forEach((shard, its) -> {
+            if (shard.primary().id().equals(view.myself().id())) {
+                SearchState.of(server).indexes().touch(its);
+                return;
+            }
+            for (int from = 0; from < its.size(); from += USED_KEYS_MAX) {
+                List<String> command = new ArrayList<>(List.of("TORC", "USED"));
+                command.addAll(its.subList(from, Math.min(its.size(), from + USED_KEYS_MAX)));
+                server.replication().allShards().hint(view, shard, command);
+            }
+        });
+    }
+}
