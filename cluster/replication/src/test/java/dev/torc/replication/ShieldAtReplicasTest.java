@@ -91,6 +91,19 @@ class ShieldAtReplicasTest {
     }
 
     @Test
+    void primaryCountsTheLoadOfADocumentThatBeginsAtItsReplica() throws IOException {
+        link(replica, primary);
+        replica.ask("json.get p:1");
+        primary.ask("del p:1");
+
+        assertThat(primary.ask("json.set p:1 $ [1]")).isEqualTo("+OK");
+        assertThat(primary.ask("exists p:1")).isEqualTo(":0");
+        replica.ask("json.get p:1");
+        primary.ask("json.set p:1 $ [2]");
+        assertThat(primary.ask("exists p:1")).as("the next load's document").isEqualTo(":1");
+    }
+
+    @Test
     void replicaOfAReplicaTellsItsMissesToo() throws IOException {
         link(replica, primary);
         try (Node last = new Node(directory, "last", RULE)) {

@@ -51,6 +51,13 @@ final class Change {
         return next != null && next < to;
     }
 
+    /** Returns how many children from an index on stay as they are, up to another index. */
+    int untouched(int from, int to) {
+        Integer changed = children == null ? null : children.ceilingKey(from);
+        int end = changed == null ? to : Math.min(changed, to);
+        return end == from || removesAny(from, end) ? 0 : end - from;
+    }
+
     void removeRange(int from, int to) {
         if (removedRanges == null) {
             removedRanges = new TreeMap<>();

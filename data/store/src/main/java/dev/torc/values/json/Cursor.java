@@ -1,6 +1,7 @@
 package dev.torc.values.json;
 
 import dev.torc.memory.Memory;
+import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
 
 /**
@@ -155,6 +156,22 @@ final class Cursor {
             checkChild(tag, payload);
         }
         return Format.node(childDepth, tag, payload);
+    }
+
+    /**
+     * Passes up to so many children, and adds their stored bytes with their names to a buffer. It stops at the end of a
+     * leaf, and does not enter a packed one.
+     *
+     * @return the number of children passed
+     */
+    int copyNext(int most, OpaqueBuffer to) {
+        int count = packedTag == 0 ? Math.min(most, left) : 0;
+        if (count > 0) {
+            int start = at;
+            seek(index + count - 1).next();
+            to.add(value, start, at - start);
+        }
+        return count;
     }
 
     /** Copies the rest of an array's leaf to its indexes in {@code into}. Returns false unless the leaf is packed. */

@@ -130,7 +130,12 @@ final class Rewrite {
     private int addChildren(long container, Cursor cursor, int end, Change change, boolean inLeaf) {
         boolean isObject = document.kind(container) == JsonKind.OBJECT;
         int count = 0;
-        for (int index = cursor.index(); index < end; index++) {
+        for (int index = cursor.index(); index < end; index = cursor.index()) {
+            int copied = cursor.copyNext(change.untouched(index, end), stage);
+            if (copied > 0) {
+                count += copied;
+                continue;
+            }
             long child = cursor.next();
             Change own = change.childIfAny(index);
             count += own == null ? 0 : addInserted(container, own, inLeaf);

@@ -101,6 +101,24 @@ class SsdServerTest {
         }
     }
 
+    @Test
+    void aFilterOnTheSsdGetsRoomBeforeItGrows() throws IOException {
+        RespConnection server = withSsd("one", "maxmemory-policy allkeys-lru");
+        server.expect("BF.RESERVE", "filter", "0.0001", "2000", "EXPANSION", "150");
+        send(server, 0, 2_000, i -> List.of("BF.ADD", "filter", key(i)));
+        send(server, 0, 4 * KEYS, i -> List.of("SET", key(i % KEYS), value(i)));
+        long readsBefore = figure(server, "ssd_reads");
+
+        List<RespReply> replies = server.callAll(
+                List.of(List.of("BF.MADD", "filter", "a", "b", "c", "d", "e"), List.of("INFO", "memory")));
+
+        assertThat(figure(server, "ssd_reads")).isGreaterThan(readsBefore);
+        assertThat(server.expect("MEMORY", "USAGE", "filter").text()).hasSizeGreaterThanOrEqualTo(6);
+        assertThat(replies.getLast().text().lines().filter(line -> line.startsWith("used_memory:")))
+                .singleElement()
+                .satisfies(line -> assertThat(Long.parseLong(line.split(":")[1])).isLessThan(MEMORY_BYTES * 11 / 10));
+    }
+
     /** One at a time, so that the drive's queue has room for each read. */
     @Test
     void eventLoopReadsWithoutOtherThreads() throws IOException {

@@ -387,6 +387,11 @@ public final class Client {
         return fetches++ < FETCHES_MAX;
     }
 
+    /** Whether the current command has been postponed for values on the SSD before. */
+    public boolean hasAwaitedValues() {
+        return fetchedFor == commands && fetches > 0;
+    }
+
     /** Notes the time when bytes came from the client or went to it. */
     public void active(long nowMs) {
         lastActiveMs = nowMs;

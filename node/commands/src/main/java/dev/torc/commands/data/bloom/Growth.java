@@ -14,6 +14,7 @@ import dev.torc.values.bloom.BloomFilter;
 import dev.torc.values.bloom.Sizing;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +57,16 @@ final class Growth {
         partition.lock();
         try {
             long record = partition.find(call.db(), key, call.nowMs(), Partition.Access.OBSERVE);
+            if (record != 0 && Record.isOffloaded(record) && call.client().hasAwaitedValues()) {
+                // The filter has left again, and the command may not come a third time.
+                record = Objects.requireNonNull(call.keyspace().ssd()).fetchNow(partition, call.db(), key, record);
+            }
             if (record == 0) {
                 int items = Math.max(1, call.count() - insertion.firstItem());
                 return insertion.creates() ? ofLayers(call, insertion.sizing(), 0, BloomFilter.HEADER, items) : 0;
             }
             if (Record.isOffloaded(record) || Record.type(record) != BloomType.TYPE.number()) {
-                return 0;
+                return 0; // the command fails, or is asked again when its filter is back from the SSD
             }
             return ofFilter(call, OpaqueValues.of(call).select(record), insertion.firstItem());
         } finally {
