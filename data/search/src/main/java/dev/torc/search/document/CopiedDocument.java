@@ -1,7 +1,7 @@
 package dev.torc.search.document;
 
-import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.Field;
+import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.FieldType;
 import dev.torc.search.schema.Latin1;
 import dev.torc.search.schema.Numbers;
@@ -18,7 +18,10 @@ final class CopiedDocument implements Document {
 
     private final Schema schema;
 
-    /** By field: texts or tags as {@code String[]}, numbers, places or a vector. Null if the field is missing. */
+    /**
+     * By field: an array of strings, numbers, places or a vector's floats. Null means that the field is missing, and
+     * any other object that it is there without a value.
+     */
     private final @Nullable Object[] values;
 
     CopiedDocument(Schema schema, @Nullable Object[] values) {

@@ -1,6 +1,5 @@
 package dev.torc.search.document;
 
-import dev.torc.store.OpaqueView;
 import dev.torc.search.schema.Field;
 import dev.torc.search.schema.FieldType;
 import dev.torc.search.schema.Latin1;
@@ -8,11 +7,13 @@ import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SchemaParser;
 import dev.torc.search.schema.SearchException;
 import dev.torc.search.schema.Vectors;
+import dev.torc.store.OpaqueView;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.types.JsonType;
 import dev.torc.values.json.JsonException;
 import dev.torc.values.json.JsonKind;
+import dev.torc.values.json.Place;
 import dev.torc.values.json.path.JsonPath;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBuffer;
@@ -58,11 +59,15 @@ final class JsonValue implements ValueReader.Reusable {
         }
     }
 
-    private List<dev.torc.values.json.Place> find(String identifier) {
+    private List<Place> find(String identifier) {
+        return path(identifier).find(json);
+    }
+
+    private JsonPath path(String identifier) {
         if (paths.size() == PATHS_MAX) {
             paths.clear();
         }
-        return paths.computeIfAbsent(identifier, text -> JsonPath.parse(Latin1.bytes(text))).find(json);
+        return paths.computeIfAbsent(identifier, text -> JsonPath.parse(Latin1.bytes(text)));
     }
 
     private static SearchException unreadable(String identifier, RuntimeException cause) {
@@ -74,7 +79,7 @@ final class JsonValue implements ValueReader.Reusable {
         @Nullable Object[] values = new Object[schema.fields().size()];
         for (Field field : schema.fields()) {
             try {
-                var found = find(field.identifier());
+                List<Place> found = find(field.identifier());
                 if (!found.isEmpty()) {
                     values[field.number()] = copy(field, found);
                 }
@@ -85,12 +90,16 @@ final class JsonValue implements ValueReader.Reusable {
         return new CopiedDocument(schema, values);
     }
 
-    private Object copy(Field field, List<dev.torc.values.json.Place> found) {
+    private Object copy(Field field, List<Place> found) {
         return switch (field.type()) {
             case FieldType.Text _, FieldType.Tag _ ->
                 scalars(found).mapToObj(node -> string(field, node)).toArray(String[]::new);
-            case FieldType.Numeric _ -> scalars(found).mapToDouble(node -> number(field, node)).toArray();
-            case FieldType.Geo _ -> scalars(found).map(node -> CopiedDocument.place(field, string(field, node))).toArray();
+            case FieldType.Numeric _ ->
+                scalars(found).mapToDouble(node -> number(field, node)).toArray();
+            case FieldType.Geo _ ->
+                scalars(found)
+                        .map(node -> CopiedDocument.place(field, string(field, node)))
+                        .toArray();
             case FieldType.Vector type -> {
                 long node = found.getFirst().node();
                 if (json.kind(node) == JsonKind.NULL) {
@@ -106,9 +115,9 @@ final class JsonValue implements ValueReader.Reusable {
     }
 
     /** Returns the nodes that a path has found, with an array's elements in its place, and without nulls. */
-    private LongStream scalars(List<dev.torc.values.json.Place> found) {
+    private LongStream scalars(List<Place> found) {
         LongStream.Builder nodes = LongStream.builder();
-        for (var place : found) {
+        for (Place place : found) {
             if (json.kind(place.node()) == JsonKind.ARRAY) {
                 json.forEach(place.node(), 0, (_, element) -> {
                     nodes.add(element);
@@ -140,8 +149,8 @@ final class JsonValue implements ValueReader.Reusable {
     @Override
     public boolean vector(Field field, float[] into) {
         try {
-            var found = find(field.identifier());
-            return !found.isEmpty() && read(found.getFirst().node(), into);
+            long node = path(field.identifier()).findOne(json);
+            return node != JsonPath.NOTHING && read(node, into);
         } catch (DamagedValueException e) {
             throw unreadable(field.identifier(), e);
         }
@@ -154,11 +163,12 @@ final class JsonValue implements ValueReader.Reusable {
     @Override
     public @Nullable String load(String identifier, int dialect) {
         if (!identifier.startsWith(ROOT)
-                && schema.fields().stream().noneMatch(field -> field.identifier().equals(identifier))) {
+                && schema.fields().stream()
+                        .noneMatch(field -> field.identifier().equals(identifier))) {
             return null;
         }
         try {
-            var found = find(identifier);
+            List<Place> found = find(identifier);
             if (found.isEmpty()) {
                 return null;
             }
@@ -169,7 +179,7 @@ final class JsonValue implements ValueReader.Reusable {
     }
 
     /** Returns a node as the first dialects have it: a string without quotes, and a boolean as a number. */
-    private @Nullable String plain(dev.torc.values.json.Place place) {
+    private @Nullable String plain(Place place) {
         long node = place.node();
         return switch (json.kind(node)) {
             case NULL -> null;
@@ -185,9 +195,9 @@ final class JsonValue implements ValueReader.Reusable {
         };
     }
 
-    private String print(List<dev.torc.values.json.Place> found, boolean asArray) {
+    private String print(List<Place> found, boolean asArray) {
         try (OpaqueBuffer text = OpaqueView.newBuffer(Objects.requireNonNull(owner))) {
-            for (var place : found) {
+            for (Place place : found) {
                 if (asArray) {
                     text.addByte(text.length() == 0 ? '[' : ',');
                 }

@@ -2,8 +2,8 @@ package dev.torc.search.query;
 
 import dev.torc.search.document.Place;
 import dev.torc.search.query.Token.Kind;
-import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.Field;
+import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.FieldType;
 import dev.torc.search.schema.Latin1;
 import dev.torc.search.schema.Numbers;
@@ -12,15 +12,17 @@ import dev.torc.search.schema.SearchException;
 import dev.torc.search.schema.Vectors;
 import dev.torc.search.text.Tokenizer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the clauses about one field that is no text: tags, ranges, circles and vectors. */
 final class Clauses {
-    private final Schema schema;
+    private final Map<String, Field> fields = new HashMap<>();
     private final Lexer lexer;
     private final int dialect;
     private final Set<String> aliases = new HashSet<>();
@@ -28,15 +30,16 @@ final class Clauses {
     private int vectors;
 
     Clauses(Schema schema, Lexer lexer, int dialect) {
-        this.schema = schema;
+        schema.fields().forEach(field -> fields.put(field.name(), field));
         this.lexer = lexer;
         this.dialect = dialect;
     }
 
-    /** Counts a word, a tag or a field towards the query's limit. */
+    /** Counts a word, a tag, a field or an operator towards the query's limit. */
     void count() {
         if (++count > QueryParser.CLAUSES_MAX) {
-            throw new SearchException("ERR query has too many clauses (expected: at most " + QueryParser.CLAUSES_MAX + ")");
+            throw new SearchException(
+                    "ERR query has too many clauses (expected: at most " + QueryParser.CLAUSES_MAX + ")");
         }
     }
 
@@ -46,7 +49,7 @@ final class Clauses {
      */
     @Nullable Field field(Token name, Class<? extends FieldType> type) {
         count();
-        Field field = schema.field(name.plain());
+        Field field = fields.get(name.plain());
         if (field != null && type.isInstance(field.type())) {
             return field.has(Flag.NOINDEX) ? null : field;
         } else if (dialect == 1) {
@@ -163,7 +166,8 @@ final class Clauses {
 
     /** Reads the rest of {@code @field:[...]}. */
     Query brackets(Token name) {
-        String first = lexer.peek().kind() == Kind.WORD ? Latin1.lowerCase(lexer.peek().text()) : "";
+        String first =
+                lexer.peek().kind() == Kind.WORD ? Latin1.lowerCase(lexer.peek().text()) : "";
         if (dialect > 1 && first.equals("vector_range")) {
             lexer.next();
             return near(name);
@@ -180,14 +184,13 @@ final class Clauses {
 
     private Query circle(Token name, double longitude, double latitude) {
         double radius = lexer.number();
-        double unit =
-                switch (Latin1.lowerCase(lexer.value(lexer.argument()))) {
-                    case "m" -> 1;
-                    case "km" -> 1_000;
-                    case "mi" -> 1_609.34;
-                    case "ft" -> 0.3048;
-                    default -> throw new SearchException("Invalid GeoFilter unit");
-                };
+        double unit = switch (Latin1.lowerCase(lexer.value(lexer.argument()))) {
+            case "m" -> 1;
+            case "km" -> 1_000;
+            case "mi" -> 1_609.34;
+            case "ft" -> 0.3048;
+            default -> throw new SearchException("Invalid GeoFilter unit");
+        };
         lexer.expect("]");
         if (!Place.isValid(longitude, latitude)) {
             throw new SearchException("Invalid GeoFilter lat/lon");
@@ -256,7 +259,8 @@ final class Clauses {
 
     private float[] vector(Field field) {
         if (++vectors > QueryParser.VECTORS_MAX) {
-            throw new SearchException("ERR query has too many vectors (expected: at most " + QueryParser.VECTORS_MAX + ")");
+            throw new SearchException(
+                    "ERR query has too many vectors (expected: at most " + QueryParser.VECTORS_MAX + ")");
         }
         FieldType.Vector type = (FieldType.Vector) field.type();
         String blob = lexer.parameter(lexer.expect(Kind.PARAMETER).plain());
@@ -272,7 +276,7 @@ final class Clauses {
 
     private @Nullable String alias(Attributes attributes) {
         String alias = attributes.take("yield_distance_as");
-        if (alias != null && schema.field(alias) != null) {
+        if (alias != null && fields.containsKey(alias)) {
             throw new SearchException("Property `" + Latin1.quoted(alias) + "` already exists in schema");
         } else if (alias != null && !aliases.add(alias)) {
             throw new SearchException("Property `" + Latin1.quoted(alias) + "` specified more than once");

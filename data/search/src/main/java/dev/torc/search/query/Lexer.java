@@ -16,12 +16,14 @@ final class Lexer {
     private static final String SIGNS = "()[]{}|:;-~*%\"";
     private static final List<String> COMPARISONS = List.of("==", "!=", "<=", ">=", "<", ">");
     private static final String ARROW = "=>";
-    private static final String ARGUMENT_ENDS = ",;|()[]{}";
+    private static final String ARGUMENT_ENDS = ",;=|()[]{}";
 
     private final String query;
     private final QueryOptions options;
     private int at;
     private @Nullable Token ahead;
+    private int beforeAhead;
+    private boolean isBehindField;
     private String lastText = "";
 
     /** The length of the query with the values of its parameters, except vectors. */
@@ -46,6 +48,7 @@ final class Lexer {
 
     Token peek() {
         if (ahead == null) {
+            beforeAhead = at;
             ahead = scan();
         }
         return ahead;
@@ -93,7 +96,7 @@ final class Lexer {
     /** Reads a number, a name or a parameter in a clause with arguments. Signs and points are part of it. */
     Token argument() {
         if (ahead != null) {
-            at = ahead.offset();
+            at = beforeAhead;
             ahead = null;
         }
         while (Tokenizer.isSpace(charAt(at)) || charAt(at) == ',') {
@@ -171,6 +174,7 @@ final class Lexer {
                 token = scanSign();
             }
             if (token != null) {
+                isBehindField = token.kind() == Kind.FIELD;
                 return token;
             }
         }
@@ -182,12 +186,13 @@ final class Lexer {
         char first = charAt(start);
         if (first == 'w' && charAt(start + 1) == '\'' && quotationEnd(start + 1) > 0) {
             throw SearchException.unsupported("wildcard patterns (w'...')");
-        } else if (first == '*' && (wordEnd(start + 1) > start + 1 || charAt(start + 1) == '$' || quotationEnd(start + 1) > 0)) {
+        } else if (first == '*'
+                && (wordEnd(start + 1) > start + 1 || charAt(start + 1) == '$' || quotationEnd(start + 1) > 0)) {
             throw SearchException.unsupported("suffix and infix patterns (*word)");
         }
         int end = quotationEnd(start);
         if (end > 0) {
-            return term(Kind.QUOTATION, start + 1, end - 1, end);
+            return quotation(end);
         } else if (first == '@' || first == '$') {
             end = wordEnd(start + 1);
             while (first == '@' && end > start + 1 && charAt(end) == '.' && wordEnd(end + 1) > end + 1) {
@@ -197,6 +202,21 @@ final class Lexer {
         }
         end = Math.max(wordEnd(start), numberEnd(start));
         return end == start ? null : term(Kind.WORD, start, end, end);
+    }
+
+    /**
+     * Reads a quotation. One that begins within a word comes from marks that lack their backslash. Redis reads it as a
+     * phrase only if it has double quotes and no sign.
+     */
+    private Token quotation(int end) {
+        int start = at;
+        if (start > 0 && Tokenizer.isLetter(charAt(start - 1))) {
+            boolean hasSign = query.substring(start + 1, end - 1).chars().anyMatch(c -> (SIGNS + "@$").indexOf(c) >= 0);
+            if (hasSign || charAt(start) == '\'') {
+                throw syntaxError(new Token(Kind.SIGN, "", start, false));
+            }
+        }
+        return term(Kind.QUOTATION, start + 1, end - 1, end);
     }
 
     private Token term(Kind kind, int from, int to, int end) {
@@ -216,7 +236,7 @@ final class Lexer {
             return sign(ARROW);
         }
         for (String comparison : COMPARISONS) {
-            if (options.dialect() > 1 && query.startsWith(comparison, at)) {
+            if (isBehindField && options.dialect() > 1 && query.startsWith(comparison, at)) {
                 return sign(comparison);
             }
         }

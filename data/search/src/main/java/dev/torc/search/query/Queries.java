@@ -3,6 +3,7 @@ package dev.torc.search.query;
 import dev.torc.search.schema.SearchException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Combines queries. */
 final class Queries {
@@ -31,30 +32,35 @@ final class Queries {
         return words.size() == 1 ? words.getFirst() : new Query.Phrase(List.copyOf(words), slop, isInOrder);
     }
 
-    /**
-     * Returns a query in which the words of each intersection must stand near each other.
-     *
-     * @param slop -1 for any distance
-     */
-    static Query withSlop(Query query, int slop, boolean isInOrder) {
-        if (slop < 0 && !isInOrder) {
-            return query;
-        }
+    /** Applies {@link #withSlop} to each intersection in a query. */
+    static Query withSlopThroughout(Query query, int slop, boolean isInOrder) {
+        UnaryOperator<List<Query>> each = parts -> parts.stream()
+                .map(part -> withSlopThroughout(part, slop, isInOrder))
+                .toList();
         return switch (query) {
-            case Query.Not not -> new Query.Not(withSlop(not.part(), slop, isInOrder));
-            case Query.Or or -> or(or.parts().stream().map(part -> withSlop(part, slop, isInOrder)).toList());
-            case Query.And and -> intersectionWithSlop(and.parts(), slop, isInOrder);
+            case Query.Not not -> new Query.Not(withSlopThroughout(not.part(), slop, isInOrder));
+            case Query.Or or -> new Query.Or(each.apply(or.parts()));
+            case Query.And and -> withSlop(new Query.And(each.apply(and.parts())), slop, isInOrder);
             default -> query;
         };
     }
 
-    private static Query intersectionWithSlop(List<Query> parts, int slop, boolean isInOrder) {
-        boolean hasSeveralTexts = parts.stream().filter(Queries::hasPositions).count() > 1;
+    /**
+     * Returns an intersection whose words must stand near each other.
+     *
+     * @param slop -1 for any distance
+     */
+    static Query withSlop(Query.And intersection, int slop, boolean isInOrder) {
+        List<Query> parts = intersection.parts();
+        if ((slop < 0 && !isInOrder)
+                || parts.stream().filter(Queries::hasPositions).count() < 2) {
+            return intersection;
+        }
         List<Query.Word> words = new ArrayList<>();
         List<Query> others = new ArrayList<>();
         for (Query part : parts) {
-            if (!hasSeveralTexts || !hasPositions(part)) {
-                others.add(withSlop(part, slop, isInOrder));
+            if (!hasPositions(part)) {
+                others.add(part);
             } else if (part instanceof Query.Word word
                     && (words.isEmpty() || word.fields().equals(words.getFirst().fields()))) {
                 words.add(word);
@@ -62,9 +68,7 @@ final class Queries {
                 throw SearchException.unsupported("SLOP and INORDER between groups, phrases or different fields");
             }
         }
-        if (!words.isEmpty()) {
-            others.add(phrase(words, slop < 0 ? Integer.MAX_VALUE : slop, isInOrder));
-        }
+        others.add(phrase(words, slop < 0 ? Integer.MAX_VALUE : slop, isInOrder));
         return and(others);
     }
 

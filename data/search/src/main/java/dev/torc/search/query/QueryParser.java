@@ -1,8 +1,8 @@
 package dev.torc.search.query;
 
 import dev.torc.search.query.Token.Kind;
-import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.Field;
+import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.FieldType;
 import dev.torc.search.schema.Languages;
 import dev.torc.search.schema.Latin1;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses the query of FT.SEARCH and FT.AGGREGATE, in one pass.
  *
- * <p>From dialect 2 on, {@code -}, {@code ~} and {@code @field:} take one operand, and an intersection binds more tightly
- * than {@code |}. In dialect 1, a row of plain words binds most tightly, then {@code |}, then {@code @field:}, then an
- * intersection; {@code -} and {@code ~} take all up to the next of them.
+ * <p>From dialect 2 on, {@code -}, {@code ~} and {@code @field:} take one operand, and an intersection binds more
+ * tightly than {@code |}. In dialect 1, a row of plain words binds most tightly, then {@code |}, then {@code @field:},
+ * then an intersection; {@code -} and {@code ~} take all up to the next of them.
  *
  * <p>A part that has only stop words is null here, and the parts around it go on without it. The parameter
  * {@code fields} has the text fields in which words are looked for.
@@ -31,7 +31,7 @@ public final class QueryParser {
     /** Maximum length in bytes, with the values of parameters except vectors. */
     public static final int LENGTH_MAX = 256 * 1_024;
 
-    /** Maximum number of words, tags and fields. */
+    /** Maximum number of words, tags, fields and negations. */
     public static final int CLAUSES_MAX = 8_192;
 
     /** How deep parentheses, negations and fields may lie within each other. */
@@ -57,7 +57,8 @@ public final class QueryParser {
         this.isFirstDialect = options.dialect() == 1;
         this.lexer = new Lexer(text, options);
         this.clauses = new Clauses(schema, lexer, options.dialect());
-        this.stemmer = new Stemmer(options.language() == null ? schema.language() : Languages.parse(options.language()));
+        this.stemmer =
+                new Stemmer(options.language() == null ? schema.language() : Languages.parse(options.language()));
     }
 
     /** @throws SearchException if the query is wrong, beyond a limit, or asks for what Torc does not have */
@@ -79,12 +80,14 @@ public final class QueryParser {
         }
         lexer.expect(Kind.END);
         return new Selection(
-                filter == null ? Query.NONE : Queries.withSlop(filter, options.slop(), options.isInOrder()), nearest);
+                filter == null ? Query.NONE : Queries.withSlopThroughout(filter, options.slop(), options.isInOrder()),
+                nearest);
     }
 
     /** Reads the whole filter, or what stands in parentheses. */
     private @Nullable Query group(List<Field> fields) {
         if (lexer.accept("*")) {
+            clauses.count();
             return Query.ALL;
         } else if (isFirstDialect) {
             return intersection(() -> unionOfOperands(fields), _ -> false);
@@ -119,7 +122,12 @@ public final class QueryParser {
     }
 
     private static boolean beginsOperand(Token token) {
-        return token.isTerm() || token.kind() == Kind.FIELD || token.is("(") || token.is("-") || token.is("~") || token.is("%");
+        return token.isTerm()
+                || token.kind() == Kind.FIELD
+                || token.is("(")
+                || token.is("-")
+                || token.is("~")
+                || token.is("%");
     }
 
     private @Nullable Query operand(List<Field> fields) {
@@ -138,7 +146,7 @@ public final class QueryParser {
         if (query instanceof Query.Phrase phrase && slop >= 0) {
             return new Query.Phrase(phrase.words(), slop, isInOrder || phrase.isInOrder());
         }
-        return query == null ? null : Queries.withSlop(query, slop, isInOrder);
+        return query instanceof Query.And and ? Queries.withSlop(and, slop, isInOrder) : query;
     }
 
     private @Nullable Query bareOperand(List<Field> fields) {
@@ -154,6 +162,7 @@ public final class QueryParser {
             lexer.expect(")");
             return query;
         } else if (token.is("-") || token.is("~")) {
+            clauses.count();
             Query query = isFirstDialect
                     ? intersection(() -> unionOfOperands(fields), next -> endsReachOf(token, next))
                     : operand(fields);
@@ -176,7 +185,9 @@ public final class QueryParser {
         if (!token.isTerm()) {
             return lexer.syntaxError(token);
         }
-        return lexer.peek().is("%") ? SearchException.unsupported("fuzzy words (%word%)") : lexer.syntaxError(lexer.peek());
+        return lexer.peek().is("%")
+                ? SearchException.unsupported("fuzzy words (%word%)")
+                : lexer.syntaxError(lexer.peek());
     }
 
     private @Nullable Query fieldClause(Token name, List<Field> fields) {
@@ -202,17 +213,24 @@ public final class QueryParser {
                 isNamed[field.number()] = true;
             }
         }
-        List<Field> narrowed = fields.stream().filter(field -> isNamed[field.number()]).toList();
+        List<Field> narrowed =
+                fields.stream().filter(field -> isNamed[field.number()]).toList();
         return isFirstDialect ? unionOfOperands(narrowed) : operand(narrowed);
     }
 
     private @Nullable Query words(Token first, List<Field> fields) {
-        if (!isFirstDialect && first.kind() == Kind.WORD && first.text().equalsIgnoreCase("ismissing") && lexer.accept("(")) {
+        if (!isFirstDialect
+                && first.kind() == Kind.WORD
+                && first.text().equalsIgnoreCase("ismissing")
+                && lexer.accept("(")) {
             return clauses.missing();
         }
         List<Query> words = new ArrayList<>();
         addUnlessNull(words, word(first, fields));
-        while (isFirstDialect && !first.isPrefix() && lexer.peek().kind() == Kind.WORD && !lexer.peek().isPrefix()) {
+        while (isFirstDialect
+                && !first.isPrefix()
+                && lexer.peek().kind() == Kind.WORD
+                && !lexer.peek().isPrefix()) {
             addUnlessNull(words, word(lexer.next(), fields));
         }
         return words.isEmpty() ? null : Queries.and(words);
@@ -226,7 +244,9 @@ public final class QueryParser {
         } else if (!token.isPrefix() && stopWords().contains(word)) {
             return null;
         }
-        boolean hasStem = !token.isPrefix() && !options.isVerbatim() && fields.stream().anyMatch(field -> !field.has(Flag.NOSTEM));
+        boolean hasStem = !token.isPrefix()
+                && !options.isVerbatim()
+                && fields.stream().anyMatch(field -> !field.has(Flag.NOSTEM));
         return new Query.Word(fields, word, hasStem ? stemmer.stem(word) : null, token.isPrefix());
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 /** Reads the arguments of FT.CREATE. Options that only tune Redis's memory or its ranking are checked and ignored. */
 public final class SchemaParser {
     public static final int FIELDS_MAX = 1_024;
+    public static final int TEXT_FIELDS_MAX = 128;
     public static final int PREFIXES_MAX = 1_024;
     public static final int STOP_WORDS_MAX = 1_024;
 
@@ -104,6 +105,12 @@ public final class SchemaParser {
                 throw new SearchException("Duplicate field in schema - " + Latin1.quoted(field.name()));
             }
             fields.add(field);
+        }
+        if (fields.stream()
+                        .filter(field -> field.type() instanceof FieldType.Text)
+                        .count()
+                > TEXT_FIELDS_MAX) {
+            throw new SearchException("Schema is limited to " + TEXT_FIELDS_MAX + " TEXT fields");
         }
         return List.copyOf(fields);
     }

@@ -9,6 +9,8 @@ public final class Vectors {
     /** Maximum number of neighbours that a search asks for, or keeps in view. */
     public static final int NEIGHBOURS_MAX = 1_000_000;
 
+    private static final int EXPONENT_BITS = 0x7F80_0000;
+
     private Vectors() {}
 
     /** Returns a blob's vector, or null if the blob has a wrong length. */
@@ -38,11 +40,11 @@ public final class Vectors {
 
     /** Returns whether a vector has neither NaN nor an infinity, so that it has distances. */
     public static boolean isFinite(float[] vector) {
+        // Only the highest exponent carries into the sign. The compiler can vectorise a loop without a branch.
+        int carries = 0;
         for (float number : vector) {
-            if (!Float.isFinite(number)) {
-                return false;
-            }
+            carries |= (Float.floatToRawIntBits(number) & EXPONENT_BITS) + Integer.lowestOneBit(EXPONENT_BITS);
         }
-        return true;
+        return carries >= 0;
     }
 }

@@ -17,6 +17,9 @@ public final class JsonPath {
     /** Maximum number of nodes that a path selects, with the containers on the way to them. Each takes 36 bytes. */
     public static final int RESULTS_MAX = 2_000_000;
 
+    /** Stands for no node. */
+    public static final long NOTHING = -1;
+
     private final boolean legacy;
     private final boolean singular;
     private final List<Segment> segments;
@@ -67,6 +70,18 @@ public final class JsonPath {
             throw new IllegalStateException("the root has no parent");
         }
         return new JsonPath(legacy, segments.subList(0, segments.size() - 1), rootQueries);
+    }
+
+    /**
+     * Returns the node that a {@linkplain #isSingular singular} path selects, or {@link #NOTHING}. Allocates nothing.
+     */
+    public long findOne(Nodes document) {
+        long node = document.root();
+        for (int i = 0; i < segments.size() && node != NOTHING; i++) {
+            int index = ((Selector.Single) segments.get(i).selectors().getFirst()).indexIn(document, node);
+            node = index < 0 ? NOTHING : document.child(node, index);
+        }
+        return node;
     }
 
     /**
