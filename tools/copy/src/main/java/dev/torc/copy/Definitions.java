@@ -289,10 +289,10 @@ public final class Definitions {
             }
             boolean isTorc = node.info("server").isTorc();
             for (RespValue index : isTorc ? list(node, "FT._LIST", "DEFINITIONS") : list(node, "FT._LIST")) {
-                List<String> words = (isTorc ? index.items() : List.of(index))
-                        .stream()
-                                .map(word -> new String(Objects.requireNonNull(word.bytes()), StandardCharsets.ISO_8859_1))
-                                .toList();
+                List<String> words = new ArrayList<>();
+                for (RespValue word : isTorc ? index.items() : List.of(index)) {
+                    words.add(new String(Objects.requireNonNull(word.bytes()), StandardCharsets.ISO_8859_1));
+                }
                 indexes.put(words.getFirst(), words);
             }
             return indexes;

@@ -20,7 +20,7 @@ import dev.torc.search.schema.SchemaParser;
 import dev.torc.search.schema.SearchException;
 import dev.torc.settings.SearchSettings;
 import dev.torc.store.notes.IndexDefinition;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -74,7 +74,7 @@ public final class SearchState {
 
     /** Puts all definitions in force. Only {@link StoredIndexes} calls it, under its monitor. */
     void define(Map<String, String> texts) {
-        Map<String, Optional<Schema>> next = new HashMap<>();
+        Map<String, Optional<Schema>> next = new LinkedHashMap<>();
         texts.forEach((name, text) -> {
             Optional<Schema> known = schemas.get(text);
             next.put(text, known != null ? known : parse(name, text));
