@@ -130,6 +130,11 @@ public final class LoopLog implements WriteLog {
         }
     }
 
+    @Override
+    public void sawAll() {
+        seen = Math.max(seen, endOfAll());
+    }
+
     /**
      * Returns where the newest unsafe change ends that commands have read since the last call, or
      * {@link Long#MIN_VALUE}.

@@ -73,6 +73,10 @@ public final class Call implements Arguments {
     private boolean waiting;
     private boolean resumed;
     private boolean inScript;
+
+    /** See {@link #searched}; -1 for any other command. */
+    private long searchNs = -1;
+
     private @Nullable RdbWriter compressing;
     private @Nullable RdbWriter plain;
 
@@ -178,6 +182,26 @@ public final class Call implements Arguments {
     /** Whether the command runs again after waiting for a key. */
     public boolean isResumed() {
         return resumed;
+    }
+
+    /**
+     * Notes that the command answers with what a search has found. Its reply may tell of any key. Not for fast commands.
+     *
+     * @param elapsedNs how long other threads have worked on it, which counts as the command's time
+     */
+    public void searched(long elapsedNs) {
+        searchNs = elapsedNs;
+    }
+
+    public boolean hasSearched() {
+        return searchNs >= 0;
+    }
+
+    /** Returns the time of {@link #searched}, or 0, and forgets the search. */
+    public long takeSearchNs() {
+        long elapsedNs = Math.max(searchNs, 0);
+        searchNs = -1;
+        return elapsedNs;
     }
 
     // ---- waiting

@@ -14,6 +14,7 @@ public final class LateAnswer<T> {
     private final Client client;
     private final Object question;
     private volatile @Nullable T answer;
+    private Runnable whenDropped = () -> {};
 
     private LateAnswer(Client client, Object question) {
         this.client = client;
@@ -25,17 +26,24 @@ public final class LateAnswer<T> {
      * that the command comes.
      *
      * @param question equal each time for the same command, and never equal to a question of another command
-     * @param find starts to look for the answer; called the first time
+     * @param find starts to look for the answer; called the first time. If it throws, no question is open
      * @return null if the client is postponed
      */
     @SuppressWarnings("unchecked") // equal questions have answers of the same type
     public static <T> @Nullable T ask(Client client, Object question, Consumer<LateAnswer<T>> find) {
         LateAnswer<?> known = client.states().find(KEY);
         if (known == null || !known.question.equals(question)) {
+            drop(client);
             LateAnswer<T> next = new LateAnswer<>(client, question);
             client.states().set(KEY, next);
             client.postponed(true);
-            find.accept(next);
+            try {
+                find.accept(next);
+            } catch (RuntimeException e) {
+                client.postponed(false);
+                drop(client);
+                throw e;
+            }
             return null;
         }
         T found = (T) known.answer;
@@ -45,6 +53,20 @@ public final class LateAnswer<T> {
             client.states().set(KEY, null);
         }
         return found;
+    }
+
+    /** Forgets the open question of a client that has left, or whose command was refused when it came again. */
+    public static void drop(Client client) {
+        LateAnswer<?> known = client.states().find(KEY);
+        if (known != null) {
+            client.states().set(KEY, null);
+            known.whenDropped.run();
+        }
+    }
+
+    /** Sets what the client's event loop runs if nobody will take the answer. Only for that loop. */
+    public void whenDropped(Runnable action) {
+        whenDropped = action;
     }
 
     /** Stores the answer and lets the client continue. Any thread may call it. */

@@ -51,6 +51,9 @@ public interface WriteLog {
      */
     default void saw(long hash) {}
 
+    /** Notes that a command's reply may tell of any key, also by leaving it out. */
+    default void sawAll() {}
+
     /** Returns where this loop's changes end in the journal; 0 without a journal. */
     default long endPosition() {
         return 0;
