@@ -5,6 +5,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.users.User;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.search.index.Scope;
@@ -77,7 +78,7 @@ final class SearchCommands {
             words.add(call.text(i));
         }
         Client client = call.client();
-        var user = state.user(client);
+        User user = state.user(client);
         Request request = kind == Kind.SEARCH
                 ? Request.search(index.schema(), words, budget(server))
                 : Request.aggregate(index.schema(), words, budget(server));

@@ -23,6 +23,8 @@ public final class SearchGroup {
                 .on("ft.dropindex", Locking.ALL, ClusterChange.around(call -> IndexCommands.drop(call)))
                 .waitOnlyIf(call -> ClusterChange.isNeeded(call.server()), "ft.create", "ft.dropindex")
                 .check(ClusterChange.outsideOfMulti("ft.create", "ft.dropindex"))
+                .on("ft.search", Locking.NONE, call -> SearchState.guarded(call, () -> SearchCommands.search(call)))
+                .on("ft.aggregate", Locking.NONE, call -> SearchState.guarded(call, () -> SearchCommands.aggregate(call)))
                 .on("ft._list", Locking.NONE, SearchGroup::list)
                 .on("ft.info", Locking.NONE, call -> SearchState.guarded(call, () -> IndexInfo.info(call)));
     }
