@@ -106,12 +106,11 @@ class SearchOfAllShardsTest {
 
         shards.sealInTheEnd(move, MOVING, 1);
         long asked = calls(far, "torc|search");
-        RespConnection waiting = near;
-        waiting.send(ALL + "\r\n");
+        near.send(ALL + "\r\n");
         awaitTrue(() -> calls(far, "torc|search") > asked);
         shards.commit(move, MOVING, 1);
         shards.catchUp(0);
-        assertThat(keys(waiting.read())).containsExactlyInAnyOrderElementsOf(KEYS);
+        assertThat(keys(near.read())).containsExactlyInAnyOrderElementsOf(KEYS);
         assertEachOnce(far);
     }
 
@@ -268,8 +267,8 @@ class SearchOfAllShardsTest {
     void transactionsAreRefused() {
         for (String command : List.of(ALL, "FT.AGGREGATE i *", "FT.INFO i")) {
             near.expect("MULTI");
-            assertThat(near.call(words(command)).text()).startsWith("ERR").contains("transaction");
-            assertThat(near.call("EXEC").text()).startsWith("EXECABORT");
+            near.call(words(command));
+            assertThat(near.call("EXEC").items().getFirst().text()).startsWith("ERR").contains("transaction");
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.torc.search.index;
 
 import dev.torc.search.query.Query;
 import dev.torc.search.query.Selection;
-import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import java.util.Set;
@@ -73,9 +72,9 @@ final class LiveIndex implements SearchIndex {
     }
 
     @Override
-    public Figures figures(Deadline deadline) {
+    public Figures figures(Scope scope) {
         try {
-            long living = run(new Selection(Query.ALL, null), new Scope(null, null, deadline), Matches::skipRest);
+            long living = run(new Selection(Query.ALL, null), scope, Matches::skipRest);
             return figures(current, living);
         } catch (SearchException e) {
             return figures(); // they tell how far the index has come

@@ -49,5 +49,10 @@ public interface SearchIndex {
      * Returns the figures after the writes so far are indexed, or else when the time is over. In the first case, entries
      * that have ended do not count as documents.
      */
-    Figures figures(Deadline deadline);
+    default Figures figures(Deadline deadline) {
+        return figures(new Scope(null, null, deadline));
+    }
+
+    /** Returns the figures like {@link #figures(Deadline)}, and counts only the documents in a scope. */
+    Figures figures(Scope scope);
 }

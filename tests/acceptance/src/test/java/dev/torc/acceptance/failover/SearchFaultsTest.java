@@ -197,6 +197,27 @@ class SearchFaultsTest {
     }
 
     @Test
+    void aSearchInATransactionIsRefusedWhenItIsQueued() {
+        for (int port : ports) {
+            call(port, List.of("MULTI"));
+            call(port, MODEL.all().words());
+            assertThat(call(port, List.of("EXEC")).text()).startsWith("EXECABORT");
+        }
+    }
+
+    @Test
+    void dropIndexDeletesOnAllShards() {
+        write(words("FT.CREATE brief PREFIX 1 brief: SCHEMA n NUMERIC"));
+        List<String> keys = IntStream.range(0, 30).mapToObj(i -> "brief:" + i).toList();
+        keys.forEach(key -> write(List.of("HSET", key, "n", "1")));
+        write(words("FT.DROPINDEX brief DD"));
+
+        assertThat(keys).allMatch(key -> write(List.of("EXISTS", key)).text().equals("0"));
+        assertThat(ports)
+                .allMatch(port -> call(port, words("FT.SEARCH brief *")).text().contains("no such index"));
+    }
+
+    @Test
     void theProxyActsAsItsClientsUserInResp3() throws IOException {
         write(words("ACL SETUSER seven on >pw ~doc:7* +@all"));
         try (RespConnection client = new RespConnection(TestCluster.HOST, proxy.port(), TIMEOUT_MS)) {

@@ -181,12 +181,9 @@ final class SearchModel {
         });
     }
 
-    /** FT.INFO may count entries that have ended and are not freed yet, so this only bounds its figure from below. */
     private Search count() {
         return new Search(
-                words("FT.INFO docs"),
-                reply -> assertThat(Integer.parseInt(pairs(reply).getOrDefault("num_docs", "")))
-                        .isBetween(docs.size(), 2 * KEYS));
+                words("FT.INFO docs"), reply -> assertThat(pairs(reply)).containsEntry("num_docs", "" + docs.size()));
     }
 
     private List<Doc> of(String color) {

@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
@@ -62,10 +63,13 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
      * Begins a job for the call's command, whose arguments the shards get.
      *
      * @param began the topology from before the job's scope was made
-     * @throws SearchException if too many searches wait
+     * @throws SearchException inside MULTI, or if too many searches wait
      */
     static <P> void start(
             Call call, ClusterView began, Schema schema, Deadline deadline, ShardSearch.Question question, Job<P> job) {
+        if (!call.mayWait()) {
+            throw new SearchException(Errors.NOT_INSIDE_MULTI.text());
+        }
         ClusterSearch<P> search = new ClusterSearch<>(call, schema, deadline, question, job);
         if (hasAllSlots(began) && ShardSearch.obstacle(call.server(), began) == null) {
             search.workers.execute(() -> search.guarded(() -> search.searchAlone(began)));

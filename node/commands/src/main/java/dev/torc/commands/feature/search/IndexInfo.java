@@ -37,17 +37,26 @@ final class IndexInfo {
     private IndexInfo() {}
 
     static void info(Call call) {
+        if (call.server().cluster() != null) {
+            ClusterIndexInfo.info(call);
+            return;
+        }
         SearchState search = SearchState.of(call.server());
         SearchIndex index = search.require(call, call.text(1));
         Scope scope = search.scope(search.user(call.client()), search.deadline(-1));
-        Figures figures = search.await(call, () -> visible(index.figures(scope.deadline()), scope));
+        Figures figures = search.await(call, () -> figures(index, scope));
         if (figures != null) {
             write(call.reply(), index.schema(), figures);
         }
     }
 
+    /** Returns this server's figures as a user sees them. It may take until the scope's deadline. */
+    static Figures figures(SearchIndex index, Scope scope) {
+        return visible(index.figures(new Scope(null, scope.slots(), scope.deadline())), scope);
+    }
+
     /** Leaves out the last failure if the user may not read its key. Totals stay, as DBSIZE tells them too. */
-    static Figures visible(Figures all, Scope scope) {
+    private static Figures visible(Figures all, Scope scope) {
         Predicate<String> readable = scope.keys();
         String key = all.lastFailedKey();
         if (readable == null || key != null && readable.test(key)) {

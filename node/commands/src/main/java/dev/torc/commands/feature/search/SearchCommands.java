@@ -4,15 +4,20 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.LateAnswer;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.search.ShardSearch.Question;
 import dev.torc.commands.feature.users.User;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
+import dev.torc.search.request.Part;
 import dev.torc.search.request.Request;
 import dev.torc.search.request.Result;
 import dev.torc.search.request.ResultBudget;
+import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +33,6 @@ final class SearchCommands {
 
     private static final StateKey<ServerState, ResultBudget> BUDGET = new StateKey<>(_ -> new ResultBudget());
 
-    /** What the client's open {@link LateAnswer} asks. */
-    private enum Kind {
-        SEARCH,
-        AGGREGATE
-    }
-
     /** How a request has ended: with a result, or else with an error. */
     private record Outcome(Request request, @Nullable Result result, String error, long elapsedNs) {}
 
@@ -44,72 +43,124 @@ final class SearchCommands {
     }
 
     static void search(Call call) {
-        run(call, Kind.SEARCH);
+        run(call, Question.SEARCH);
     }
 
     static void aggregate(Call call) {
-        run(call, Kind.AGGREGATE);
+        run(call, Question.AGGREGATE);
     }
 
-    private static void run(Call call, Kind kind) {
-        if (!call.mayWait()) {
-            reply(call, prepare(call, kind).run(), 0); // the command's own time has the search's
+    private static void run(Call call, Question question) {
+        if (!call.mayWait() && call.server().cluster() == null) {
+            reply(call, prepare(call, question).run(), 0); // the command's own time has the search's
             return;
         }
-        Outcome outcome = LateAnswer.ask(call.client(), kind, late -> start(call, kind, late));
+        Outcome outcome = LateAnswer.ask(call.client(), question, late -> start(call, question, late));
         if (outcome != null) {
             reply(call, outcome, outcome.elapsedNs);
         }
     }
 
-    private static void start(Call call, Kind kind, LateAnswer<Outcome> late) {
-        LocalSearch search = prepare(call, kind);
+    private static void start(Call call, Question question, LateAnswer<Outcome> late) {
+        Cluster cluster = call.server().cluster();
+        ClusterView began = cluster == null ? null : cluster.view();
+        Search search = prepare(call, question);
         late.whenDropped(search.request::close);
-        SearchState.of(call.server()).workers(call.client().user()).execute(() -> late.answer(search.run()));
+        if (began == null) {
+            SearchState.of(call.server()).workers(call.client().user()).execute(() -> late.answer(search.run()));
+        } else {
+            ClusterJob job = new ClusterJob(search, late);
+            ClusterSearch.start(call, began, search.index.schema(), search.scope.deadline(), question, job);
+        }
     }
 
-    private static LocalSearch prepare(Call call, Kind kind) {
+    private static Search prepare(Call call, Question question) {
         ServerState server = call.server();
         long startNs = server.nanoTime();
         SearchState state = SearchState.of(server);
         SearchIndex index = state.require(call, call.text(INDEX));
-        List<String> words = new ArrayList<>(call.count());
-        for (int i = QUERY; i < call.count() && words.size() <= Request.ARGUMENTS_MAX; i++) {
-            words.add(call.text(i));
-        }
         Client client = call.client();
         User user = state.user(client);
-        Request request = kind == Kind.SEARCH
-                ? Request.search(index.schema(), words, budget(server))
-                : Request.aggregate(index.schema(), words, budget(server));
+        Request request = parse(call, question, index.schema(), QUERY);
         Scope scope = state.scope(user, state.deadline(request.timeoutMs()));
-        return new LocalSearch(server, index, request, scope, !client.noTouch(), startNs);
+        return new Search(server, index, request, scope, !client.noTouch(), startNs);
     }
 
-    /** A search of this server's own entries. */
-    private record LocalSearch(
+    /** @param query where the query stands among the call's arguments */
+    static Request parse(Call call, Question question, Schema schema, int query) {
+        List<String> words = new ArrayList<>();
+        for (int i = query; i < call.count() && words.size() <= Request.ARGUMENTS_MAX; i++) {
+            words.add(call.text(i));
+        }
+        return question == Question.SEARCH
+                ? Request.search(schema, words, budget(call.server()))
+                : Request.aggregate(schema, words, budget(call.server()));
+    }
+
+    /** Returns the client's error for what a search has thrown. Logs what is not expected. */
+    static String errorOf(ServerState server, Throwable problem) {
+        return switch (problem) {
+            case SearchException e -> e.reply();
+            case MemoryExhaustedException _ -> Errors.MEMORY_EXHAUSTED.text();
+            default -> {
+                server.log().error("A search failed", problem);
+                yield "ERR internal error";
+            }
+        };
+    }
+
+    /** A client's search, from its parsed request to its outcome. */
+    private record Search(
             ServerState server, SearchIndex index, Request request, Scope scope, boolean touches, long startNs) {
-        /** Never throws, because a client waits for the outcome. */
+        /** Searches this server alone. Never throws, because a client waits for the outcome. */
         Outcome run() {
             try {
-                Result result = request.finish(request.run(index, scope));
-                if (touches) {
-                    SearchState.of(server).indexes().touch(result.usedKeys());
-                }
-                return new Outcome(request, result, "", server.nanoTime() - startNs);
-            } catch (SearchException e) {
-                return failed(e.reply());
-            } catch (MemoryExhaustedException _) {
-                return failed(Errors.MEMORY_EXHAUSTED.text());
+                return finish(request.run(index, scope));
             } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
-                server.log().error("A search failed", e);
-                return failed("ERR internal error");
+                return failed(e);
             }
         }
 
-        private Outcome failed(String error) {
+        Outcome finish(Part all) {
+            Result result = request.finish(all);
+            if (touches && server.cluster() == null) {
+                SearchState.of(server).indexes().touch(result.usedKeys());
+            } else if (touches) {
+                ClusterSearch.touch(server, result.usedKeys());
+            }
+            return new Outcome(request, result, "", server.nanoTime() - startNs);
+        }
+
+        Outcome failed(Throwable problem) {
             request.close();
-            return new Outcome(request, null, error, server.nanoTime() - startNs);
+            return new Outcome(request, null, errorOf(server, problem), server.nanoTime() - startNs);
+        }
+    }
+
+    private record ClusterJob(Search search, LateAnswer<Outcome> late) implements ClusterSearch.Job<Part> {
+        @Override
+        public Part own() {
+            return search.request.run(search.index, search.scope);
+        }
+
+        @Override
+        public Part decode(byte[] part) {
+            return search.request.decode(part);
+        }
+
+        @Override
+        public Part merge(Part one, Part other) {
+            return search.request.merge(one, other);
+        }
+
+        @Override
+        public void finish(Part all) {
+            late.answer(search.finish(all));
+        }
+
+        @Override
+        public void fail(Throwable problem) {
+            late.answer(search.failed(problem));
         }
     }
 

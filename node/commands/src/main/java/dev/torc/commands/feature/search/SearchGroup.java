@@ -22,9 +22,11 @@ public final class SearchGroup {
         commands.on("ft.create", Locking.ALL, ClusterChange.around(call -> IndexCommands.create(call)))
                 .on("ft.dropindex", Locking.ALL, ClusterChange.around(call -> IndexCommands.drop(call)))
                 .waitOnlyIf(call -> ClusterChange.isNeeded(call.server()), "ft.create", "ft.dropindex")
-                .check(ClusterChange.outsideOfMulti("ft.create", "ft.dropindex"))
+                .check(ClusterChange.outsideOfMulti("ft.create", "ft.dropindex", "ft.search", "ft.aggregate", "ft.info"))
                 .on("ft.search", Locking.NONE, call -> SearchState.guarded(call, () -> SearchCommands.search(call)))
                 .on("ft.aggregate", Locking.NONE, call -> SearchState.guarded(call, () -> SearchCommands.aggregate(call)))
+                .on("torc|search", Locking.NONE, call -> ShardSearch.search(call))
+                .on("torc|used", Locking.NONE, call -> ShardSearch.used(call))
                 .on("ft._list", Locking.NONE, SearchGroup::list)
                 .on("ft.info", Locking.NONE, call -> SearchState.guarded(call, () -> IndexInfo.info(call)));
     }
