@@ -258,7 +258,7 @@ class IndexModelTest {
             found += expected.size();
             switch (random.nextInt(6)) {
                 case 0 -> assertThat(store.search(index, selection, Matches::skipRest)).as(what).isEqualTo(expected.size());
-                case 1 -> assertThat(store.search(index, selection, matches -> readAll(matches, filter.contains("RANGE"))))
+                case 1 -> assertThat(store.<List<String>>search(index, selection, matches -> readAll(matches, filter.contains("RANGE"))))
                         .as(what)
                         .containsExactlyInAnyOrderElementsOf(expected.keySet());
                 case 2 -> compareOrder(store, schema, selection, expected, what);
