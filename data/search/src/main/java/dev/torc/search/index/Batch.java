@@ -151,7 +151,9 @@ final class Batch {
             return List.of();
         }
         try {
+            int keys = updates.size();
             updates.removeIf(contents::isNothingNew);
+            generation.pace().freed(keys - updates.size());
             return updates.stream().filter(contents::needsNewNumber).toList();
         } finally {
             generation.unlockRead();

@@ -80,8 +80,8 @@ final class Generation {
 
     /** Notes that a key has changed. Its partition is locked. */
     void note(Partition partition, long key, int keyLength, boolean isEvicted) {
-        backlog.of(partition.number()).add(key, keyLength);
-        if (isEvicted && host.keyspace().memory().isFarOver()) {
+        boolean isNoted = backlog.of(partition.number()).add(key, keyLength);
+        if (isNoted && isEvicted && host.keyspace().memory().isFarOver()) {
             pace.evicted();
         }
         caretaker.wake();

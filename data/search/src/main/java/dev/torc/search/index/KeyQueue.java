@@ -118,18 +118,18 @@ final class KeyQueue {
 
     // ---- keys come
 
-    /** Notes a key. The caller holds the partition's lock. */
+    /** Counts a change, and returns whether its key was noted. The caller holds the partition's lock. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only the holder of the partition's lock writes
-    void add(long key, int length) {
+    boolean add(long key, int length) {
         changes = changes + 1;
         if (needsScan || isClosed) {
-            return;
+            return false;
         }
         int bytes = Integer.BYTES + length;
         if (bytes > capacity - tail && !makeRoom(bytes)) {
             needsScan = true;
             remove(notes, tail - head);
-            return;
+            return false;
         }
         Memory.putInt(buffer + tail, length);
         Memory.copy(key, buffer + tail + Integer.BYTES, length);
@@ -137,6 +137,7 @@ final class KeyQueue {
         if (++notes - reportedNotes > pace.step()) {
             report();
         }
+        return true;
     }
 
     /** Moves the notes to the start of a new buffer with room for so many more bytes. Returns false if there is none. */
