@@ -1,7 +1,6 @@
 package dev.torc.search.index;
 
 import dev.torc.search.schema.Deadline;
-import dev.torc.search.schema.SearchException;
 import dev.torc.search.vector.VectorIndex;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
@@ -20,6 +19,9 @@ final class Caretaker {
 
     /** The time after which work is tried again that waits for memory, or for the end of a load. */
     private static final long BLOCKED_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** How many partitions apart two slices begin. It is odd, so each partition comes first in turn. */
+    private static final int STRIDE = 37;
 
     private static final int RENUMBERED_AT_ONCE = 128;
 
@@ -65,8 +67,6 @@ final class Caretaker {
             } else {
                 work();
             }
-        } catch (SearchException e) {
-            generation.fail(e); // the thread was interrupted
         } catch (RuntimeException | Error e) {
             generation.fail(e);
             throw e;
@@ -75,24 +75,29 @@ final class Caretaker {
 
     private void work() {
         hasNews = false;
-        boolean mayScan = generation.backlog().isBuilt() || generation.makeRoomToBuild();
-        int first = slices.getAndIncrement() * 37;
-        boolean isBusy = new Batch(generation, Deadline.never()).run(first, mayScan);
-        isBusy |= linkVectors();
-        boolean isUntidy = tidy();
+        boolean isBuilt = generation.backlog().isBuilt();
+        boolean hasRoom = isBuilt || generation.makeRoomToBuild();
+        boolean mayScan = isBuilt || hasRoom && !generation.pace().isShrinking(); // a build waits with eviction
+        int first = slices.getAndIncrement() * STRIDE;
+        boolean hasMoreKeys = new Batch(generation, Deadline.never()).run(first, mayScan);
+        boolean isBusy = linkVectors() || hasMoreKeys;
+        boolean isUntidy = tidy(hasMoreKeys);
         generation.pace().review();
-        if (isBusy && tasks.getAndUpdate(n -> Math.max(n, Math.min(n + 1, threads()))) < threads()) {
-            host.upkeep().after(0, this::run);
+        if (isBusy) {
+            addTask();
         }
         if (isBusy || isUntidy) {
             host.upkeep().after(0, this::run);
         } else {
-            rest(!mayScan);
+            rest(!hasRoom);
         }
     }
 
-    private int threads() {
-        return host.upkeep().threads();
+    private void addTask() {
+        int count = tasks.get();
+        if (count < host.upkeep().threads() && tasks.compareAndSet(count, count + 1)) {
+            host.upkeep().after(0, this::run);
+        }
     }
 
     /** Ends this task. The last one looks again for work that has come meanwhile. */
@@ -126,7 +131,7 @@ final class Caretaker {
     }
 
     /** Does a slice of sweeping or renumbering. Returns whether it did. */
-    private boolean tidy() {
+    private boolean tidy(boolean hasMoreKeys) {
         if (!isTidying.compareAndSet(false, true)) {
             wakeForContents();
             return false;
@@ -138,8 +143,8 @@ final class Caretaker {
                 generation.write(Deadline.never(), () -> pace.freed(contents.sweep()));
                 return true;
             }
-            if (pace.isShrinking() && generation.backlog().waitingKeys() == 0) {
-                pace.freed(Integer.MAX_VALUE); // the other evicted keys had no document
+            if (pace.isShrinking() && !hasMoreKeys) {
+                pace.freed(Integer.MAX_VALUE); // a key that was noted twice has counted once
             }
             return renumber();
         } finally {

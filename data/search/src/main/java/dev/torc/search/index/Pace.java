@@ -28,8 +28,10 @@ final class Pace {
     /** A build leaves more unlinked vectors. Writers may add so many to the fewest that there have been since. */
     private static final int UNLINKED_SLACK = 4_096;
 
-    /** Eviction waits when it has taken this part of the documents, and at least so many. */
+    /** Eviction waits when it has taken this part of the documents, and {@link #EVICTED_MIN} more. */
     private static final int EVICTED_PART = 32;
+
+    private static final int EVICTED_MIN = 32;
 
     private final Host host;
     private final Contents contents;
@@ -116,13 +118,13 @@ final class Pace {
         }
     }
 
-    /** Counts documents whose memory is free again. */
-    void freed(int documents) {
-        evicted.updateAndGet(count -> Math.max(0, count - documents));
+    /** Counts keys for which the index holds no memory any more. */
+    void freed(int keys) {
+        evicted.updateAndGet(count -> Math.max(0, count - keys));
     }
 
     private long evictedMax() {
-        return EVICTED_PART + contents.size() / EVICTED_PART;
+        return EVICTED_MIN + contents.size() / EVICTED_PART;
     }
 
     synchronized void built() {

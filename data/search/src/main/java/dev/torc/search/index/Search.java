@@ -45,6 +45,9 @@ final class Search {
     /** For each of their aliases, the distances of the documents within the range. */
     private final Map<String, Map<Integer, Float>> distances = new HashMap<>();
 
+    /** The documents whose terms may be out of date. The store alone decides whether they match. */
+    private final RoaringBitmap doubtful = new RoaringBitmap();
+
     /** Whether every entry must be looked up to tell that it lives. */
     private final boolean doubtsAll;
 
@@ -85,12 +88,13 @@ final class Search {
     // ---- candidates
 
     Matches matches() {
-        // The terms of a hash whose fields have expired are out of date, so the store decides alone.
         RoaringBitmap stale = documents.withExpiredFields(nowMs, deadline);
         RoaringBitmap current = stale.isEmpty() ? documents.live() : RoaringBitmap.andNot(documents.live(), stale);
         RoaringBitmap found = contents.terms().find(selection.filter(), current, this::decide, deadline);
-        if (!stale.isEmpty()) {
-            found = RoaringBitmap.or(found, filter(stale, number -> read(number, _ -> true) != null));
+        doubtful.or(stale);
+        if (!doubtful.isEmpty()) {
+            found = RoaringBitmap.andNot(found, doubtful);
+            found.or(filter(doubtful, number -> read(number, _ -> true) != null));
         }
         return selection.nearest() instanceof Selection.Nearest nearest
                 ? new NearestMatches(this, nearest, found)
@@ -103,9 +107,21 @@ final class Search {
             return within(near, candidates);
         }
         return filter(candidates, number -> {
-            Document document = isInScope(number) ? lookUp(number, Search::documentOf) : null;
+            Document document = readForLeaf(number, Search::documentOf);
             return document != null && matcher.matches(leaf, document);
         });
+    }
+
+    /** Reads an entry for one condition. If it has changed or ended, that cannot be mixed with what its terms say. */
+    private <T> @Nullable T readForLeaf(int number, Function<Value, ? extends @Nullable T> reader) {
+        if (!isInScope(number)) {
+            return null;
+        }
+        T result = lookUp(number, reader);
+        if (mayDiffer(number)) {
+            doubtful.add(number);
+        }
+        return result;
     }
 
     private RoaringBitmap filter(RoaringBitmap numbers, IntPredicate test) {
@@ -121,7 +137,7 @@ final class Search {
 
     private RoaringBitmap within(Query.Near near, RoaringBitmap candidates) {
         Function<Value, Float> measure = measure(near.field(), near.vector());
-        Judge judge = number -> orNaN(isInScope(number) ? lookUp(number, measure) : null);
+        Judge judge = number -> orNaN(readForLeaf(number, measure));
         RoaringBitmap found = new RoaringBitmap();
         for (Neighbour each : contents.vectorsOf(near.field())
                 .within(near.vector(), near.radius(), near.epsilon(), unlessAll(candidates), judge, deadline)) {
@@ -208,7 +224,7 @@ final class Search {
         return result;
     }
 
-    /** Returns whether an entry may differ from its document. Its partition is locked. */
+    /** Returns whether an entry may have differed from its document when it was last looked up. */
     boolean mayDiffer(int number) {
         int partition = generation.host().keyspace().partitionOf(documents.hash(number)).number();
         return documents.expireAtMs(number) < nowMs || generation.backlog().of(partition).hasWork();

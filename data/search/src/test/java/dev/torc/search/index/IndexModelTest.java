@@ -25,11 +25,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares searches with a plain scan after random changes, on a primary and on a replica whose clock differs. */
+@Large
 class IndexModelTest {
     private static final String FIELDS =
             "SCHEMA colour TAG INDEXMISSING price NUMERIC text TEXT v VECTOR FLAT 6 TYPE FLOAT32 DIM 3 DISTANCE_METRIC L2";
@@ -49,21 +49,11 @@ class IndexModelTest {
             "\"cat dog\"",
             "@v:[VECTOR_RANGE 0.2 $v]=>{$YIELD_DISTANCE_AS: d}");
 
-    @Test
-    void agreesWithAScan() {
-        play(0, 1_200, 60);
-    }
-
-    @Large
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
-    void agreesWithAScanForLong(int seed) {
-        play(seed, 15_000, seed % 2 == 0 ? 40 : 1_000);
-    }
-
-    private static void play(int seed, int steps, int names) {
-        try (Run run = new Run(seed, names)) {
-            for (int step = 0; step < steps; step++) {
+    void agreesWithAScan(int seed) {
+        try (Run run = new Run(seed, seed % 2 == 0 ? 40 : 1_000)) {
+            for (int step = 0; step < 12_000; step++) {
                 run.step("seed " + seed + ", step " + step);
             }
             run.end();

@@ -165,6 +165,21 @@ class IndexesTest {
     }
 
     @Test
+    void doesNotTakeAnEntryThatIsDeletedDuringTheSearchForOneThatFailsACondition() {
+        fillAndIndex(3);
+        Scope deletesWhatItSees = new Scope(
+                key -> {
+                    store.delete(key);
+                    return true;
+                },
+                null,
+                Deadline.never());
+        List<String> keys = store.index("i")
+                .search(store.parse("i", "-@v:[VECTOR_RANGE 100 $v]", 0), deletesWhatItSees, IndexedStore::keysOf);
+        assertThat(keys).isEmpty();
+    }
+
+    @Test
     void findsOnlyTheKeysAndSlotsOfItsScope() {
         fillAndIndex(10);
         int[] slot = new int[1];
