@@ -1,5 +1,6 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -77,6 +78,9 @@ final class CheckedKeys extends KeyGuard {
     protected void check(Key key) {
         if (call.spec().in(AclCategory.ADMIN) && call.spec().keySpecs().isEmpty()) {
             return; // an administrator's command that names no keys may use any
+        }
+        if (call.spec().has(Trait.CHECKS_KEYS)) {
+            return;
         }
         if (!readsAnyKey && Arrays.binarySearch(hashes, 0, count, key.hash()) < 0) {
             throw unchecked("rights", key);

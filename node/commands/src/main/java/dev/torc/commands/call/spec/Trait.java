@@ -11,6 +11,8 @@ public enum Trait {
     NO_VALUES,
     /** The command uses every database, so a user who has only some may not run it. */
     ALL_DATABASES,
+    /** The command's handler finds keys that no argument names, and checks the rights and the slot of each. */
+    CHECKS_KEYS,
 
     /** The command adds to a string, a field or a score. Regions add up what each of them has added. */
     ADDS,

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.search;
 
+import dev.torc.store.types.JsonType;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
@@ -173,12 +174,19 @@ final class DocumentDeletion {
         }
     }
 
-    /** An entry with a wrong value is not in the index, and stays as in Redis. */
+    /** An entry with a wrong value is not in the index, and stays as in Redis. On the SSD only the type counts. */
     private boolean isDocument(Call call, Partition partition, Key key) {
         long record = partition.find(StoredIndexes.DB, key, call.nowMs(), Partition.Access.OBSERVE);
-        Value value = record == 0 || Record.isOffloaded(record) ? null : reader.open(partition, record, call.nowMs());
+        if (record != 0 && Record.isOffloaded(record)) {
+            return schema.source() == Schema.Source.JSON && Record.type(record) == JsonType.TYPE.number();
+        }
+        Value value = record == 0 ? null : reader.open(partition, record, call.nowMs());
+        if (value == null) {
+            return false;
+        }
         try {
-            return value != null && value.document() != null;
+            var _ = value.document();
+            return true;
         } catch (SearchException e) {
             return false;
         }

@@ -45,10 +45,10 @@ final class IndexCommands {
         if (call.count() > 3 || call.count() == 3 && !deletes && call.length(2) > 0) {
             throw new CommandException("Unknown argument (expected: FT.DROPINDEX index [DD])");
         }
-        if (!stored.all().containsKey(name)) {
-            throw new CommandException(StoredIndexes.missing(name));
-        }
         SearchState.guarded(call, () -> {
+            if (!stored.all().containsKey(name)) {
+                throw new CommandException(StoredIndexes.missing(name));
+            }
             if (!deletes || DocumentDeletion.goOn(call)) {
                 stored.change(call, changes -> stored.drop(name, changes));
             }

@@ -1,5 +1,7 @@
 package dev.torc.commands.feature.search;
 
+import java.util.concurrent.Executor;
+import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.Call;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.search.index.Scope;
@@ -40,9 +42,22 @@ final class IndexInfo {
         SearchState search = SearchState.of(call.server());
         SearchIndex index = search.require(call, call.text(1));
         Scope scope = search.scope(search.user(call.client()), search.deadline(-1));
-        Figures figures = search.await(call, () -> visible(index.figures(scope.deadline()), scope));
+        Executor workers = search.workers(call.client().user());
+        Figures figures = call.mayWait()
+                ? LateAnswer.ask(call.client(), index, late -> workers.execute(() -> count(index, scope, late)))
+                : index.figures(scope.deadline());
         if (figures != null) {
-            write(call.reply(), index.schema(), figures);
+            write(call.reply(), index.schema(), visible(figures, scope));
+        }
+    }
+
+    /** Answers also if the index fails to catch up, because a client waits. */
+    private static void count(SearchIndex index, Scope scope, LateAnswer<Figures> late) {
+        Figures figures = index.figures();
+        try {
+            figures = index.figures(scope.deadline());
+        } finally {
+            late.answer(figures);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.search;
 
+import dev.torc.commands.call.client.LateAnswer;
 import static dev.torc.commands.feature.search.StoredIndexes.quoted;
 
 import dev.torc.commands.call.Call;
@@ -30,13 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A server's indexes and their threads. It is made with the first index or the first search. Any thread. */
 public final class SearchState {
-    /** The result of a client's work on a worker. It returns a value or throws. */
-    private static final class Awaited {
-        volatile @Nullable Supplier<?> outcome;
-    }
-
-    private static final StateKey<Client, Awaited> AWAITED = new StateKey<>();
-
     private final ServerState server;
     private final StoredIndexes stored;
     private final TaskPool workers;
@@ -181,66 +175,10 @@ public final class SearchState {
             call.reply().truncate(mark);
             call.reply().error(e.reply());
         } finally {
-            Client client = call.client();
-            if (!client.postponed() && client.states().find(AWAITED) != null) {
-                client.states().set(AWAITED, null);
-                client.admitted(false);
+            if (!call.client().postponed()) {
+                LateAnswer.drop(call.client()); // its index may have gone while it waited
             }
         }
-    }
-
-    /** Returns whether a command comes again for the result of {@link #await}. */
-    boolean isAwaited(Call call) {
-        return call.client().states().find(AWAITED) != null;
-    }
-
-    /**
-     * Has a worker do a command's work, and postpones the client. The command comes again without any check, and then
-     * gets the result or the exception. Inside MULTI the work is done at once. Only within {@link #guarded}.
-     *
-     * @param work ignored when the command comes again
-     * @return null if the client is postponed
-     */
-    @SuppressWarnings("unchecked") // the same command comes again
-    <T> @Nullable T await(Call call, Supplier<T> work) {
-        Client client = call.client();
-        if (!call.mayWait()) {
-            return work.get();
-        }
-        Awaited known = client.states().find(AWAITED);
-        if (known == null) {
-            start(client, work);
-        }
-        Supplier<?> outcome = known == null ? null : known.outcome;
-        if (outcome == null) {
-            client.postponed(true);
-            return null;
-        }
-        return (T) outcome.get();
-    }
-
-    private void start(Client client, Supplier<?> work) {
-        Awaited awaited = new Awaited();
-        queue.add(client.user(), () -> {
-            Supplier<?> outcome = failure(new SearchException("ERR internal error"));
-            try {
-                Object result = work.get();
-                outcome = () -> result;
-            } catch (RuntimeException e) {
-                outcome = failure(e);
-            } finally {
-                awaited.outcome = outcome;
-                client.connection().resume();
-            }
-        });
-        client.states().set(AWAITED, awaited);
-        client.admitted(true);
-    }
-
-    private static Supplier<?> failure(RuntimeException problem) {
-        return () -> {
-            throw problem;
-        };
     }
 
     void close() {
