@@ -118,7 +118,6 @@ class IndexMemoryTest {
             write(entries / 10);
             assertThat(store.usedBytes()).isCloseTo(limit, withinPercentage(6));
         }
-        System.out.println("XX " + entries + " " + store.keyspace.size() + " " + bytes + " " + indexBytes() + " " + recall + " " + recall());
         assertThat(store.keyspace.size()).isGreaterThan((long) (entries * 0.85));
         assertThat(indexBytes()).isCloseTo(bytes, withinPercentage(15));
         assertThat(recall()).isGreaterThan(Math.max(0.9, recall - 0.02));
@@ -136,7 +135,6 @@ class IndexMemoryTest {
             while (evictExcess()) {}
             upkeep.settle();
         }
-        System.out.println("XX lowered " + store.keyspace.size() + " " + store.usedBytes() + " " + limit);
         assertThat(store.usedBytes()).isGreaterThan((long) (limit * 0.85));
         assertThat(store.count("i", "*")).isEqualTo(store.keyspace.size()).isGreaterThan(4_000);
     }
@@ -158,7 +156,6 @@ class IndexMemoryTest {
         store.define();
         store.define(GRAPH);
         upkeep.settle();
-        System.out.println("XX shrunk " + shrunk + " " + indexBytes());
         assertThat(shrunk).isLessThan(2 * indexBytes());
     }
 
@@ -206,7 +203,6 @@ class IndexMemoryTest {
             upkeep.run(1);
             assertThat(store.usedBytes()).isLessThan((long) (limit * 1.15));
         }
-        System.out.println("XX build " + store.keyspace.size() + " " + store.usedBytes() + " " + limit);
         assertThat(store.usedBytes()).isGreaterThan((long) (limit * 0.85));
         assertThat(store.count("i", "*")).isEqualTo(store.keyspace.size());
     }
