@@ -5,7 +5,7 @@ import dev.torc.search.schema.Metric;
 import java.util.Arrays;
 
 /**
- * A vector in 8 bits a component (scalar quantisation), ready to be compared with stored codes. Component {@code i}
+ * A vector in one byte a component (scalar quantisation), ready to be compared with stored codes. Component {@code i}
  * stands for {@code low + step * level[i]}. For the cosine, the vector is scaled to length 1 first. One thread.
  *
  * <p>A code knows its error, the Euclidean distance between the vector and what the code stands for. So two codes give a
@@ -26,7 +26,10 @@ final class Code {
     private static final int SQUARES = 16;
     private static final int LEVELS = 20;
 
-    private static final int LEVEL_MAX = 255;
+    /** The sum of two products of levels must fit into 16 bits. */
+    private static final int LEVEL_MAX = 181;
+
+    private static final int EVEN_BYTES = 0x00FF00FF;
 
     /** The square of a length between this and its inverse fits a float easily. */
     private static final double LENGTH_MAX = 1e17;
@@ -40,8 +43,14 @@ final class Code {
     /** By what share the judge's sum of floats can be wrong. */
     private final double judgeRounding;
 
-    /** The levels, four in each word. */
-    private final int[] words;
+    /** For each four levels, the first in the upper half and the third in the lower half. */
+    private final int[] evenLevels;
+
+    /** For each four levels, the second in the upper half and the fourth in the lower half. */
+    private final int[] oddLevels;
+
+    /** A copy of stored levels, four in the bits of each float. C2 vectorises loops over arrays, but not over addresses. */
+    private final float[] words;
 
     private double low;
     private double step;
@@ -53,7 +62,9 @@ final class Code {
         this.metric = metric;
         this.dimensions = dimensions;
         this.judgeRounding = (dimensions + 8) * 0x1p-22;
-        this.words = new int[Math.ceilDiv(dimensions, Integer.BYTES)];
+        this.words = new float[Math.ceilDiv(dimensions, Integer.BYTES)];
+        this.evenLevels = new int[words.length];
+        this.oddLevels = new int[words.length];
     }
 
     static int storedBytes(int dimensions) {
@@ -87,7 +98,8 @@ final class Code {
         step = (float) (range / LEVEL_MAX);
         sum = 0;
         squares = 0;
-        Arrays.fill(words, 0);
+        Arrays.fill(evenLevels, 0);
+        Arrays.fill(oddLevels, 0);
         double levelsPerUnit = step == 0 ? 0 : 1 / step;
         double squaredError = 0;
         for (int i = 0; i < dimensions; i++) {
@@ -97,7 +109,8 @@ final class Code {
             squaredError += missed * missed;
             sum += level;
             squares += level * level;
-            words[i >> 2] |= level << (Byte.SIZE * (i & 3));
+            int[] levels = (i & 1) == 0 ? evenLevels : oddLevels;
+            levels[i >> 2] |= (i & 2) == 0 ? level << 16 : level;
         }
         error = Math.nextUp((float) (Math.sqrt(squaredError) + OWN_ROUNDING * range * Math.sqrt(dimensions)));
     }
@@ -109,7 +122,7 @@ final class Code {
         Memory.putInt(code + SUM, sum);
         Memory.putInt(code + SQUARES, squares);
         for (int i = 0; i < words.length; i++) {
-            Memory.putInt(code + LEVELS + 4L * i, words[i]);
+            Memory.putInt(code + LEVELS + 4L * i, Integer.rotateLeft(evenLevels[i] | oddLevels[i] << 8, 16));
         }
     }
 
@@ -120,13 +133,20 @@ final class Code {
         error = getFloat(code + ERROR);
         sum = Memory.getInt(code + SUM);
         squares = Memory.getInt(code + SQUARES);
+        Memory.copy(code + LEVELS, words, 0, words.length);
         for (int i = 0; i < words.length; i++) {
-            words[i] = Memory.getInt(code + LEVELS + 4L * i);
+            int swapped = Integer.rotateLeft(Float.floatToRawIntBits(words[i]), 16);
+            evenLevels[i] = swapped & EVEN_BYTES;
+            oddLevels[i] = swapped >>> 8 & EVEN_BYTES;
         }
     }
 
     boolean isRegular() {
         return !Double.isNaN(low);
+    }
+
+    static boolean isRegular(long code) {
+        return !Float.isNaN(getFloat(code + LOW));
     }
 
     /** Returns what one comparison costs, in the steps of a deadline. */
@@ -144,7 +164,7 @@ final class Code {
         double shift = low - getFloat(code + LOW);
         double itsStep = getFloat(code + STEP);
         double own = step * step * squares + itsStep * itsStep * Memory.getInt(code + SQUARES);
-        double shared = 2 * step * itsStep * product(words, code + LEVELS);
+        double shared = 2 * step * itsStep * product(code);
         double shifted = shift * (dimensions * shift + 2 * (step * sum - itsStep * Memory.getInt(code + SUM)));
         return Math.abs(own - shared + shifted);
     }
@@ -153,18 +173,25 @@ final class Code {
         double itsLow = getFloat(code + LOW);
         double itsStep = getFloat(code + STEP);
         return low * (dimensions * itsLow + itsStep * Memory.getInt(code + SUM))
-                + step * (itsLow * sum + itsStep * product(words, code + LEVELS));
+                + step * (itsLow * sum + itsStep * product(code));
     }
 
-    private static int product(int[] words, long levels) {
+    /** Returns the sum of the products of this code's levels and those of a stored one. */
+    private int product(long code) {
+        Memory.copy(code + LEVELS, words, 0, words.length);
+        return product(evenLevels, oddLevels, words);
+    }
+
+    /**
+     * One multiplication gives the sum of two products in its upper half. C2 vectorises this loop, and makes it five
+     * times as fast. With the server's flags it does so only if the loop's bound is the least of all three lengths.
+     */
+    private static int product(int[] evenLevels, int[] oddLevels, float[] words) {
+        int length = Math.min(evenLevels.length, Math.min(oddLevels.length, words.length));
         int product = 0;
-        for (int i = 0; i < words.length; i++) {
-            int a = words[i];
-            int b = Memory.getInt(levels + 4L * i);
-            product += (a & 0xFF) * (b & 0xFF)
-                    + (a >>> 8 & 0xFF) * (b >>> 8 & 0xFF)
-                    + (a >>> 16 & 0xFF) * (b >>> 16 & 0xFF)
-                    + (a >>> 24) * (b >>> 24);
+        for (int i = 0; i < length; i++) {
+            int word = Float.floatToRawIntBits(words[i]);
+            product += (evenLevels[i] * (word & EVEN_BYTES) >>> 16) + (oddLevels[i] * (word >>> 8 & EVEN_BYTES) >>> 16);
         }
         return product;
     }

@@ -11,16 +11,22 @@ import dev.torc.store.CountedHeap;
 final class Nodes {
     private static final int DOCUMENT = 0;
     private static final int CODE = Integer.BYTES;
+    private static final int CACHE_LINE = 64;
 
     private final FieldType.Vector type;
+    private final int rowBytes;
     private final Rows rows;
     private final NodeNumbers numbers;
     private final Code added;
     private volatile int size;
 
+    @SuppressWarnings("unused")
+    private int unused;
+
     Nodes(FieldType.Vector type, CountedHeap heap) {
         this.type = type;
-        this.rows = new Rows(heap, CODE + Code.storedBytes(type.dimensions()));
+        this.rowBytes = CODE + Code.storedBytes(type.dimensions());
+        this.rows = new Rows(heap, rowBytes);
         this.numbers = new NodeNumbers(heap);
         this.added = newCode();
     }
@@ -49,6 +55,23 @@ final class Nodes {
     /** Returns the address of a node's stored {@link Code}. */
     long code(int node) {
         return rows.address(node) + CODE;
+    }
+
+    /** Reads a word of each cache line of some codes. Their cache misses then overlap. Java has no other prefetch. */
+    void prefetch(int[] nodes, int count) {
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            long row = rows.address(nodes[i]);
+            long last = row + rowBytes - Integer.BYTES;
+            for (long at = row; at < last; at += CACHE_LINE) {
+                sum += Memory.getInt(at);
+            }
+            sum += Memory.getInt(last);
+        }
+        if (sum == 1) {
+            // The compiler would drop reads whose result is never used.
+            unused = sum;
+        }
     }
 
     /** Adds a last node. If memory runs out, nothing is added. */

@@ -13,6 +13,9 @@ public final class VectorIndexes {
      * @param seed decides which nodes of a graph reach its upper layers
      */
     public static VectorIndex create(FieldType.Vector type, CountedHeap heap, long seed) {
-        return new FlatIndex(type, heap);
+        return switch (type.algorithm()) {
+            case FLAT -> new FlatIndex(type, heap);
+            case HNSW -> new HnswIndex(type, heap, seed);
+        };
     }
 }
