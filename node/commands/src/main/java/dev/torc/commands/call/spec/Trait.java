@@ -11,6 +11,8 @@ public enum Trait {
     NO_VALUES,
     /** The command uses every database, so a user who has only some may not run it. */
     ALL_DATABASES,
+    /** The command's handler finds keys that no argument names, and checks the rights and the slot of each. */
+    CHECKS_KEYS,
 
     /** The command adds to a string, a field or a score. Regions add up what each of them has added. */
     ADDS,
@@ -41,6 +43,8 @@ public enum Trait {
     ENDS_TAG_FAMILIES,
     /** The command adds a rule of the shield, which servers below format level 4 do not obey. */
     MAKES_SHIELD_RULE,
+    /** The command defines a search index, which servers below format level 4 do not build. */
+    MAKES_INDEX,
     /** The command changes users. Nodes of format level 1 cannot hold a cluster's users. */
     CHANGES_USERS,
     /** The command's third argument is a payload of DUMP, which may be of any type. */
