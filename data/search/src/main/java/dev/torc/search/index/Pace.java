@@ -123,7 +123,7 @@ final class Pace {
         evicted.updateAndGet(count -> Math.max(0, count - keys));
     }
 
-    private long evictedMax() {
+    private int evictedMax() {
         return EVICTED_MIN + contents.size() / EVICTED_PART;
     }
 

@@ -307,6 +307,17 @@ class IndexesTest {
     }
 
     @Test
+    void tellsTheHitCurveWhatAnEntryCostsInTheIndex() {
+        fillAndIndex(1_000);
+        try (NativeBuffer key = NativeBuffer.copyOf("doc:1")) {
+            assertThat(hook().bytesFor(key.address(), 5))
+                    .isPositive()
+                    .isEqualTo(store.index("i").figures().bytes() / 1_000);
+            assertThat(hook().bytesFor(key.address(), 3)).isZero();
+        }
+    }
+
+    @Test
     void reportsEntriesWithWrongValues() {
         fillAndIndex(2);
         store.hash("doc:1", "colour", "red", "v", "too long for one number");
