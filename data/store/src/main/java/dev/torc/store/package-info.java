@@ -36,7 +36,7 @@
  *
  * editors: read values, and change them in place
  *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
- *   shared  LargeCollections LargeCollectionWriter
+ *   shared  LargeCollections LargeCollectionWriter OpaqueView
  *   own     PackedValue RecordSpace
  *   uses    records index keyspace expiry maxmemory ssd tags changes sampling
  *
