@@ -13,7 +13,9 @@ import dev.torc.search.document.ValueReader;
 import dev.torc.search.index.SearchIndex;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
-import dev.torc.store.KeyspaceWalks;
+import dev.torc.store.IndexedRecords;
+import dev.torc.store.hashing.Hasher;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -37,8 +39,8 @@ import java.util.stream.Stream;
 final class DocumentDeletion {
     private static final StateKey<Client, DocumentDeletion> KEY = new StateKey<>();
 
-    /** About how many keys a slice visits. */
-    private static final int KEYS_AT_ONCE = 100;
+    /** How many buckets a slice visits. Each has about six keys. */
+    private static final int BUCKETS_AT_ONCE = 16;
 
     /** After so many slices, a part ends with its current slot. */
     private static final int SLICES_OF_PART = 100;
@@ -49,7 +51,7 @@ final class DocumentDeletion {
     /** The client's count of commands. It stays the same while one command comes again. */
     private final long command;
 
-    /** Where this server's walk goes on. */
+    /** The hash at which this server's walk goes on. */
     private long cursor;
 
     private int slices;
@@ -62,7 +64,7 @@ final class DocumentDeletion {
         this.reader = new ValueReader(schema);
         this.command = command;
         this.slot = slot;
-        this.cursor = KeyspaceWalks.cursorOfSlot(slot);
+        this.cursor = SlotSet.firstHash(slot);
     }
 
     /** Returns the client's deletion that is under way, or else a new one. It is forgotten unless it is kept again. */
@@ -129,7 +131,7 @@ final class DocumentDeletion {
             writable = writable.and(writable(call, call.client().user()));
         }
         boolean hasMore = part.slice(call, writable);
-        long reached = hasMore ? KeyspaceWalks.slotOfCursor(part.cursor) : Slots.COUNT;
+        long reached = hasMore ? Hasher.slot(part.cursor) : Slots.COUNT;
         if (hasMore && (part.slices < SLICES_OF_PART || reached <= first)) {
             part.comeAgain(call.client());
         } else {
@@ -150,12 +152,15 @@ final class DocumentDeletion {
     /** Deletes the documents among the next keys. Returns whether there are more keys. */
     private boolean slice(Call call, Predicate<String> writable) {
         List<String> names = new ArrayList<>();
-        cursor = call.keyspace().walks().scan(StoredIndexes.DB, cursor, KEYS_AT_ONCE, call.nowMs(), record -> {
-            String name = new String(Record.keyToArray(record), StandardCharsets.ISO_8859_1);
-            if (schema.prefixes().stream().anyMatch(name::startsWith) && writable.test(name)) {
-                names.add(name);
-            }
-        });
+        int buckets = 0;
+        do {
+            cursor = IndexedRecords.visitBucket(call.keyspace().partitionOf(cursor), cursor, record -> {
+                String name = new String(Record.keyToArray(record), StandardCharsets.ISO_8859_1);
+                if (schema.prefixes().stream().anyMatch(name::startsWith) && writable.test(name)) {
+                    names.add(name);
+                }
+            });
+        } while (cursor != 0 && ++buckets < BUCKETS_AT_ONCE);
         names.forEach(name -> delete(call, name));
         slices++;
         return cursor != 0;
