@@ -1,4 +1,4 @@
-// Calls node-redis's methods for JSON and Bloom filters, and prints each wrong result.
+// Calls node-redis's methods for JSON, Bloom filters and search, and prints each wrong result.
 // Arguments: port, "cluster" or "single", protocol, and a key that one command may name together with "a".
 const { inspect, isDeepStrictEqual } = require('node:util');
 const { createClient, createCluster } = require('redis');
@@ -69,6 +69,21 @@ async function filters(bf) {
   await check(() => bf.loadChunk('ids', 1, 'x'), /DUMP and RESTORE/);
 }
 
+async function search(client) {
+  const { ft, json } = client;
+  const vector = { type: 'VECTOR', ALGORITHM: 'FLAT', TYPE: 'FLOAT32', DIM: 1, DISTANCE_METRIC: 'L2', AS: 'v' };
+  await check(() => ft.create('i', { '$.c': { type: 'TAG', AS: 'c' }, '$.v': vector }, { ON: 'JSON' }), 'OK');
+  await json.set('a', '$', { c: 'red', v: [3] });
+  await json.set('b', '$', { c: 'red', v: [1] });
+  const page = { total: 2, documents: [{ id: 'b', value: { c: 'red', v: [1] } }] };
+  await check(() => ft.search('i', '@c:{red}', { LIMIT: { from: 1, size: 1 } }), page);
+  await check(() => ft.searchNoContent('i', '@c:{red}'), { total: 2, documents: ['a', 'b'] });
+  const nearest = { total: 1, documents: [{ id: 'b', value: { d: '1' } }] };
+  await check(() => ft.search('i', '*=>[KNN 1 @v $q AS d]', { PARAMS: { q: Buffer.alloc(4) }, RETURN: 'd' }), nearest);
+  const STEPS = [{ type: 'GROUPBY', properties: '@c', REDUCE: { type: 'COUNT', AS: 'k' } }];
+  await check(() => ft.aggregate('i', '@c:{red}', { STEPS }), { total: 1, results: [{ c: 'red', k: '2' }] });
+}
+
 async function main() {
   const url = `redis://127.0.0.1:${port}`;
   const RESP = Number(protocol);
@@ -76,6 +91,7 @@ async function main() {
   await client.connect();
   await documents(client.json);
   await filters(client.bf);
+  await search(client);
   await client.close();
   console.log('done');
 }

@@ -1,4 +1,4 @@
-"""Calls redis-py's methods for JSON and Bloom filters, and prints each wrong result.
+"""Calls redis-py's methods for JSON, Bloom filters and search, and prints each wrong result.
 
 Arguments: port, "cluster" or "single", protocol, and a key that one command may name together with "a".
 """
@@ -7,6 +7,10 @@ import sys
 import warnings
 
 import redis
+from redis.commands.search import reducers
+from redis.commands.search.aggregation import AggregateRequest
+from redis.commands.search.field import NumericField, TagField, VectorField
+from redis.commands.search.query import Query
 
 port, kind, protocol, second = sys.argv[1:]
 RESP3 = protocol == "3"
@@ -85,8 +89,31 @@ def filters(bf):
     check("DUMP and RESTORE" in error_of(bf.loadchunk, "ids", 1, b"x"), True)
 
 
+def search(client):
+    index = client.ft("i")
+    vector = VectorField("v", "HNSW", {"TYPE": "INT8", "DIM": 1, "DISTANCE_METRIC": "L2"})
+    index.create_index([NumericField("n"), TagField("c"), vector])
+    client.hset("{a}h", mapping={"n": 1, "c": "red", "v": b"\3"})
+    client.hset("{b}h", mapping={"n": 2.5, "c": "red", "v": b"\1"})
+
+    def found(query, field, **params):
+        result = index.search(query, query_params=params or None)
+        if RESP3:
+            return result["total_results"], [(hit["id"], hit["extra_attributes"][field]) for hit in result["results"]]
+        return result.total, [(hit.id, hit[field]) for hit in result.docs]
+
+    check(found(Query("@c:{red}").with_scores().sort_by("n", asc=False).paging(0, 1), "n"), (2, [("{b}h", "2.5")]))
+    check(found(Query("*=>[KNN 1 @v $q AS d]").return_field("d"), "d", q=b"\0"), (1, [("{b}h", "1")]))
+    groups = index.aggregate(AggregateRequest().group_by("@c", reducers.tolist("@n").alias("all")))
+    if RESP3:
+        check([group["extra_attributes"] for group in groups["results"]], [{"c": "red", "all": ["1", "2.5"]}])
+    else:
+        check(groups.rows, [["c", "red", "all", ["1", "2.5"]]])
+
+
 connect = redis.RedisCluster if kind == "cluster" else redis.Redis
 with connect(host="127.0.0.1", port=int(port), protocol=int(protocol), decode_responses=True) as client:
     documents(client.json())
     filters(client.bf())
+    search(client)
 print("done")

@@ -34,7 +34,7 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Real clients use JSON documents and Bloom filters through their own methods. The keys {@code a} and {@code b} lie on
+ * Real clients use JSON documents, Bloom filters and search through their own methods. The keys {@code a} and {@code b} lie on
  * different shards.
  */
 @Large
@@ -120,6 +120,9 @@ class ModuleClientsTest {
             JedisModules.documents(jedis, way.secondKey(), way.protocol);
             JedisModules.legacyPaths(jedis, way.secondKey(), way.protocol);
             JedisModules.filters(jedis);
+            jedis.del("a");
+            jedis.del("b");
+            JavaSearches.use(jedis);
         }
     }
 
@@ -146,6 +149,8 @@ class ModuleClientsTest {
     private static void useLettuce(RedisClusterCommands<String, String> lettuce) {
         LettuceModules.documents(lettuce);
         LettuceModules.filters(lettuce);
+        lettuce.del("a", "b");
+        JavaSearches.use(lettuce);
     }
 
     @ParameterizedTest
