@@ -1,6 +1,6 @@
 package dev.torc.settings;
 
-import static dev.torc.settings.Spec.used;
+import static dev.torc.settings.Spec.own;
 
 /** The settings of search. Redis's other names that begin with {@link #PREFIX} are accepted in a file, without effect. */
 public final class SearchSettings extends SettingGroup {
@@ -10,7 +10,7 @@ public final class SearchSettings extends SettingGroup {
     static final String PREFIX = "search-";
 
     public final NumberSetting timeoutMs = number(
-            used("search-timeout", "Milliseconds after which a search without TIMEOUT fails; 0 or over a minute: a minute"),
+            own("search-timeout", "Milliseconds after which a search fails, as in Redis's module. 0 is the most: a minute"),
             500,
             0,
             Long.MAX_VALUE);

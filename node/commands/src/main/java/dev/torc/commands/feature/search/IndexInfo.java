@@ -49,17 +49,17 @@ final class IndexInfo {
         Executor workers = search.workers(call.client().user());
         Figures figures = call.mayWait()
                 ? LateAnswer.ask(call.client(), index, late -> workers.execute(() -> count(index, scope, late)))
-                : index.figures(scope.deadline());
+                : figures(index, scope);
         if (figures != null) {
-            write(call.reply(), index.schema(), visible(figures, scope));
+            write(call.reply(), index.schema(), figures);
         }
     }
 
     /** Answers also if the index fails to catch up, because a client waits. */
     private static void count(SearchIndex index, Scope scope, LateAnswer<Figures> late) {
-        Figures figures = index.figures();
+        Figures figures = visible(index.figures(), scope);
         try {
-            figures = index.figures(scope.deadline());
+            figures = figures(index, scope);
         } finally {
             late.answer(figures);
         }

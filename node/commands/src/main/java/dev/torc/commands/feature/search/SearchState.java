@@ -146,11 +146,6 @@ public final class SearchState {
                 deadline);
     }
 
-    /** Returns the workers for tasks of no user. See {@link #workers(String)}. */
-    public Executor workers() {
-        return workers("");
-    }
-
     /** Returns the workers for a user's tasks. They throw {@link SearchException} if too many wait. */
     public Executor workers(String user) {
         return task -> queue.add(user, task);
