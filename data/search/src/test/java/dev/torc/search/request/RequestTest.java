@@ -144,7 +144,7 @@ class RequestTest {
         }
 
         @Override
-        public Figures figures(Deadline deadline) {
+        public Figures figures(Scope scope) {
             throw new UnsupportedOperationException();
         }
     }
