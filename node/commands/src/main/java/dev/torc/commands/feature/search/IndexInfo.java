@@ -39,30 +39,39 @@ final class IndexInfo {
     private IndexInfo() {}
 
     static void info(Call call) {
+        if (call.server().cluster() != null) {
+            ClusterIndexInfo.info(call);
+            return;
+        }
         SearchState search = SearchState.of(call.server());
         SearchIndex index = search.require(call, call.text(1));
         Scope scope = search.scope(search.user(call.client()), search.deadline(-1));
         Executor workers = search.workers(call.client().user());
         Figures figures = call.mayWait()
                 ? LateAnswer.ask(call.client(), index, late -> workers.execute(() -> count(index, scope, late)))
-                : index.figures(scope.deadline());
+                : figures(index, scope);
         if (figures != null) {
-            write(call.reply(), index.schema(), visible(figures, scope));
+            write(call.reply(), index.schema(), figures);
         }
     }
 
     /** Answers also if the index fails to catch up, because a client waits. */
     private static void count(SearchIndex index, Scope scope, LateAnswer<Figures> late) {
-        Figures figures = index.figures();
+        Figures figures = visible(index.figures(), scope);
         try {
-            figures = index.figures(scope.deadline());
+            figures = figures(index, scope);
         } finally {
             late.answer(figures);
         }
     }
 
+    /** Returns this server's figures as a user sees them. It may take until the scope's deadline. */
+    static Figures figures(SearchIndex index, Scope scope) {
+        return visible(index.figures(new Scope(null, scope.slots(), scope.deadline())), scope);
+    }
+
     /** Leaves out the last failure if the user may not read its key. Totals stay, as DBSIZE tells them too. */
-    static Figures visible(Figures all, Scope scope) {
+    private static Figures visible(Figures all, Scope scope) {
         Predicate<String> readable = scope.keys();
         String key = all.lastFailedKey();
         if (readable == null || key != null && readable.test(key)) {
