@@ -13,8 +13,8 @@ import dev.torc.values.ShortScores;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the changes of one partition's keys to the keyspace's sink, key listeners and search indexes, and counts what commands
- * change. All reports reuse one {@link Change}. Without a sink, a report costs a null check.
+ * Reports the changes of one partition's keys to the keyspace's sink, key listeners and search indexes, and counts what
+ * commands change. All reports reuse one {@link Change}. Without a sink, a report costs a null check.
  *
  * <p>The partition's lock guards this object. It is held while the sink receives a change.
  */
@@ -363,7 +363,11 @@ final class ChangeReporter {
             partition.changes++;
         }
         ChangeSink sink = keyspace.sink();
-        if (sink != null || listener != null || observer != null || deleteListener != null || keyspace.indexes() != null) {
+        if (sink != null
+                || listener != null
+                || observer != null
+                || deleteListener != null
+                || keyspace.indexes() != null) {
             long layout = Record.layout(record);
             long key = Record.keyAddress(record, layout);
             int length = Record.keyLength(layout);

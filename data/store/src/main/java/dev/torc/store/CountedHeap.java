@@ -6,7 +6,8 @@ import dev.torc.memory.PageHeap;
 
 /**
  * Memory outside the Java heap that counts as data, and belongs to no partition: the tables of tags, or a search index.
- * Every command reads the keyspace's total, so that learns of changes in steps, as it does from a partition. Any thread.
+ * Every command reads the keyspace's total, so that learns of changes in steps, as it does from a partition. Any
+ * thread.
  */
 public final class CountedHeap implements AutoCloseable {
     private final Heap heap;

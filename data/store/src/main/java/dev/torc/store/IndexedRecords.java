@@ -9,7 +9,9 @@ import dev.torc.tier.ReadBuffer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link SecondaryIndexes} need of records. The caller holds the partition's lock, unless a method says otherwise. */
+/**
+ * What {@link SecondaryIndexes} need of records. The caller holds the partition's lock, unless a method says otherwise.
+ */
 public final class IndexedRecords {
     private IndexedRecords() {}
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * What the data of all partitions takes, and eviction.
  *
  * <p>{@code maxmemory} bounds what counts as data: chunks of records and index and the eviction policy's own
- * structures, summed over the partitions, and each {@link CountedHeap}. Each of these adds its changes to the total in steps
- * so small that all of them together stay under 0.25 % of the limit. Room is made before a command runs
+ * structures, summed over the partitions, and each {@link CountedHeap}. Each of these adds its changes to the total in
+ * steps so small that all of them together stay under 0.25 % of the limit. Room is made before a command runs
  * ({@link #makeRoom}), for what it is about to bring.
  *
  * <h2>A full cache</h2>
@@ -118,7 +118,8 @@ public final class KeyspaceMemory {
 
     /** Bytes of the pages that data lies in. */
     public long heldBytes() {
-        return heaps.stream().mapToLong(CountedHeap::heldBytes).sum() + keyspace.sum(partition -> partition.memory().heldBytes());
+        return heaps.stream().mapToLong(CountedHeap::heldBytes).sum()
+                + keyspace.sum(partition -> partition.memory().heldBytes());
     }
 
     /** Sum over the partitions of one of {@link dev.torc.memory.Heap}'s kinds, in bytes. */

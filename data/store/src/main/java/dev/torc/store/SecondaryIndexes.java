@@ -1,8 +1,8 @@
 package dev.torc.store;
 
 /**
- * The search indexes over database 0, as the store and its writers see them. A keyspace has this object only while it has
- * an index. Any thread may call it, also with partitions locked. No method waits, throws or changes the store.
+ * The search indexes over database 0, as the store and its writers see them. A keyspace has this object only while it
+ * has an index. Any thread may call it, also with partitions locked. No method waits, throws or changes the store.
  */
 public interface SecondaryIndexes {
     /** The only database that has indexes. */

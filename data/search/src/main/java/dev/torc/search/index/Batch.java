@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Indexes a few milliseconds' worth of keys. It copies each entry under its partition's lock, splits the copies under no
- * lock, and takes the write lock once. So several batches run side by side. One that runs out of time loses nothing,
+ * Indexes a few milliseconds' worth of keys. It copies each entry under its partition's lock, splits the copies under
+ * no lock, and takes the write lock once. So several batches run side by side. One that runs out of time loses nothing,
  * because its keys are still in their queues. One thread, one run.
  */
 final class Batch {
@@ -98,7 +98,11 @@ final class Batch {
             }
         }
         // A first scan has no earlier documents to remove.
-        apply(startMs, portions.stream().filter(each -> each.endsScan() && each.scan() > 1).toList());
+        apply(
+                startMs,
+                portions.stream()
+                        .filter(each -> each.endsScan() && each.scan() > 1)
+                        .toList());
     }
 
     private static Update copy(Partition partition, long record, Value value, Update to) {

@@ -10,8 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The background work of a generation. Each task does a slice of every kind: it indexes keys, links vectors, sweeps dead
- * numbers and renumbers documents. While there is much to do, more tasks join. While there is nothing, none is scheduled.
+ * The background work of a generation. Each task does a slice of every kind: it indexes keys, links vectors, sweeps
+ * dead numbers and renumbers documents. While there is much to do, more tasks join. While there is nothing, none is
+ * scheduled.
  */
 final class Caretaker {
     /** The time for which changes gather before they are indexed. */
@@ -103,7 +104,9 @@ final class Caretaker {
     /** Ends this task. The last one looks again for work that has come meanwhile. */
     private void rest(boolean isBlocked) {
         if (tasks.decrementAndGet() == 0
-                && (hasNews || generation.backlog().hasWork() || generation.pace().isShrinking())
+                && (hasNews
+                        || generation.backlog().hasWork()
+                        || generation.pace().isShrinking())
                 && tasks.compareAndSet(0, 1)) {
             host.upkeep().after(isBlocked ? BLOCKED_NS : GATHER_NS, this::run);
         }
@@ -152,7 +155,9 @@ final class Caretaker {
         }
     }
 
-    /** Notes the documents with the highest numbers as changed, if these are too high. Returns whether there were any. */
+    /**
+     * Notes the documents with the highest numbers as changed, if these are too high. Returns whether there were any.
+     */
     private boolean renumber() {
         Backlog backlog = generation.backlog();
         if (!backlog.isBuilt() || generation.pace().isBehind() || !generation.lockToRead(Deadline.never())) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * The documents of a generation, with their terms and vectors. A number's terms never change: a document with other terms
- * gets a new number. The old one is dead, and is used again when a sweep has taken it out of the terms.
+ * The documents of a generation, with their terms and vectors. A number's terms never change: a document with other
+ * terms gets a new number. The old one is dead, and is used again when a sweep has taken it out of the terms.
  *
  * <p>Guarded by the generation's read-write lock. The figures need no lock.
  */
@@ -30,7 +30,8 @@ final class Contents {
     /** The longest start of a key that the figures show. */
     private static final int FAILED_KEY_MAX = 1_024;
 
-    private record Failures(long count, @Nullable String last, @Nullable String lastKey) {}
+    private record Failures(
+            long count, @Nullable String last, @Nullable String lastKey) {}
 
     private final Schema schema;
     private final CountedHeap heap;
@@ -81,7 +82,9 @@ final class Contents {
         return documents.size();
     }
 
-    /** Returns what a document costs on average. A small index counts as one of a thousand, because of its fixed part. */
+    /**
+     * Returns what a document costs on average. A small index counts as one of a thousand, because of its fixed part.
+     */
     long bytesPerDocument() {
         return heap.usedBytes() / Math.max(1_000, size());
     }

@@ -16,8 +16,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks entries up in the store, which counts neither as a hit nor as a use. An offloaded value is read while its partition
- * is free, and stays on the SSD. One thread, which holds no partition's lock.
+ * Looks entries up in the store, which counts neither as a hit nor as a use. An offloaded value is read while its
+ * partition is free, and stays on the SSD. One thread, which holds no partition's lock.
  */
 final class EntryReader {
     /** A time at which nothing has expired. */

@@ -13,11 +13,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * One build of an index, with its heap and its lock. It ends when the index is dropped or must begin anew. Searches that
- * hold the lock then finish, and nobody else gets it. Any thread.
+ * One build of an index, with its heap and its lock. It ends when the index is dropped or must begin anew. Searches
+ * that hold the lock then finish, and nobody else gets it. Any thread.
  */
 final class Generation {
-    /** A build may exceed {@code maxmemory} by this part of it. Otherwise a full server could not finish after a restart. */
+    /**
+     * A build may exceed {@code maxmemory} by this part of it. Otherwise a full server could not finish after a
+     * restart.
+     */
     private static final int BUILD_EXCESS_PART = 32;
 
     private static final long FREE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);

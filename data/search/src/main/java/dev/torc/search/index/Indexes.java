@@ -24,22 +24,23 @@ import org.jspecify.annotations.Nullable;
  * <p><b>The store is the truth, and an index only proposes.</b> An index describes records, whatever the time is. It
  * also has those that have ended but are not freed yet, because on a replica such an entry can come back.
  *
- * <p><b>No change is missed.</b> The store reports each change of a key under its partition's lock, and the key goes into
- * that partition's {@link KeyQueue}. A {@link Batch} later reads the entry as it is then, so only the key matters and not
- * the change. The key leaves the queue when the index has the result. One thread at a time works on a partition, so an
- * older copy never replaces a newer one. Where keys are not known, the partition is scanned: for a new index, and after
- * its queue was full.
+ * <p><b>No change is missed.</b> The store reports each change of a key under its partition's lock, and the key goes
+ * into that partition's {@link KeyQueue}. A {@link Batch} later reads the entry as it is then, so only the key matters
+ * and not the change. The key leaves the queue when the index has the result. One thread at a time works on a
+ * partition, so an older copy never replaces a newer one. Where keys are not known, the partition is scanned: for a new
+ * index, and after its queue was full.
  *
  * <p><b>An acknowledged write is found.</b> Each queue counts its changes. A search reads these counts, and indexes
  * keys itself until all of them are reached. Only then does it take the read lock.
  *
- * <p><b>An entry that has ended is not found.</b> A delete and an eviction are changes. Time, tags, patterns and a failing
- * SSD end entries without one. So the {@link DocumentTable} has each entry's earliest expiry time, and whether it has
- * tags. A {@link Search} asks the store wherever that leaves a doubt, and for every entry that it reads. If the entry may
- * have changed since it was indexed, it is tested against the query again.
+ * <p><b>An entry that has ended is not found.</b> A delete and an eviction are changes. Time, tags, patterns and a
+ * failing SSD end entries without one. So the {@link DocumentTable} has each entry's earliest expiry time, and whether
+ * it has tags. A {@link Search} asks the store wherever that leaves a doubt, and for every entry that it reads. If the
+ * entry may have changed since it was indexed, it is tested against the query again.
  *
  * <p><b>An index is whole, or it is not used.</b> FLUSHDB, SWAPDB and any failure in the middle of an update end the
- * index's {@link Generation}, and a new one is built. Until then a search waits or fails, but never gets a shorter list.
+ * index's {@link Generation}, and a new one is built. Until then a search waits or fails, but never gets a shorter
+ * list.
  *
  * <h2>Locks</h2>
  *
@@ -71,8 +72,8 @@ public final class Indexes implements AutoCloseable {
     }
 
     /**
-     * Makes these the only indexes. One whose schema is the same as before keeps its contents. Never waits, so the caller
-     * may hold partitions' locks.
+     * Makes these the only indexes. One whose schema is the same as before keeps its contents. Never waits, so the
+     * caller may hold partitions' locks.
      */
     public synchronized void define(Collection<Schema> schemas) {
         if (isClosed) {

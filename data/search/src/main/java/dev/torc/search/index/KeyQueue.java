@@ -16,8 +16,8 @@ import java.util.function.LongConsumer;
 
 /**
  * What one index has yet to learn of one partition: the keys that have changed, each behind its length. If keys are not
- * known, the partition needs a scan. It does at first, and when a key finds no room. Changes before a scan begins need no
- * note. A scan that has begun always ends, so searches make progress under any load.
+ * known, the partition needs a scan. It does at first, and when a key finds no room. Changes before a scan begins need
+ * no note. A scan that has begun always ends, so searches make progress under any load.
  *
  * <p>The partition's lock guards the fields. Only the thread that has the {@link #turn} takes keys out.
  */
@@ -37,7 +37,14 @@ final class KeyQueue {
      * @param cursor where the scan goes on
      */
     record Portion(
-            KeyQueue queue, Set<String> keys, int notes, int bytes, int scan, int buckets, long cursor, boolean endsScan) {}
+            KeyQueue queue,
+            Set<String> keys,
+            int notes,
+            int bytes,
+            int scan,
+            int buckets,
+            long cursor,
+            boolean endsScan) {}
 
     private final Keyspace keyspace;
     private final Partition partition;
@@ -140,7 +147,9 @@ final class KeyQueue {
         return true;
     }
 
-    /** Moves the notes to the start of a new buffer with room for so many more bytes. Returns false if there is none. */
+    /**
+     * Moves the notes to the start of a new buffer with room for so many more bytes. Returns false if there is none.
+     */
     private boolean makeRoom(int bytes) {
         int used = tail - head;
         long size = Math.max(BYTES_MIN, 2L * used + bytes);

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the owners of a key's prefixes by a binary search, without allocating. Every prefix of a key is also a prefix of
- * the last entry that does not sort after the key. Immutable.
+ * Finds the owners of a key's prefixes by a binary search, without allocating. Every prefix of a key is also a prefix
+ * of the last entry that does not sort after the key. Immutable.
  */
 final class Prefixes<T> {
     /**

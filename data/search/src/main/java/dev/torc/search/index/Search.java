@@ -206,7 +206,9 @@ final class Search {
         return keys.test(documents.name(number));
     }
 
-    /** Reads a document's entry. Returns null if the search may not find it, it has ended, or it fails the filter now. */
+    /**
+     * Reads a document's entry. Returns null if the search may not find it, it has ended, or it fails the filter now.
+     */
     <T> @Nullable T read(int number, Function<Value, @Nullable T> reader) {
         return isInScope(number)
                 ? lookUp(number, value -> !mayDiffer(number) || passesAgain(number, value) ? reader.apply(value) : null)
@@ -226,8 +228,10 @@ final class Search {
 
     /** Returns whether an entry may have differed from its document when it was last looked up. */
     boolean mayDiffer(int number) {
-        int partition = generation.host().keyspace().partitionOf(documents.hash(number)).number();
-        return documents.expireAtMs(number) < nowMs || generation.backlog().of(partition).hasWork();
+        int partition =
+                generation.host().keyspace().partitionOf(documents.hash(number)).number();
+        return documents.expireAtMs(number) < nowMs
+                || generation.backlog().of(partition).hasWork();
     }
 
     private boolean passesAgain(int number, Value value) {

@@ -126,16 +126,19 @@ class IndexModelTest {
                 case 0, 1, 2, 3, 4 -> writeHash(0, name);
                 case 5, 6 -> {
                     float[] v = vector();
-                    primary.json(name, "{\"colour\":\"%s\",\"price\":%s,\"text\":\"%s\",\"v\":[%s,%s,%s]}"
-                            .formatted(valueOf("colour"), valueOf("price"), valueOf("text"), v[0], v[1], v[2]));
+                    primary.json(
+                            name,
+                            "{\"colour\":\"%s\",\"price\":%s,\"text\":\"%s\",\"v\":[%s,%s,%s]}"
+                                    .formatted(valueOf("colour"), valueOf("price"), valueOf("text"), v[0], v[1], v[2]));
                 }
                 case 7 -> primary.edit(name, hash -> IndexedStore.put(hash, field, valueOf(field), Long.MAX_VALUE));
                 case 8, 9 -> primary.edit(name, hash -> IndexedStore.put(hash, field, valueOf(field), soonMs));
-                case 10 -> primary.edit(name, hash -> {
-                    try (NativeBuffer bytes = NativeBuffer.copyOf(field)) {
-                        hash.remove(bytes.address(), field.length());
-                    }
-                });
+                case 10 ->
+                    primary.edit(name, hash -> {
+                        try (NativeBuffer bytes = NativeBuffer.copyOf(field)) {
+                            hash.remove(bytes.address(), field.length());
+                        }
+                    });
                 case 11 -> primary.expire(name, random.nextBoolean() ? soonMs : Record.NEVER);
                 case 12 -> primary.tag(name, "t" + random.nextInt(5));
                 case 13 -> primary.delete(name);
@@ -161,7 +164,8 @@ class IndexModelTest {
             for (int i = random.nextInt(10) == 0 ? 200 : 1; i > 0; i--) {
                 fields.addAll(List.of("padding " + i, "x".repeat(60)));
             }
-            primary.hash(db, name, random.nextBoolean() ? Record.HASH : Record.EXPIRING_HASH, fields.toArray(String[]::new));
+            primary.hash(
+                    db, name, random.nextBoolean() ? Record.HASH : Record.EXPIRING_HASH, fields.toArray(String[]::new));
         }
 
         /** Renames a key within its hash slot, or moves it to the other database. */
@@ -219,7 +223,8 @@ class IndexModelTest {
                     primary.define(DEFINITIONS);
                 }
                 case 3, 4, 5 ->
-                    primary.withAllLocked(() -> keyspace.note(0, Notes.MATCH + "*7", random.nextInt(2) * primary.nowMs));
+                    primary.withAllLocked(
+                            () -> keyspace.note(0, Notes.MATCH + "*7", random.nextInt(2) * primary.nowMs));
                 case 6 -> {
                     for (int i = 0; i < names; i++) {
                         primary.delete("b:" + random.nextInt(names));
@@ -247,10 +252,15 @@ class IndexModelTest {
             String what = where + ": " + index + " " + filter + (store == replica ? " on the replica" : "");
             found += expected.size();
             switch (random.nextInt(6)) {
-                case 0 -> assertThat(store.search(index, selection, Matches::skipRest)).as(what).isEqualTo(expected.size());
-                case 1 -> assertThat(store.<List<String>>search(index, selection, matches -> readAll(matches, filter.contains("RANGE"))))
-                        .as(what)
-                        .containsExactlyInAnyOrderElementsOf(expected.keySet());
+                case 0 ->
+                    assertThat(store.search(index, selection, Matches::skipRest))
+                            .as(what)
+                            .isEqualTo(expected.size());
+                case 1 ->
+                    assertThat(store.<List<String>>search(
+                                    index, selection, matches -> readAll(matches, filter.contains("RANGE"))))
+                            .as(what)
+                            .containsExactlyInAnyOrderElementsOf(expected.keySet());
                 case 2 -> compareOrder(store, schema, selection, expected, what);
                 case 3 -> {
                     if (!filter.contains("RANGE")) {
@@ -258,9 +268,10 @@ class IndexModelTest {
                     }
                 }
                 case 4 -> runOutOfTime(store.index(index), selection);
-                default -> assertThat(store.keys(index, filter, vector))
-                        .as(what)
-                        .containsExactlyInAnyOrderElementsOf(expected.keySet());
+                default ->
+                    assertThat(store.keys(index, filter, vector))
+                            .as(what)
+                            .containsExactlyInAnyOrderElementsOf(expected.keySet());
             }
         }
 
@@ -285,7 +296,10 @@ class IndexModelTest {
                 }
                 return matches.skipRest();
             });
-            List<Double> sorted = expected.values().stream().map(each -> priceOf(each, price)).sorted().toList();
+            List<Double> sorted = expected.values().stream()
+                    .map(each -> priceOf(each, price))
+                    .sorted()
+                    .toList();
             assertThat(prices.size() + rest).as(what).isEqualTo(sorted.size());
             assertThat(prices).as(what).isEqualTo(sorted.subList(0, prices.size()));
         }
@@ -295,7 +309,12 @@ class IndexModelTest {
         }
 
         private static void compareNearest(
-                IndexedStore store, Schema schema, String filter, float[] to, Map<String, Document> expected, String what) {
+                IndexedStore store,
+                Schema schema,
+                String filter,
+                float[] to,
+                Map<String, Document> expected,
+                String what) {
             Field field = Objects.requireNonNull(schema.field("v"));
             List<Float> nearest = expected.values().stream()
                     .map(each -> each.vector(field))
@@ -316,7 +335,9 @@ class IndexModelTest {
             assertThat(distances).as(what).isEqualTo(nearest);
         }
 
-        /** Lets a search end at a random moment, which may be while it indexes keys. Later searches must lack nothing. */
+        /**
+         * Lets a search end at a random moment, which may be while it indexes keys. Later searches must lack nothing.
+         */
         private void runOutOfTime(SearchIndex index, Selection selection) {
             AtomicLong looks = new AtomicLong();
             Deadline deadline = new Deadline(() -> looks.getAndIncrement() * 1_000_000, random.nextInt(30));

@@ -94,7 +94,8 @@ class IndexThreadsTest implements Upkeep {
             String key = "doc:" + writer + ":" + random.nextInt(300);
             String version = "w" + writer + "s" + step;
             String colour = random.nextBoolean() ? "red" : "blue";
-            store.hash(key, "version", version, "colour", colour, "v", blob(random.nextInt(STEADY), random.nextFloat()));
+            store.hash(
+                    key, "version", version, "colour", colour, "v", blob(random.nextInt(STEADY), random.nextFloat()));
             if (step % 8 == 0) {
                 assertThat(store.keys("i", "@version:{" + version + "}")).containsExactly(key);
             } else if (step % 8 == 1) {
@@ -131,7 +132,8 @@ class IndexThreadsTest implements Upkeep {
                             () -> {
                                 store.hash("doc:1", "colour", "red");
                                 Scope scope = new Scope(null, null, new Deadline(System::nanoTime, 20));
-                                assertThatThrownBy(() -> store.index("i").search(store.parse("i", "*"), scope, Matches::skipRest))
+                                assertThatThrownBy(() -> store.index("i")
+                                                .search(store.parse("i", "*"), scope, Matches::skipRest))
                                         .hasMessageStartingWith("Timeout limit was reached");
                             },
                             clients)

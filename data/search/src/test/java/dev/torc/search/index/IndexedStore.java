@@ -116,7 +116,10 @@ final class IndexedStore implements AutoCloseable {
     Map<String, Document> scan(Schema schema, Query filter) {
         List<String> names = new ArrayList<>();
         keyspace.walks()
-                .forEach(0, nowMs, record -> names.add(new String(Record.keyToArray(record), StandardCharsets.ISO_8859_1)));
+                .forEach(
+                        0,
+                        nowMs,
+                        record -> names.add(new String(Record.keyToArray(record), StandardCharsets.ISO_8859_1)));
         names.removeIf(name -> schema.prefixes().stream().noneMatch(name::startsWith));
         ValueReader values = new ValueReader(schema);
         Matcher matcher = new Matcher(schema);
@@ -203,7 +206,8 @@ final class IndexedStore implements AutoCloseable {
     void json(String name, String text) {
         try (NativeBuffer bytes = NativeBuffer.copyOf(text);
                 OpaqueBuffer value = new OpaqueBuffer(pages)) {
-            new JsonParser().parse(new OpaqueBytes().of(bytes.address(), text.length()), value.begin(Record.FIRST_OPAQUE));
+            new JsonParser()
+                    .parse(new OpaqueBytes().of(bytes.address(), text.length()), value.begin(Record.FIRST_OPAQUE));
             set(name, Record.FIRST_OPAQUE, value.address(0, value.length()), value.length());
         }
     }
@@ -236,7 +240,8 @@ final class IndexedStore implements AutoCloseable {
         locked(name, (partition, key) -> {
             long record = partition.find(0, key, nowMs, Access.WRITE);
             if (record != 0) {
-                Extension extension = new Extension().beginTags(keyspace.invalidations().last());
+                Extension extension =
+                        new Extension().beginTags(keyspace.invalidations().last());
                 extension.addTagHash(tagHash(tag));
                 try (NativeBuffer bytes = NativeBuffer.copyOf(extension.toArray())) {
                     partition.extensions().set(0, key, record, bytes.address());

@@ -186,7 +186,8 @@ class IndexesTest {
         store.locked("doc:1", (_, key) -> slot[0] = key.slot());
         Scope scope = new Scope(key -> !key.equals("doc:0"), each -> each != slot[0], Deadline.never());
         SearchIndex index = store.index("i");
-        assertThat(index.search(store.parse("i", "*"), scope, Matches::skipRest)).isEqualTo(8);
+        assertThat(index.search(store.parse("i", "*"), scope, Matches::skipRest))
+                .isEqualTo(8);
         assertThat(index.search(store.parse("i", "*=>[KNN 2 @v $v]", 0), scope, IndexedStore::keysOf))
                 .containsExactly("doc:2", "doc:3");
     }
