@@ -13,8 +13,9 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection on an event loop, for commands with replies of one line or one string. It sends a batch of commands, collects their
- * replies, and then asks its user for the next batch. Only the loop uses it, unless a method says otherwise.
+ * A connection on an event loop, for commands with replies of one line or one string. It sends a batch of commands,
+ * collects their replies, and then asks its user for the next batch. Only the loop uses it, unless a method says
+ * otherwise.
  */
 public final class LineConnection implements ConnectionHandler {
     /** Decides what is sent. */

@@ -246,8 +246,8 @@ class SearchOfAllShardsTest {
         String text = "line\r\n".repeat(20_000);
         KEYS.forEach(key -> owner(key).expect("HSET", key, "text", text));
 
-        List<RespReply> items = near.expect(words("FT.SEARCH i * RETURN 1 text LIMIT 0 100"))
-                .items();
+        List<RespReply> items =
+                near.expect(words("FT.SEARCH i * RETURN 1 text LIMIT 0 100")).items();
         assertThat(items.stream().filter(RespReply::isAggregate))
                 .hasSize(KEYS.size())
                 .allMatch(fields -> fields.get("text").text().equals(text));
@@ -268,7 +268,9 @@ class SearchOfAllShardsTest {
         for (String command : List.of(ALL, "FT.AGGREGATE i *", "FT.INFO i")) {
             near.expect("MULTI");
             near.call(words(command));
-            assertThat(near.call("EXEC").items().getFirst().text()).startsWith("ERR").contains("transaction");
+            assertThat(near.call("EXEC").items().getFirst().text())
+                    .startsWith("ERR")
+                    .contains("transaction");
         }
     }
 }

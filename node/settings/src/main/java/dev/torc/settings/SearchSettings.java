@@ -2,7 +2,9 @@ package dev.torc.settings;
 
 import static dev.torc.settings.Spec.own;
 
-/** The settings of search. Redis's other names that begin with {@link #PREFIX} are accepted in a file, without effect. */
+/**
+ * The settings of search. Redis's other names that begin with {@link #PREFIX} are accepted in a file, without effect.
+ */
 public final class SearchSettings extends SettingGroup {
     /** The longest time of a search, whatever the setting or a query's TIMEOUT says. */
     public static final long TIMEOUT_MS_MAX = 60_000;
@@ -10,7 +12,9 @@ public final class SearchSettings extends SettingGroup {
     static final String PREFIX = "search-";
 
     public final NumberSetting timeoutMs = number(
-            own("search-timeout", "Milliseconds after which a search fails, as in Redis's module. 0 is the most: a minute"),
+            own(
+                    "search-timeout",
+                    "Milliseconds after which a search fails, as in Redis's module. 0 is the most: a minute"),
             500,
             0,
             Long.MAX_VALUE);

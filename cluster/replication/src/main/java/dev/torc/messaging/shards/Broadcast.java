@@ -100,7 +100,8 @@ final class Broadcast extends Rounds {
                 told.add(links.to(view(), shard, 0, carrier).send(ShardLink.saw(highest)));
             }
         }
-        var _ = CompletableFuture.allOf(told.toArray(CompletableFuture<?>[]::new)).whenComplete((_, _) -> finish());
+        var _ = CompletableFuture.allOf(told.toArray(CompletableFuture<?>[]::new))
+                .whenComplete((_, _) -> finish());
     }
 
     @Override

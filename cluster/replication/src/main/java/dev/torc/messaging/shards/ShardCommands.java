@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands on all shards' primaries, each as a {@link Broadcast} or a {@link Gathering}. An event loop sends them and reads the answers,
- * so a command that all confirm needs no other thread and no timer.
+ * Runs commands on all shards' primaries, each as a {@link Broadcast} or a {@link Gathering}. An event loop sends them
+ * and reads the answers, so a command that all confirm needs no other thread and no timer.
  */
 public final class ShardCommands implements AllShards, AutoCloseable {
     /** Most questions of this node at a time. */

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to one database of a shard's primary, for commands with replies of one line or one string. It is opened when it is
- * needed, and an event loop serves it. Commands that have gathered meanwhile are sent together.
+ * A connection to one database of a shard's primary, for commands with replies of one line or one string. It is opened
+ * when it is needed, and an event loop serves it. Commands that have gathered meanwhile are sent together.
  *
  * <p>Thread-safe. Answers are completed outside this object's monitor, so their callbacks may send again.
  */

@@ -68,7 +68,8 @@ final class LiveIndex implements SearchIndex {
     @Override
     public Figures figures() {
         Generation generation = current;
-        return figures(generation, generation == null ? 0 : generation.contents().size());
+        return figures(
+                generation, generation == null ? 0 : generation.contents().size());
     }
 
     @Override

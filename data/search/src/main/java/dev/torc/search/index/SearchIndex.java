@@ -46,8 +46,8 @@ public interface SearchIndex {
     Figures figures();
 
     /**
-     * Returns the figures after the writes so far are indexed, or else when the time is over. In the first case, entries
-     * that have ended do not count as documents.
+     * Returns the figures after the writes so far are indexed, or else when the time is over. In the first case,
+     * entries that have ended do not count as documents.
      */
     default Figures figures(Deadline deadline) {
         return figures(new Scope(null, null, deadline));

@@ -221,14 +221,17 @@ class SearchFaultsTest {
     void theProxyActsAsItsClientsUserInResp3() throws IOException {
         write(words("ACL SETUSER seven on >pw ~doc:7* +@all"));
         try (RespConnection client = new RespConnection(TestCluster.HOST, proxy.port(), TIMEOUT_MS)) {
-            assertThat(client.expect("HELLO", "3", "AUTH", "seven", "pw").get("modules").toString())
+            assertThat(client.expect("HELLO", "3", "AUTH", "seven", "pw")
+                            .get("modules")
+                            .toString())
                     .contains("search");
             assertThat(client.expect("MODULE", "LIST").toString()).contains("search");
             assertThat(client.expect("INFO", "modules").text()).contains("name=search");
             List<String> all = SearchModel.keys(call(proxy.port(), MODEL.all().words()));
 
             RespReply found = client.callAll(List.of(MODEL.all().words())).getFirst();
-            assertThat(found.get("results").items().stream().map(each -> each.get("id").text()))
+            assertThat(found.get("results").items().stream()
+                            .map(each -> each.get("id").text()))
                     .isNotEmpty()
                     .containsExactlyInAnyOrderElementsOf(
                             all.stream().filter(key -> key.startsWith("doc:7")).toList());

@@ -15,7 +15,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The hashes of an index as a plain map, with random changes, and searches whose replies a scan of the map predicts. */
+/**
+ * The hashes of an index as a plain map, with random changes, and searches whose replies a scan of the map predicts.
+ */
 final class SearchModel {
     static final List<String> CREATE = words(
             "FT.CREATE docs PREFIX 1 doc: SCHEMA color TAG rank NUMERIC v VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2");
@@ -173,7 +175,8 @@ final class SearchModel {
             for (String color : COLORS) {
                 long ranks = of(color).stream().mapToLong(Doc::rank).sum();
                 if (ranks > 0) {
-                    expected.put(color, Map.of("color", color, "n", "" + of(color).size(), "ranks", "" + ranks));
+                    expected.put(
+                            color, Map.of("color", color, "n", "" + of(color).size(), "ranks", "" + ranks));
                 }
             }
             assertThat(reply.items().stream().skip(1).map(SearchModel::pairs))

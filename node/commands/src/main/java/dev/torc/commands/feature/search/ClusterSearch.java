@@ -81,7 +81,8 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
     private static boolean hasAllSlots(ClusterView view) {
         ClusterView.Shard mine = view.myShard();
         return mine != null
-                && view.slots(view.shards().indexOf(mine)).equals(List.of(new ClusterView.SlotRange(0, Slots.COUNT - 1)));
+                && view.slots(view.shards().indexOf(mine))
+                        .equals(List.of(new ClusterView.SlotRange(0, Slots.COUNT - 1)));
     }
 
     private void searchAlone(ClusterView began) {

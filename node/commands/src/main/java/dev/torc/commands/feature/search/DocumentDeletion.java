@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.search;
 
-import dev.torc.store.types.JsonType;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
@@ -14,12 +13,13 @@ import dev.torc.search.index.SearchIndex;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import dev.torc.store.IndexedRecords;
-import dev.torc.store.hashing.Hasher;
-import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
+import dev.torc.store.types.JsonType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +78,9 @@ final class DocumentDeletion {
                 : new DocumentDeletion(index.schema(), command, slot);
     }
 
-    /** Goes on with a client's FT.DROPINDEX DD. Returns true when all is deleted, or false if the client is postponed. */
+    /**
+     * Goes on with a client's FT.DROPINDEX DD. Returns true when all is deleted, or false if the client is postponed.
+     */
     static boolean goOn(Call call) {
         SearchState search = SearchState.of(call.server());
         DocumentDeletion deletion = take(call, search.require(call, call.text(1)), 0);
@@ -98,7 +100,12 @@ final class DocumentDeletion {
     private boolean askAllShards(Call call) {
         while (slot < Slots.COUNT) {
             List<byte[]> words = Stream.of(
-                            call.text(0), schema.name(), "DD", "FROM", Integer.toString(slot), call.client().user())
+                            call.text(0),
+                            schema.name(),
+                            "DD",
+                            "FROM",
+                            Integer.toString(slot),
+                            call.client().user())
                     .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                     .toList();
             String answer = call.server().replication().allShards().run(call.client(), StoredIndexes.DB, words);
@@ -168,7 +175,8 @@ final class DocumentDeletion {
 
     private void delete(Call call, String name) {
         try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
-            Key key = new Key().set(copy.address(), name.length(), call.keyspace().hasher());
+            Key key =
+                    new Key().set(copy.address(), name.length(), call.keyspace().hasher());
             Cluster cluster = call.server().cluster();
             Partition partition = call.partition(key);
             if ((cluster == null || cluster.view().has(key.slot()))

@@ -1,8 +1,7 @@
 package dev.torc.commands.feature.search;
 
-import java.util.concurrent.Executor;
-import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /**

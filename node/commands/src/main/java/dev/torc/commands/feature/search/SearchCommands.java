@@ -24,8 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * FT.SEARCH and FT.AGGREGATE. The event loop parses a request, and a worker runs it while the client is postponed. Then the
- * command comes again, passes all checks once more, and gets the result.
+ * FT.SEARCH and FT.AGGREGATE. The event loop parses a request, and a worker runs it while the client is postponed. Then
+ * the command comes again, passes all checks once more, and gets the result.
  */
 final class SearchCommands {
     private static final int INDEX = 1;

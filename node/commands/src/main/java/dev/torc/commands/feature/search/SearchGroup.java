@@ -1,15 +1,15 @@
 package dev.torc.commands.feature.search;
 
-import dev.torc.store.notes.IndexDefinition;
-import dev.torc.protocol.reply.Reply;
-import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Call;
-import java.util.Map;
-import java.util.List;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.reply.Reply;
+import dev.torc.store.notes.IndexDefinition;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Attaches the FT commands, and has FT._LIST, which needs no index. The other handlers are lambdas, because a method
@@ -22,9 +22,13 @@ public final class SearchGroup {
         commands.on("ft.create", Locking.ALL, ClusterChange.around(call -> IndexCommands.create(call)))
                 .on("ft.dropindex", Locking.ALL, ClusterChange.around(call -> IndexCommands.drop(call)))
                 .waitOnlyIf(call -> ClusterChange.isNeeded(call.server()), "ft.create", "ft.dropindex")
-                .check(ClusterChange.outsideOfMulti("ft.create", "ft.dropindex", "ft.search", "ft.aggregate", "ft.info"))
+                .check(ClusterChange.outsideOfMulti(
+                        "ft.create", "ft.dropindex", "ft.search", "ft.aggregate", "ft.info"))
                 .on("ft.search", Locking.NONE, call -> SearchState.guarded(call, () -> SearchCommands.search(call)))
-                .on("ft.aggregate", Locking.NONE, call -> SearchState.guarded(call, () -> SearchCommands.aggregate(call)))
+                .on(
+                        "ft.aggregate",
+                        Locking.NONE,
+                        call -> SearchState.guarded(call, () -> SearchCommands.aggregate(call)))
                 .on("torc|search", Locking.NONE, call -> ShardSearch.search(call))
                 .on("torc|used", Locking.NONE, call -> ShardSearch.used(call))
                 .on("ft._list", Locking.NONE, SearchGroup::list)

@@ -1,14 +1,13 @@
 package dev.torc.commands.feature.search;
 
-import dev.torc.commands.call.client.LateAnswer;
 import static dev.torc.commands.feature.search.StoredIndexes.quoted;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.TaskPool;
-import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.search.index.Indexes;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A server's indexes and their threads. It is made with the first index or the first search. Any thread. */

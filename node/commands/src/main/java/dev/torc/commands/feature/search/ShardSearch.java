@@ -24,17 +24,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A primary's side of a {@link ClusterSearch}: {@code TORC SEARCH user definition milliseconds question index
- * [argument ...]} and {@code TORC USED key [key ...]}.
+ * A primary's side of a {@link ClusterSearch}: {@code TORC SEARCH user definition milliseconds question index [argument
+ * ...]} and {@code TORC USED key [key ...]}.
  *
  * <p><b>Why no entry is missed or doubled.</b> A part has the slots that the shard owns in one version of the topology.
- * So a move's target leaves out its copy, and the source what it has yet to delete. The part counts only if a GET of each
- * of these slots would be answered under that version, both before and after the search:
+ * So a move's target leaves out its copy, and the source what it has yet to delete. The part counts only if a GET of
+ * each of these slots would be answered under that version, both before and after the search:
  *
  * <ul>
  *   <li>The primary has its lease. So no successor has acknowledged a write.
- *   <li>None of its slots is frozen. A source freezes slots before it gives them away, until it has the next version. So
- *       no target has acknowledged a write.
+ *   <li>None of its slots is frozen. A source freezes slots before it gives them away, until it has the next version.
+ *       So no target has acknowledged a write.
  * </ul>
  */
 final class ShardSearch {
@@ -88,8 +88,8 @@ final class ShardSearch {
         if (mine == null || !mine.served() || !now.isPrimary() || !hasLease) {
             return "it has no primary lease";
         }
-        boolean mayLose =
-                now.hasFrozen() && IntStream.range(0, Slots.COUNT).anyMatch(slot -> now.has(slot) && now.isFrozen(slot));
+        boolean mayLose = now.hasFrozen()
+                && IntStream.range(0, Slots.COUNT).anyMatch(slot -> now.has(slot) && now.isFrozen(slot));
         return mayLose ? "its slots are moving" : null;
     }
 

@@ -1,17 +1,18 @@
 package dev.torc.commands.feature.search;
 
-import dev.torc.settings.KeyspaceEventsSetting;
-import dev.torc.commands.feature.events.KeyWatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.peers.Large;
 import dev.torc.search.index.Scope;
 import dev.torc.search.schema.Deadline;
+import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.notes.IndexDefinition;
 import dev.torc.store.notes.Notes;
 import java.util.List;
@@ -37,7 +38,9 @@ class IndexCommandsTest {
 
     /** Returns the reply with a blank for each line break. */
     private String run(Client by, String command) {
-        return commands.runToEnd(by, command.split(" ", -1)).replace("\r\n", " ").strip();
+        return commands.runToEnd(by, command.split(" ", -1))
+                .replace("\r\n", " ")
+                .strip();
     }
 
     private String run(String command) {
@@ -45,8 +48,9 @@ class IndexCommandsTest {
     }
 
     private Client user(String... rules) {
-        assertThat(commands.run(Stream.concat(Stream.of("ACL", "SETUSER", "ann", "on", "nopass", "+@all"), Stream.of(rules))
-                        .toArray(String[]::new)))
+        assertThat(commands.run(
+                        Stream.concat(Stream.of("ACL", "SETUSER", "ann", "on", "nopass", "+@all"), Stream.of(rules))
+                                .toArray(String[]::new)))
                 .startsWith("+OK");
         Client client = commands.newClient();
         assertThat(run(client, "AUTH ann x")).isEqualTo("+OK");
@@ -90,9 +94,11 @@ class IndexCommandsTest {
     }
 
     @Test
+    @Large
     void definitionsHaveBounds() {
         String words = (" " + "w".repeat(1_000)).repeat(200);
-        assertThat(run("FT.CREATE large STOPWORDS 200" + words + " SCHEMA t TEXT")).startsWith("-ERR no room");
+        assertThat(run("FT.CREATE large STOPWORDS 200" + words + " SCHEMA t TEXT"))
+                .startsWith("-ERR no room");
         for (int i = 0; i < StoredIndexes.COUNT_MAX; i++) {
             note(Notes.INDEX + new IndexDefinition(List.of("i" + i, "SCHEMA", "n", "NUMERIC")).text());
         }
@@ -231,7 +237,8 @@ class IndexCommandsTest {
 
         assertThat(definition.text()).isEqualTo("3:a b 0: 5:1:\n\377  ");
         assertThat(IndexDefinition.of(definition.text())).isEqualTo(definition);
-        assertThat(Stream.of("", "3:ab ", "1:a", "-1: ", "01:a ", "99999999999:a ").map(IndexDefinition::of))
+        assertThat(Stream.of("", "3:ab ", "1:a", "-1: ", "01:a ", "99999999999:a ")
+                        .map(IndexDefinition::of))
                 .containsOnlyNulls();
     }
 }
