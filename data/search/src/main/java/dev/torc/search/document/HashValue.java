@@ -136,15 +136,23 @@ final class HashValue implements ValueReader.Reusable {
     @Override
     public @Nullable String load(String identifier, int dialect) {
         long entry = find(identifier);
-        return entry == 0 ? null : text(entry);
+        if (entry == 0) {
+            return null;
+        }
+        LoadLimit.check(hash().valueLength(entry));
+        return text(entry);
     }
 
     @Override
     public List<String> loadAll(int dialect) {
         Collection hash = hash();
+        long bytes = (long) LoadLimit.FIELD_BYTES * hash.count();
+        LoadLimit.check(bytes);
         List<String> all = new ArrayList<>(2 * hash.count());
         for (int i = 0; i < hash.count(); i++) {
             long entry = hash.entry(i);
+            bytes += (long) hash.nameLength(entry) + hash.valueLength(entry);
+            LoadLimit.check(bytes);
             all.add(Latin1.of(hash.nameToArray(entry)));
             all.add(text(entry));
         }

@@ -202,6 +202,7 @@ final class JsonValue implements ValueReader.Reusable {
                     text.addByte(text.length() == 0 ? '[' : ',');
                 }
                 json.print(place.node(), text);
+                LoadLimit.check(text.length());
             }
             if (asArray) {
                 text.addByte(']');

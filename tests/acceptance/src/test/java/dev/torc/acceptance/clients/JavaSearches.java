@@ -57,24 +57,24 @@ final class JavaSearches {
     static void use(RedisClusterCommands<String, String> lettuce) {
         lettuce.ftCreate(
                 "i",
-                List.of(NumericFieldArgs.builder().name("n").build(), TagFieldArgs.builder().name("c").build()));
+                List.of(NumericFieldArgs.<String>builder().name("n").build(), TagFieldArgs.<String>builder().name("c").build()));
         lettuce.hset("a", A);
         lettuce.hset("b", B);
 
-        SortByArgs descending = SortByArgs.builder().attribute("n").descending().build();
+        SortByArgs<String> descending = SortByArgs.<String>builder().attribute("n").descending().build();
         var page = lettuce.ftSearch(
-                "i", "@c:{red}", SearchArgs.<String>builder().withScores().sortBy(descending).limit(0, 1).build());
+                "i", "@c:{red}", SearchArgs.<String, String>builder().withScores().sortBy(descending).limit(0, 1).build());
         assertThat(page.getCount()).isEqualTo(2);
         assertThat(page.getResults()).singleElement().satisfies(found -> {
             assertThat(found.getId()).isEqualTo("b");
             assertThat(found.getScore()).isEqualTo(1);
-            assertThat(found.getFields().get("n").asString()).isEqualTo("2.5");
+            assertThat(found.getFields().get("n")).isEqualTo("2.5");
         });
 
-        var sum = AggregateArgs.GroupBy.of("c").reduce(AggregateArgs.Reducer.sum("@n").as("s"));
-        var groups = lettuce.ftAggregate("i", "*", AggregateArgs.builder().groupBy(sum).build());
+        var sum = AggregateArgs.GroupBy.<String, String>of("c").reduce(AggregateArgs.Reducer.<String, String>sum("@n").as("s"));
+        var groups = lettuce.ftAggregate("i", "*", AggregateArgs.<String, String>builder().groupBy(sum).build());
         assertThat(groups.getReplies().getFirst().getResults())
-                .extracting(group -> group.getFields().get("s").asString())
+                .extracting(group -> group.getFields().get("s"))
                 .containsExactly("3.5");
         assertThat(lettuce.ftDropindex("i", true)).isEqualTo("OK");
     }

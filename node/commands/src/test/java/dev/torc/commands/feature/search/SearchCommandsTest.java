@@ -250,6 +250,14 @@ class SearchCommandsTest {
     }
 
     @Test
+    void aHugeEntryIsNotCopiedToTheHeap() {
+        commands.run("HSET", "h:4", "other", "x".repeat((16 << 20) + 1));
+        assertThat(run("FT.SEARCH h zoo")).startsWith("-ERR an entry is too large");
+        assertThat(run("FT.SEARCH h zoo RETURN 1 other")).startsWith("-ERR an entry is too large");
+        expect("FT.SEARCH h zoo RETURN 1 t", "*3 :1 h:4 *2 t zoo");
+    }
+
+    @Test
     void aSearchIsCountedOnceWithAllItsTime() {
         run("CONFIG SET slowlog-log-slower-than 5000");
         Client monitor = commands.newClient();
