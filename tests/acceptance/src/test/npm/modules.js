@@ -75,13 +75,14 @@ async function search(client) {
   await check(() => ft.create('i', { '$.c': { type: 'TAG', AS: 'c' }, '$.v': vector }, { ON: 'JSON' }), 'OK');
   await json.set('a', '$', { c: 'red', v: [3] });
   await json.set('b', '$', { c: 'red', v: [1] });
-  const page = { total: 2, documents: [{ id: 'b', value: { c: 'red', v: [1] } }] };
+  const page = { total: 2, documents: [{ id: 'b', value: { c: 'red', v: [1] } }], warnings: [] };
   await check(() => ft.search('i', '@c:{red}', { LIMIT: { from: 1, size: 1 } }), page);
-  await check(() => ft.searchNoContent('i', '@c:{red}'), { total: 2, documents: ['a', 'b'] });
-  const nearest = { total: 1, documents: [{ id: 'b', value: { d: '1' } }] };
+  await check(() => ft.searchNoContent('i', '@c:{red}'), { total: 2, documents: ['a', 'b'], warnings: [] });
+  const nearest = { total: 1, documents: [{ id: 'b', value: { d: '1' } }], warnings: [] };
   await check(() => ft.search('i', '*=>[KNN 1 @v $q AS d]', { PARAMS: { q: Buffer.alloc(4) }, RETURN: 'd' }), nearest);
   const STEPS = [{ type: 'GROUPBY', properties: '@c', REDUCE: { type: 'COUNT', AS: 'k' } }];
-  await check(() => ft.aggregate('i', '@c:{red}', { STEPS }), { total: 1, results: [{ c: 'red', k: '2' }] });
+  const groups = { total: 1, results: [{ c: 'red', k: '2' }], warnings: [] };
+  await check(() => ft.aggregate('i', '@c:{red}', { STEPS }), groups);
 }
 
 async function main() {
