@@ -54,6 +54,7 @@ final class AggregateParser {
                 case "GROUPBY" -> readGroupBy();
                 case "SORTBY" -> readSortBy();
                 case "LIMIT" -> limit = arguments.limit();
+                case "SCORER" -> words.next(option); // redis-py always sends it. It has no effect without ADDSCORES
                 case "APPLY", "FILTER" -> throw SearchException.unsupported(option + " expressions");
                 default -> arguments.read(option);
             }

@@ -8,6 +8,7 @@ import dev.torc.commands.FakeConnection;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.WriteLog;
+import dev.torc.peers.Large;
 import dev.torc.search.request.ResultBudget;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -249,6 +250,7 @@ class SearchCommandsTest {
         expect("EXEC", "*1 " + reply);
     }
 
+    @Large
     @Test
     void aHugeEntryIsNotCopiedToTheHeap() {
         commands.run("HSET", "h:4", "other", "x".repeat((16 << 20) + 1));
