@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Reducer} knows of one group so far. Its state is a list of cells, which another accumulator can merge. The
- * order of rows and merges changes nothing but the rounding of sums.
+ * What a {@link Reducer} knows of one group so far. Its state is a list of cells, which another accumulator can merge.
+ * The order of rows and merges changes nothing but the rounding of sums.
  */
 sealed interface Accumulator {
     /** About how many bytes of the heap an empty accumulator and its state take. */

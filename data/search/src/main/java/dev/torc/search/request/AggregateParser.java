@@ -144,7 +144,8 @@ final class AggregateParser {
             List<String> names = new ArrayList<>(fields);
             reduces.forEach(reduce -> names.add(reduce.name));
             List<Integer> columns = fields.stream().map(planner::stepColumn).toList();
-            List<Reducer> reducers = reduces.stream().map(reduce -> reducer(planner, reduce)).toList();
+            List<Reducer> reducers =
+                    reduces.stream().map(reduce -> reducer(planner, reduce)).toList();
             planner.add(new Grouping(columns, reducers), names);
         });
     }
@@ -188,7 +189,8 @@ final class AggregateParser {
                 throw new SearchException("Percentage must be between 0.0 and 1.0");
             }
             if (given.hasNext()) {
-                given.integer(option, 1, Integer.MAX_VALUE); // Redis's resolution, which an exact quantile does not need
+                given.integer(
+                        option, 1, Integer.MAX_VALUE); // Redis's resolution, which an exact quantile does not need
             }
         }
         if (given.hasNext()) {

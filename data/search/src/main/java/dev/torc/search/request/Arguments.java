@@ -47,7 +47,8 @@ final class Arguments {
     /** @param all the arguments from the query on */
     Arguments(Schema schema, List<String> all) {
         if (all.size() > Request.ARGUMENTS_MAX) {
-            throw new SearchException("ERR too many arguments for a search (expected: at most " + Request.ARGUMENTS_MAX + ")");
+            throw new SearchException(
+                    "ERR too many arguments for a search (expected: at most " + Request.ARGUMENTS_MAX + ")");
         }
         this.schema = schema;
         this.all = all;
@@ -75,7 +76,14 @@ final class Arguments {
                     throw SearchException.unsupported("FORMAT " + Latin1.quoted(format));
                 }
             }
-            case "SCORER", "EXPLAINSCORE", "ADDSCORES", "EXPANDER", "HIGHLIGHT", "SUMMARIZE", "PAYLOAD", "WITHPAYLOADS",
+            case "SCORER",
+                    "EXPLAINSCORE",
+                    "ADDSCORES",
+                    "EXPANDER",
+                    "HIGHLIGHT",
+                    "SUMMARIZE",
+                    "PAYLOAD",
+                    "WITHPAYLOADS",
                     "WITHCURSOR" -> throw SearchException.unsupported(option);
             default -> {
                 int position = words.position() - 1;
@@ -102,7 +110,9 @@ final class Arguments {
 
     private void readInFields() {
         List<String> names = words.counted("INFIELDS", Planner.FIELDS_MAX);
-        inFields = names.isEmpty() ? null : names.stream().map(schema::field).filter(Objects::nonNull).toList();
+        inFields = names.isEmpty()
+                ? null
+                : names.stream().map(schema::field).filter(Objects::nonNull).toList();
     }
 
     /** Reads a counted list of names, each of which AS and another name may follow. */

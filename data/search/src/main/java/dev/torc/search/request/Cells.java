@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values in rows. A cell is a {@code Double}, a {@code String}, a {@code List} of cells, or null for a missing value.
- * No cell is a negative zero, so cells that compare as equal are equal.
+ * The values in rows. A cell is a {@code Double}, a {@code String}, a {@code List} of cells, or null for a missing
+ * value. No cell is a negative zero, so cells that compare as equal are equal.
  */
 final class Cells {
     /** About what an object and the reference to it take on the heap. */

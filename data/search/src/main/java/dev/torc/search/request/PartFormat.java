@@ -53,7 +53,9 @@ final class PartFormat {
         return switch (cell) {
             case null -> 0;
             case String text -> Integer.BYTES + (long) text.length();
-            case List<?> list -> Integer.BYTES + list.stream().mapToLong(each -> 1 + length(each)).sum();
+            case List<?> list ->
+                Integer.BYTES
+                        + list.stream().mapToLong(each -> 1 + length(each)).sum();
             default -> Double.BYTES;
         };
     }

@@ -119,7 +119,8 @@ final class Planner {
             throw unknown(name);
         }
         boolean isWords = field.type() instanceof FieldType.Text || field.type() instanceof FieldType.Tag;
-        boolean isFolded = isWords && field.has(Flag.SORTABLE) && !field.has(Flag.UNF) && !field.has(Flag.CASESENSITIVE);
+        boolean isFolded =
+                isWords && field.has(Flag.SORTABLE) && !field.has(Flag.UNF) && !field.has(Flag.CASESENSITIVE);
         return isFolded ? new Column(Kind.FOLDED, column.name()) : column;
     }
 
@@ -163,7 +164,16 @@ final class Planner {
         Step given = steps.isEmpty() ? Page.ALL : steps.getFirst();
         Step first = selection.nearest() == null ? given : nearestFor(given, selection.nearest());
         List<Step> later = first instanceof Grouping ? steps.subList(1, steps.size()) : steps;
-        return new Plan(selection, keys, dialect, columns, loadsContent && grouped == null, first, orderedField(first), later, names);
+        return new Plan(
+                selection,
+                keys,
+                dialect,
+                columns,
+                loadsContent && grouped == null,
+                first,
+                orderedField(first),
+                later,
+                names);
     }
 
     private Map<String, Integer> shownColumns() {
@@ -193,7 +203,8 @@ final class Planner {
             return null;
         }
         return schema.fields().stream()
-                .filter(field -> field.type() instanceof FieldType.Numeric && field.identifier().equals(column.name()))
+                .filter(field -> field.type() instanceof FieldType.Numeric
+                        && field.identifier().equals(column.name()))
                 .findFirst()
                 .orElse(null);
     }

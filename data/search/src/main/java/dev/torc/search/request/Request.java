@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One FT.SEARCH or FT.AGGREGATE. Each shard {@linkplain #run runs} it, and one node {@linkplain #merge merges} the parts
- * and {@linkplain #finish finishes} it. Its arguments, parts and result count against a {@link ResultBudget} until it is
- * closed. Any thread. Each method may throw {@link SearchException}.
+ * One FT.SEARCH or FT.AGGREGATE. Each shard {@linkplain #run runs} it, and one node {@linkplain #merge merges} the
+ * parts and {@linkplain #finish finishes} it. Its arguments, parts and result count against a {@link ResultBudget}
+ * until it is closed. Any thread. Each method may throw {@link SearchException}.
  */
 public final class Request implements AutoCloseable {
     /** The most arguments from the query on. An event loop parses them. */
@@ -80,7 +80,8 @@ public final class Request implements AutoCloseable {
         long total = one.total + other.total;
         return switch (plan.first()) {
             case Page page -> new BestRows(page, share).merge(one).merge(other).toPart(total);
-            case Grouping grouping -> new Groups(grouping, share).merge(one).merge(other).toPart(total);
+            case Grouping grouping ->
+                new Groups(grouping, share).merge(one).merge(other).toPart(total);
         };
     }
 
@@ -141,11 +142,14 @@ public final class Request implements AutoCloseable {
             }
         }
         boolean isStreamed = !shape.hasKeys() && !areGroups && page.keys().isEmpty() && page.count() > 0;
-        return new Result(shape, total, isStreamed ? Math.min(total, page.offset() + 1L) : total, hits, bytes, usedKeys);
+        return new Result(
+                shape, total, isStreamed ? Math.min(total, page.offset() + 1L) : total, hits, bytes, usedKeys);
     }
 
     private static @Nullable String sortKey(Row row, Page page) {
-        return switch (page.keys().isEmpty() ? null : row.cell(page.keys().getFirst().column())) {
+        return switch (page.keys().isEmpty()
+                ? null
+                : row.cell(page.keys().getFirst().column())) {
             case Double number -> "#" + NumberText.significant(number, SORT_KEY_DIGITS);
             case String text -> "$" + text;
             case null, default -> null;

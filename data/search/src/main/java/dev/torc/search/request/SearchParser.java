@@ -82,7 +82,9 @@ final class SearchParser {
             throw new SearchException("Unknown Field '" + Latin1.quoted(name) + "'");
         }
         StringBuilder clause = new StringBuilder("@");
-        name.chars().forEach(c -> clause.append(Tokenizer.isEscapable((char) c) ? "\\" : "").append((char) c));
+        name.chars()
+                .forEach(c -> clause.append(Tokenizer.isEscapable((char) c) ? "\\" : "")
+                        .append((char) c));
         clause.append(":[");
         Map<String, String> values = new HashMap<>();
         for (int i = 0; i < bounds; i++) {

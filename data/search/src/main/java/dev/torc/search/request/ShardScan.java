@@ -52,7 +52,8 @@ final class ShardScan {
             Row row = needsValue ? read(begin(), _ -> true) : begin();
             if (row != null) {
                 groups.add(row, row.key());
-                deadline.spend(CELL_WORK * (grouping.columns().size() + grouping.reducers().size()));
+                deadline.spend(CELL_WORK
+                        * (grouping.columns().size() + grouping.reducers().size()));
                 total++;
             }
         }
@@ -66,7 +67,8 @@ final class ShardScan {
         }
         boolean comeInOrder = plan.selection().nearest() != null
                 || (plan.orderedField() != null
-                        && matches.orderBy(plan.orderedField(), page.keys().getFirst().isAscending()));
+                        && matches.orderBy(
+                                plan.orderedField(), page.keys().getFirst().isAscending()));
         BestRows best = new BestRows(page, share);
         long total = 0;
         while (matches.next()) {

@@ -38,7 +38,8 @@ sealed interface Step {
         }
 
         List<Row> of(List<Row> rows) {
-            List<Row> sorted = keys.isEmpty() ? rows : rows.stream().sorted(this).toList();
+            List<Row> sorted =
+                    keys.isEmpty() ? rows : rows.stream().sorted(this).toList();
             int end = Math.min(end(), rows.size());
             return sorted.subList(Math.min(offset, end), end);
         }

@@ -59,7 +59,9 @@ class RequestTest {
 
         @Override
         public List<String> loadAll(int dialect) {
-            return fields.entrySet().stream().flatMap(field -> Stream.of(field.getKey(), field.getValue())).toList();
+            return fields.entrySet().stream()
+                    .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+                    .toList();
         }
 
         @Override
@@ -255,7 +257,9 @@ class RequestTest {
             first.run(new Shard(entries, false), ALL);
             assertThatThrownBy(() -> second.run(new Shard(entries, false), ALL)).hasMessageStartingWith("TRYAGAIN");
             try (Request small = request("*", "search LIMIT 0 2")) {
-                assertThat(small.finish(small.run(new Shard(entries, false), ALL)).hits()).hasSize(2);
+                assertThat(small.finish(small.run(new Shard(entries, false), ALL))
+                                .hits())
+                        .hasSize(2);
             }
         }
     }

@@ -185,7 +185,8 @@ public final class Call implements Arguments {
     }
 
     /**
-     * Notes that the command answers with what a search has found. Its reply may tell of any key. Not for fast commands.
+     * Notes that the command answers with what a search has found. Its reply may tell of any key. Not for fast
+     * commands.
      *
      * @param elapsedNs how long other threads have worked on it, which counts as the command's time
      */

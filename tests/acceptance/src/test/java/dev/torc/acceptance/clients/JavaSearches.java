@@ -30,18 +30,23 @@ final class JavaSearches {
     static void use(UnifiedJedis jedis) {
         Map<String, Object> vector = Map.of("TYPE", "INT8", "DIM", 1, "DISTANCE_METRIC", "L2");
         jedis.ftCreate(
-                "i", NumericField.of("n"), TagField.of("c"), new VectorField("v", VectorField.VectorAlgorithm.HNSW, vector));
+                "i",
+                NumericField.of("n"),
+                TagField.of("c"),
+                new VectorField("v", VectorField.VectorAlgorithm.HNSW, vector));
         jedis.hset("a", A);
         jedis.hset("b", B);
 
-        SearchResult page = jedis.ftSearch("i", "@c:{red}", new FTSearchParams().withScores().limit(1, 1));
+        SearchResult page = jedis.ftSearch(
+                "i", "@c:{red}", new FTSearchParams().withScores().limit(1, 1));
         assertThat(page.getTotalResults()).isEqualTo(2);
         assertThat(page.getDocuments()).singleElement().satisfies(found -> {
             assertThat(found.getId()).isEqualTo("b");
             assertThat(found.getScore()).isEqualTo(1);
             assertThat(found.getString("n")).isEqualTo("2.5");
         });
-        assertThat(jedis.ftSearch("i", "*", new FTSearchParams().noContent().filter("n", 0, 2)).getDocuments())
+        assertThat(jedis.ftSearch("i", "*", new FTSearchParams().noContent().filter("n", 0, 2))
+                        .getDocuments())
                 .extracting(Document::getId)
                 .containsExactly("a");
         FTSearchParams nearest = new FTSearchParams().addParam("q", new byte[1]).returnFields("d");
@@ -49,7 +54,8 @@ final class JavaSearches {
                 .extracting(found -> found.getString("d"))
                 .containsExactly("1", "9");
 
-        AggregationBuilder sum = new AggregationBuilder().groupBy("@c", Reducers.sum("@n").as("s"));
+        AggregationBuilder sum =
+                new AggregationBuilder().groupBy("@c", Reducers.sum("@n").as("s"));
         assertThat(jedis.ftAggregate("i", sum).getResults()).containsExactly(Map.of("c", "red", "s", "3.5"));
         assertThat(jedis.ftDropIndexDD("i")).isEqualTo("OK");
     }
@@ -57,13 +63,22 @@ final class JavaSearches {
     static void use(RedisClusterCommands<String, String> lettuce) {
         lettuce.ftCreate(
                 "i",
-                List.of(NumericFieldArgs.<String>builder().name("n").build(), TagFieldArgs.<String>builder().name("c").build()));
+                List.of(
+                        NumericFieldArgs.<String>builder().name("n").build(),
+                        TagFieldArgs.<String>builder().name("c").build()));
         lettuce.hset("a", A);
         lettuce.hset("b", B);
 
-        SortByArgs<String> descending = SortByArgs.<String>builder().attribute("n").descending().build();
+        SortByArgs<String> descending =
+                SortByArgs.<String>builder().attribute("n").descending().build();
         var page = lettuce.ftSearch(
-                "i", "@c:{red}", SearchArgs.<String, String>builder().withScores().sortBy(descending).limit(0, 1).build());
+                "i",
+                "@c:{red}",
+                SearchArgs.<String, String>builder()
+                        .withScores()
+                        .sortBy(descending)
+                        .limit(0, 1)
+                        .build());
         assertThat(page.getCount()).isEqualTo(2);
         assertThat(page.getResults()).singleElement().satisfies(found -> {
             assertThat(found.getId()).isEqualTo("b");
@@ -71,8 +86,10 @@ final class JavaSearches {
             assertThat(found.getFields().get("n")).isEqualTo("2.5");
         });
 
-        var sum = AggregateArgs.GroupBy.<String, String>of("c").reduce(AggregateArgs.Reducer.<String, String>sum("@n").as("s"));
-        var groups = lettuce.ftAggregate("i", "*", AggregateArgs.<String, String>builder().groupBy(sum).build());
+        var sum = AggregateArgs.GroupBy.<String, String>of("c")
+                .reduce(AggregateArgs.Reducer.<String, String>sum("@n").as("s"));
+        var groups = lettuce.ftAggregate(
+                "i", "*", AggregateArgs.<String, String>builder().groupBy(sum).build());
         assertThat(groups.getReplies().getFirst().getResults())
                 .extracting(group -> group.getFields().get("s"))
                 .containsExactly("3.5");

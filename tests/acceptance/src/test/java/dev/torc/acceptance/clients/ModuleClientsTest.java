@@ -34,8 +34,8 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Real clients use JSON documents, Bloom filters and search through their own methods. The keys {@code a} and {@code b} lie on
- * different shards.
+ * Real clients use JSON documents, Bloom filters and search through their own methods. The keys {@code a} and {@code b}
+ * lie on different shards.
  */
 @Large
 @Timeout(300)

@@ -29,9 +29,10 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Plays searches whose replies the contributors of valkey-search have recorded from Redis Stack. {@code
- * TORC_SEARCH_CASES} names the file, packed by gzip. Each line is a JSON object: the {@code setup} commands of an empty
- * server, or a {@code command} with its {@code reply} or {@code error}. Bytes that are no UTF-8 stand as {@code hex}.
+ * Plays searches whose replies the contributors of valkey-search have recorded from Redis Stack.
+ * {@code TORC_SEARCH_CASES} names the file, packed by gzip. Each line is a JSON object: the {@code setup} commands of
+ * an empty server, or a {@code command} with its {@code reply} or {@code error}. Bytes that are no UTF-8 stand as
+ * {@code hex}.
  */
 @Large
 class RecordedSearchesTest {
@@ -61,7 +62,8 @@ class RecordedSearchesTest {
                 if (recorded.has("setup")) {
                     jedis.flushAll();
                     recorded.get("setup")
-                            .forEach(command -> assertThat(send(jedis, words(command))).isNotInstanceOf(Failure.class));
+                            .forEach(command ->
+                                    assertThat(send(jedis, words(command))).isNotInstanceOf(Failure.class));
                     continue;
                 }
                 List<String> command = words(recorded.get("command"));
@@ -82,9 +84,11 @@ class RecordedSearchesTest {
 
     /** @param expected null for an error */
     private static String verdict(List<String> command, @Nullable Object expected, Object actual) {
-        List<String> words = command.stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
+        List<String> words =
+                command.stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
         if (actual instanceof Failure(String error)) {
-            boolean mayRefuse = words.contains("apply") || UNSUPPORTED_QUERY.matcher(command.get(2)).find();
+            boolean mayRefuse = words.contains("apply")
+                    || UNSUPPORTED_QUERY.matcher(command.get(2)).find();
             return error.startsWith(REFUSAL) && mayRefuse ? "refused" : expected == null ? "both fail" : "wrong";
         }
         return expected != null && areEqual("", comparable(words, expected), comparable(words, actual))
@@ -107,7 +111,9 @@ class RecordedSearchesTest {
                 assertThat(row).doesNotContainKey((String) fields.get(at));
                 row.put(
                         (String) fields.get(at),
-                        value instanceof List<?> list ? list.stream().map(String::valueOf).sorted().toList() : value);
+                        value instanceof List<?> list
+                                ? list.stream().map(String::valueOf).sorted().toList()
+                                : value);
             }
             rows.add(row);
         }
@@ -135,7 +141,8 @@ class RecordedSearchesTest {
     }
 
     private static Object send(Jedis jedis, List<String> words) {
-        byte[][] arguments = words.stream().skip(1).map(word -> word.getBytes(ISO_8859_1)).toArray(byte[][]::new);
+        byte[][] arguments =
+                words.stream().skip(1).map(word -> word.getBytes(ISO_8859_1)).toArray(byte[][]::new);
         try {
             return plain(jedis.sendCommand(() -> words.getFirst().getBytes(ISO_8859_1), arguments));
         } catch (JedisDataException e) {
@@ -155,7 +162,9 @@ class RecordedSearchesTest {
             case JsonNode node when node.isNull() -> plain(null);
             case JsonNode node when node.isNumber() -> node.asLong();
             case JsonNode node when node.isTextual() -> plain(node.asText().getBytes(UTF_8));
-            case JsonNode node when node.isObject() -> plain(HexFormat.of().parseHex(node.get("hex").asText()));
+            case JsonNode node
+            when node.isObject() ->
+                plain(HexFormat.of().parseHex(node.get("hex").asText()));
             case Iterable<?> elements -> {
                 List<Object> list = new ArrayList<>();
                 elements.forEach(element -> list.add(plain(element)));

@@ -88,7 +88,9 @@ final class ResultReply implements LongReply {
     @Override
     public boolean writeNext(Reply to) {
         long enough = to.output().pendingBytes() + PIECE_BYTES;
-        while (!open.isEmpty() && to.output().pendingBytes() < enough && !to.output().discarding()) {
+        while (!open.isEmpty()
+                && to.output().pendingBytes() < enough
+                && !to.output().discarding()) {
             writeOne(to);
         }
         return !open.isEmpty();

@@ -105,7 +105,9 @@ class SearchCommandsTest {
     @Test
     void returnsFieldsInAndBeyondTheSchema() {
         expect("FT.SEARCH h @n:[9~9.9] RETURN 6 n other AS o none @c", "*3 :1 h:2 *4 n 9.5 o x");
-        assertThat(run("FT.SEARCH h @n:[9~9.9] SORTBY n")).containsOnlyOnce(" n ").contains(" n 9.50");
+        assertThat(run("FT.SEARCH h @n:[9~9.9] SORTBY n"))
+                .containsOnlyOnce(" n ")
+                .contains(" n 9.50");
 
         run("FT.CREATE j ON JSON PREFIX 1 j: SCHEMA $.a AS a NUMERIC $.s AS s TAG");
         run("JSON.SET j:1 $ {\"a\":2,\"s\":\"x\"}");
