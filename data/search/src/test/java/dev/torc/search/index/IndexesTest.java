@@ -186,7 +186,8 @@ class IndexesTest {
         store.locked("doc:1", (_, key) -> slot[0] = key.slot());
         Scope scope = new Scope(key -> !key.equals("doc:0"), each -> each != slot[0], Deadline.never());
         SearchIndex index = store.index("i");
-        assertThat(index.search(store.parse("i", "*"), scope, Matches::skipRest)).isEqualTo(8);
+        assertThat(index.search(store.parse("i", "*"), scope, Matches::skipRest))
+                .isEqualTo(8);
         assertThat(index.search(store.parse("i", "*=>[KNN 2 @v $v]", 0), scope, IndexedStore::keysOf))
                 .containsExactly("doc:2", "doc:3");
     }
@@ -304,6 +305,17 @@ class IndexesTest {
         }
         upkeep.settle();
         assertThat(store.count("i", "*")).isEqualTo(2_000);
+    }
+
+    @Test
+    void tellsTheHitCurveWhatAnEntryCostsInTheIndex() {
+        fillAndIndex(1_000);
+        try (NativeBuffer key = NativeBuffer.copyOf("doc:1")) {
+            assertThat(hook().bytesFor(key.address(), 5))
+                    .isPositive()
+                    .isEqualTo(store.index("i").figures().bytes() / 1_000);
+            assertThat(hook().bytesFor(key.address(), 3)).isZero();
+        }
     }
 
     @Test
