@@ -137,6 +137,16 @@ public final class CommandFixture implements AutoCloseable {
             grouping = false;
             log.endGroup();
         }
+
+        @Override
+        public boolean guardsReads() {
+            return log.guardsReads();
+        }
+
+        @Override
+        public void sawAll() {
+            log.sawAll();
+        }
     }
 
     private ServerState.World world(SplittableRandom random) {

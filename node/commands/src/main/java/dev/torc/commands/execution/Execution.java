@@ -242,8 +242,9 @@ final class Execution {
         }
         if (timed) {
             long elapsedNs = server.nanoTime() - startNs;
-            stats.ran(spec, failed, elapsedNs);
-            tellIfSlow(elapsedNs);
+            long searchNs = call.takeSearchNs();
+            stats.ran(spec, failed, elapsedNs + searchNs);
+            tellIfSlow(elapsedNs, searchNs);
             logs.offerRequest(call);
         } else {
             stats.ranInBatch(spec, failed);
@@ -393,6 +394,9 @@ final class Execution {
     }
 
     private void tellWhatWasSeen(CommandSpec spec) {
+        if (call.hasSearched()) {
+            log.sawAll();
+        }
         KeyPositions keys = call.keys(spec);
         for (int i = 0; i < keys.count(); i++) {
             log.saw(call.hash(keys.position(i)));
@@ -404,8 +408,9 @@ final class Execution {
         return stats.errorsSoFar() - nestedErrors;
     }
 
-    private void tellIfSlow(long elapsedNs) {
-        logs.offerTime(call, elapsedNs);
+    /** @param searchNs the time on other threads. It has held up no other client, so LATENCY leaves it out */
+    private void tellIfSlow(long elapsedNs, long searchNs) {
+        logs.offerTime(call, elapsedNs + searchNs);
         boolean fast = call.spec().isFast();
         latencies.offer(fast ? LatencyMonitor.FAST_COMMAND : LatencyMonitor.COMMAND, elapsedNs, call.nowMs());
     }
@@ -414,7 +419,7 @@ final class Execution {
     void ranAlone(long elapsedNs) {
         if (!timedAlone) {
             timedAlone = true;
-            tellIfSlow(elapsedNs);
+            tellIfSlow(elapsedNs, 0);
         }
     }
 
