@@ -8,6 +8,7 @@ import dev.torc.commands.FakeConnection;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.WriteLog;
+import dev.torc.peers.Large;
 import dev.torc.search.request.ResultBudget;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -104,7 +105,9 @@ class SearchCommandsTest {
     @Test
     void returnsFieldsInAndBeyondTheSchema() {
         expect("FT.SEARCH h @n:[9~9.9] RETURN 6 n other AS o none @c", "*3 :1 h:2 *4 n 9.5 o x");
-        assertThat(run("FT.SEARCH h @n:[9~9.9] SORTBY n")).containsOnlyOnce(" n ").contains(" n 9.50");
+        assertThat(run("FT.SEARCH h @n:[9~9.9] SORTBY n"))
+                .containsOnlyOnce(" n ")
+                .contains(" n 9.50");
 
         run("FT.CREATE j ON JSON PREFIX 1 j: SCHEMA $.a AS a NUMERIC $.s AS s TAG");
         run("JSON.SET j:1 $ {\"a\":2,\"s\":\"x\"}");
@@ -247,6 +250,15 @@ class SearchCommandsTest {
         run("MULTI");
         run(search);
         expect("EXEC", "*1 " + reply);
+    }
+
+    @Large
+    @Test
+    void aHugeEntryIsNotCopiedToTheHeap() {
+        commands.run("HSET", "h:4", "other", "x".repeat((16 << 20) + 1));
+        assertThat(run("FT.SEARCH h zoo")).startsWith("-ERR an entry is too large");
+        assertThat(run("FT.SEARCH h zoo RETURN 1 other")).startsWith("-ERR an entry is too large");
+        expect("FT.SEARCH h zoo RETURN 1 t", "*3 :1 h:4 *2 t zoo");
     }
 
     @Test
