@@ -1,4 +1,4 @@
-"""Full copies and snapshots of incompressible values: GB a processor second, and what the busiest thread allows."""
+"""Full copies and snapshots of incompressible values: GB a processor second, and what the busiest serial thread allows."""
 
 import os
 import statistics
@@ -16,7 +16,8 @@ BATCH = 1024
 ROUNDS = 3  # a primary of Torc makes a replica wait for its fourth copy
 POLL_S = 0.05
 COMPILER = "CompilerThre"  # its time does not grow with the data
-HEADS = ["s", "GB a processor second", "without compilers", "busiest thread", "its seconds", "its ceiling, GB/s"]
+WORKERS = ("torc-copy-", "torc-lane-")  # a larger machine has more of them
+HEADS = ["s", "GB a processor second", "without compilers", "busiest serial thread", "its seconds", "its ceiling, GB/s"]
 
 
 def fill(server, megabytes):
@@ -78,7 +79,7 @@ def measure(servers, begin, is_done):
     wall_s = time.monotonic() - began
     results = [(wall_s, *meter.result()) for meter in meters]
     for server, (_, total_s, threads) in zip(servers, results):
-        busiest = ", ".join(f"{name} {seconds:.2f}" for seconds, name in threads[:6])
+        busiest = ", ".join(f"{name} {seconds:.2f}" for seconds, name in threads[:8])
         say(f"{server.name}: {wall_s:.2f} s, processor {total_s:.2f} s: {busiest}")
     return results
 
@@ -97,11 +98,15 @@ def snapshot(server, command, is_running):
     return measure([server], lambda: server.call(command), lambda: idle in server.call("INFO", "persistence"))[0]
 
 
+def is_serial(thread):
+    return COMPILER not in thread and not thread.startswith(WORKERS)
+
+
 def row(name, rounds, megabytes):
     gigabytes = megabytes * BATCH * VALUE_BYTES / 1e9
     wall_s, total_s = (statistics.median(each[i] for each in rounds) for i in (0, 1))
     serial_s, thread = statistics.median_low(
-        next(each for each in threads if COMPILER not in each[1]) for *_, threads in rounds
+        next(each for each in threads if is_serial(each[1])) for *_, threads in rounds
     )
     warm_s = statistics.median(sum_s - sum(s for s, its in each if COMPILER in its) for _, sum_s, each in rounds)
     rates = (f"{gigabytes / seconds:.2f}" for seconds in (total_s, warm_s))

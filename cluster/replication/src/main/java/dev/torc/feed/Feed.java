@@ -15,6 +15,7 @@ import dev.torc.store.hashing.WholeDatabases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * {@link CopyOrder}. {@link RangeSource} reads a slice and the journal's end under the same lock. So the journal before
  * that position has all changes of the slice's keys, and none behind it is in the slice. The feed hands out exactly the
  * frames before the position, and then the slice. The target makes their changes as far as they concern keys that it
- * has already. After the last slice it has everything as of the last position.
+ * has already. After the last slice it has everything as of the last position. {@link StripedSource} keeps that order while
+ * several threads read.
  *
  * <p>A feed never delays a write. If the journal has gone on without it, it throws {@link PositionGoneException}, and
  * its reader needs a new copy.
@@ -60,6 +62,12 @@ public final class Feed implements AutoCloseable {
          * @param keys how many keys the copy has reached
          */
         void slice(Buffer slice, long keys) throws IOException;
+    }
+
+    /** Receives the slices of a copy like {@link Slices}. Their memory is valid during the call. */
+    @FunctionalInterface
+    public interface SliceBytes {
+        void slice(long address, long length, long keys) throws IOException;
     }
 
     private final Journal journal;
@@ -153,6 +161,22 @@ public final class Feed implements AutoCloseable {
                 copyOrder = source.isWalked() ? null : copyOrder;
                 slices.slice(slice, source.keys());
             }
+        }
+    }
+
+    /**
+     * Hands out the keys of all slots like {@link #copy}, but workers read the order's stripes side by side. The target
+     * has to pick the changes itself: {@link #select} does not know how far this copy is.
+     */
+    public void copyInStripes(
+            Keyspace keyspace, CopyOrder order, List<HashRange> ranges, Executor workers, Frames frames, SliceBytes slices)
+            throws IOException, PositionGoneException {
+        StripedSource.Receiver receiver = (position, address, length, keys) -> {
+            readUpTo(position, frames);
+            slices.slice(address, length, keys);
+        };
+        try (StripedSource source = new StripedSource(keyspace, journal::endPosition, workers, receiver)) {
+            source.copy(order, ranges);
         }
     }
 

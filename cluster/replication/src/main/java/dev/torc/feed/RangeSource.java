@@ -29,9 +29,11 @@ import java.util.function.LongSupplier;
  *
  * <p><b>Large collections</b> go in pieces too, all as of the slice that they belong to: so no change comes between.
  *
+ * <p>One thread at a time may use a source. Several sources may read different ranges of one copy ({@link StripedSource}).
+ *
  * <pre>
  *  0   8  last hash that is done
- *  8   8  1 while a large value is there in part: the copy cannot be resumed from here; else 0
+ *  8   8  1 while a large value of this source is there in part, so that the copy cannot be resumed; else 0
  * 16      effects, as in a frame
  * </pre>
  */
@@ -45,7 +47,16 @@ public final class RangeSource implements AutoCloseable {
     /** A string of which the target has the bytes before an offset. 0 means that it has nothing usable. */
     private record Partial(int db, byte[] key, int offset) {}
 
+    /** Which part of a copy the ranges are. A copy begins with the notes, and ends with the spared keys. */
+    enum Part {
+        ALL,
+        FIRST,
+        MIDDLE,
+        LAST
+    }
+
     private final Keyspace keyspace;
+    private final boolean endsCopy;
     private final SlotSet slots;
     private final RangeWalk walk;
     private final ArrayDeque<HashRange> ranges;
@@ -64,6 +75,12 @@ public final class RangeSource implements AutoCloseable {
     private long keys;
 
     RangeSource(Keyspace keyspace, SlotSet slots, List<HashRange> ranges) {
+        this(keyspace, slots, ranges, Part.ALL);
+    }
+
+    RangeSource(Keyspace keyspace, SlotSet slots, List<HashRange> ranges, Part part) {
+        this.begun = part == Part.MIDDLE || part == Part.LAST;
+        this.endsCopy = part == Part.ALL || part == Part.LAST;
         this.slots = slots;
         this.keyspace = keyspace;
         this.walk = RangeWalk.forValues(keyspace);
@@ -85,6 +102,11 @@ public final class RangeSource implements AutoCloseable {
         return partials.isEmpty() && collections.isEmpty();
     }
 
+    /** Returns whether the next slice is a piece of a collection, which no change may precede. */
+    boolean owesCollection() {
+        return !collections.isEmpty();
+    }
+
     /** Returns the last hash that the slices have reached. */
     long done() {
         return done;
@@ -96,14 +118,15 @@ public final class RangeSource implements AutoCloseable {
     }
 
     /**
-     * Writes the next slice into an empty buffer.
+     * Appends the next slice to a buffer.
      *
      * @param position of the journal's end, asked with the slice's partition locked
      * @return that position: everything before it must reach the target before the slice, and nothing behind it
      */
     long next(Buffer to, LongSupplier position) {
+        long start = to.length();
         to.extend(HEADER);
-        if (!collections.isEmpty()) {
+        if (owesCollection()) {
             if (!collections.element().next(writerTo(to))) {
                 collections.remove().close();
             }
@@ -112,8 +135,8 @@ public final class RangeSource implements AutoCloseable {
         } else {
             slicedAt = owesSparedKeys ? sparedKeys(to, position) : slice(to, position);
         }
-        to.putLong(0, done);
-        to.putLong(8, isWhole() ? 0 : 1);
+        to.putLong(start, done);
+        to.putLong(start + 8, isWhole() ? 0 : 1);
         return slicedAt;
     }
 
@@ -148,7 +171,7 @@ public final class RangeSource implements AutoCloseable {
             if (done != range.last()) {
                 ranges.addFirst(new HashRange(done + 1, range.last()));
             }
-            owesSparedKeys = isWalked() && keyspace.notes().hasPatterns();
+            owesSparedKeys = endsCopy && isWalked() && keyspace.notes().hasPatterns();
             return position.getAsLong();
         } finally {
             if (isFirst) {

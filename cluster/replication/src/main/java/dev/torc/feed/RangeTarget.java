@@ -9,6 +9,9 @@ import dev.torc.store.ChangeReplay;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The target of a copy, see {@link RangeSource}. By the source's hash it knows which keys it has received. It applies
@@ -45,14 +48,19 @@ public final class RangeTarget {
         }
     }
 
+    /** How far a stripe of the {@link CopyOrder} has come. */
+    private static final class Stripe {
+        boolean isBegun;
+        boolean hasValueInPart;
+        long last;
+    }
+
     private final Store store;
     private final CopyOrder order;
     private final Hasher source;
     private final FrameCheck check;
     private final Effects effects = new Effects();
-    private boolean started;
-    private long last;
-    private boolean resumable;
+    private final Stripe[] stripes;
     private long keys;
 
     /** @param seed seed of the source's hash */
@@ -72,19 +80,20 @@ public final class RangeTarget {
     /** @param order the order in which the source walks */
     public RangeTarget(Keyspace keyspace, long seed, CopyOrder order, Store store) {
         this.order = order;
+        this.stripes = Stream.generate(Stripe::new).limit(order.stripes()).toArray(Stripe[]::new);
         this.store = store;
         this.source = new Hasher(seed);
         this.check = new FrameCheck(keyspace.databases());
     }
 
-    /** Returns whether another link can continue the copy after {@link #lastHash}. */
+    /** Returns whether another link can continue the copy after {@link #lastHashes}. */
     public boolean isResumable() {
-        return started && resumable;
+        return !lastHashes().isEmpty() && Arrays.stream(stripes).noneMatch(stripe -> stripe.hasValueInPart);
     }
 
-    /** Returns the last hash that is copied, unsigned and with the source's seed. */
-    public long lastHash() {
-        return last;
+    /** Returns the last copied hash of each stripe that was begun, unsigned and with the source's seed. */
+    public List<Long> lastHashes() {
+        return Arrays.stream(stripes).filter(stripe -> stripe.isBegun).map(stripe -> stripe.last).toList();
     }
 
     /** Returns the approximate number of copied keys. */
@@ -97,20 +106,19 @@ public final class RangeTarget {
         if (length < HEADER) {
             throw new BadFrameException("slice of " + length + " bytes (expected: at least " + HEADER + ")");
         }
-        check.effects(address + HEADER, length - HEADER);
+        int sets = check.effects(address + HEADER, length - HEADER);
         MemoryRange header = new MemoryRange().set(address, HEADER);
         long upTo = header.getLong(address);
-        if (started && order.isBefore(upTo, last)) {
+        Stripe stripe = stripes[order.stripeOf(upTo)];
+        if (stripe.isBegun && order.isBefore(upTo, stripe.last)) {
             throw new BadFrameException(
-                    "slice up to " + Long.toHexString(upTo) + " (expected: at least " + Long.toHexString(last) + ")");
+                    "slice up to " + Long.toHexString(upTo) + " (expected: at least " + Long.toHexString(stripe.last) + ")");
         }
-        for (effects.of(address + HEADER, length - HEADER); effects.hasNext(); ) {
-            keys += effects.next().effect() == Change.Effect.SET ? 1 : 0;
-        }
+        keys += sets;
         store.store(address + HEADER, length - HEADER, nowMs);
-        started = true;
-        last = upTo;
-        resumable = header.getLong(address + 8) == 0;
+        stripe.isBegun = true;
+        stripe.last = upTo;
+        stripe.hasValueInPart = header.getLong(address + 8) != 0;
     }
 
     /** Applies the changes of a checked frame that concern copied keys. */
@@ -137,6 +145,8 @@ public final class RangeTarget {
     }
 
     private boolean has(Change change) {
-        return started && !order.isBefore(last, source.hash(change.key(), change.keyLength()));
+        long hash = source.hash(change.key(), change.keyLength());
+        Stripe stripe = stripes[order.stripeOf(hash)];
+        return stripe.isBegun && !order.isBefore(stripe.last, hash);
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A replica's request to follow a primary. Its text is the arguments of {@code TORC FOLLOW}, which are pairs of names
@@ -37,14 +38,18 @@ public record FollowRequest(
     /** The format level in requests of levels 1 and 2, which do not have the field. */
     public static final int NOT_ANNOUNCED = 0;
 
+    /** A longer list of stripes is refused. */
+    private static final int STRIPES_MAX = 64;
+
     /**
      * The part of an interrupted copy that the replica already has.
      *
      * @param process process of the primary, or 0 for none
-     * @param lastHash highest hash up to which the replica has all keys, with the primary's seed
+     * @param lastHashes for each stripe that was begun, the hash up to which the replica has its keys, with the
+     *     primary's seed; at least one
      */
-    public record Copy(long process, long lastHash) {
-        public static final Copy NONE = new Copy(0, 0);
+    public record Copy(long process, List<Long> lastHashes) {
+        public static final Copy NONE = new Copy(0, List.of(0L));
     }
 
     public List<String> arguments() {
@@ -73,7 +78,9 @@ public record FollowRequest(
                 "epochs",
                 table.toString(),
                 "copy",
-                copy.process + ":" + copy.lastHash,
+                copy.process + ":" + copy.lastHashes.getFirst(),
+                "stripes",
+                copy.lastHashes.stream().skip(1).map(String::valueOf).collect(Collectors.joining(",")),
                 "take-over",
                 takeOver ? "yes" : "no",
                 "formats",
@@ -95,7 +102,7 @@ public record FollowRequest(
                 Math.clamp(number(named, "priority"), 0, Integer.MAX_VALUE),
                 position,
                 epochs(named.getOrDefault("epochs", "")),
-                copy(named.getOrDefault("copy", "0:0")),
+                copy(named.getOrDefault("copy", "0:0"), named.getOrDefault("stripes", "")),
                 named.getOrDefault("take-over", "no").equals("yes"),
                 formats(named));
     }
@@ -130,9 +137,13 @@ public record FollowRequest(
         return Start.table(entries);
     }
 
-    private static Copy copy(String text) throws LinkException {
+    private static Copy copy(String text, String stripes) throws LinkException {
         long[] parts = parts(text, 2);
-        return new Copy(parts[0], parts[1]);
+        List<Long> lastHashes = new ArrayList<>(List.of(parts[1]));
+        for (String hash : stripes.isEmpty() ? new String[0] : stripes.split(",", STRIPES_MAX)) {
+            lastHashes.add(number("stripes", hash));
+        }
+        return new Copy(parts[0], List.copyOf(lastHashes));
     }
 
     private static long[] parts(String text, int count) throws LinkException {

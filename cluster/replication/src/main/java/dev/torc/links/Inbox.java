@@ -6,6 +6,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a primary's messages at a replica. A length is only trusted as far as its bytes have come, so memory is never
@@ -17,7 +18,9 @@ public final class Inbox implements AutoCloseable {
     private final InputStream in;
     private final Buffer body;
     private final Checksum crc = new Checksum();
-    private final byte[] piece = new byte[PIECE];
+    private final byte[] own = new byte[PIECE];
+    private byte[] piece = own;
+    private @Nullable Receiver receiver;
     private int start;
     private int end;
     private int flags;
@@ -69,7 +72,7 @@ public final class Inbox implements AutoCloseable {
         long left = bytes;
         while (left > 0) {
             if (start == end) {
-                int n = in.read(piece, 0, piece.length);
+                int n = receive();
                 if (n < 0) {
                     throw new EOFException("the connection was closed"
                             + (left < bytes || body.length() > 0 ? " in the middle of a message" : ""));
@@ -85,14 +88,40 @@ public final class Inbox implements AutoCloseable {
         }
     }
 
+    /** Waits for the next {@link #piece}. Returns its length, or -1 if the connection has ended. */
+    private int receive() throws IOException {
+        if (receiver == null) {
+            piece = own;
+            return in.read(own, 0, own.length);
+        }
+        Receiver.Piece next = receiver.next();
+        receiver = next.isLast() ? null : receiver;
+        piece = next.bytes();
+        return next.length();
+    }
+
+    /** Lets another thread read the connection ahead, until {@link #endReadingAhead}. That suits a full copy. */
+    public void readAhead(String threadName) {
+        if (receiver == null) {
+            receiver = new Receiver(in, threadName);
+        }
+    }
+
+    /** Lets the calling thread read the connection itself again soon, which delays a message less. */
+    public void endReadingAhead() {
+        if (receiver != null) {
+            receiver.end();
+        }
+    }
+
     /** Returns whether more messages have already come, so that the acknowledgement can wait for them. */
     public boolean hasMore() throws IOException {
-        return start < end || in.available() > 0;
+        return start < end || waitingBytes() > 0;
     }
 
     /** Returns how many bytes behind the last message have come. With TLS, it is at most one record. */
     public long waitingBytes() throws IOException {
-        return (long) end - start + in.available();
+        return (long) end - start + (receiver == null ? 0 : receiver.waitingBytes()) + in.available();
     }
 
     public boolean asksToAcknowledge() {
@@ -124,6 +153,9 @@ public final class Inbox implements AutoCloseable {
 
     @Override
     public void close() {
+        if (receiver != null) {
+            receiver.abandon();
+        }
         body.close();
     }
 }

@@ -30,11 +30,15 @@ public final class Outbox implements AutoCloseable {
     private static final int WAITING_MAX = 1 << 20;
 
     /** Number of bytes that an event loop copies at a time. */
-    private static final int CHUNK = 128 << 10;
+    private static final int CHUNK = 256 << 10;
 
     private static final int CHUNKS = 4;
     private static final long REFUSAL_NS = 5_000_000_000L;
-    private static final long NAP_NS = 200_000;
+
+    /** The wait for a slow reader begins with this nap, and doubles it up to the longest. */
+    private static final long NAP_MIN_NS = 200_000;
+
+    private static final long NAP_MAX_NS = 3_200_000;
 
     /** Has a 1 for each chunk that an event loop still has to copy. */
     private final AtomicIntegerArray given = new AtomicIntegerArray(CHUNKS);
@@ -205,8 +209,8 @@ public final class Outbox implements AutoCloseable {
     private void awaitRoom() throws IOException {
         long deadline = System.nanoTime() + timeoutNs;
         long before = connection.outputBytes();
-        while (before > WAITING_MAX && !cut) {
-            LockSupport.parkNanos(this, NAP_NS);
+        for (long napNs = NAP_MIN_NS; before > WAITING_MAX && !cut; napNs = Math.min(2 * napNs, NAP_MAX_NS)) {
+            LockSupport.parkNanos(this, napNs);
             long now = connection.outputBytes();
             if (now < before) {
                 deadline = System.nanoTime() + timeoutNs;

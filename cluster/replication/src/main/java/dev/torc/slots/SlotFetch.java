@@ -192,7 +192,7 @@ final class SlotFetch implements Runnable {
         RangeTarget there = target;
         return there == null || !there.isResumable() || madeUpTo < 0 || keyspace.flushes() != flushes
                 ? null
-                : new Rest(there.lastHash(), madeUpTo);
+                : new Rest(there.lastHashes().getFirst(), madeUpTo);
     }
 
     private void receive(Inbox messages, OutputStream out) throws IOException {

@@ -22,15 +22,26 @@ class CopyOrderTest {
     }
 
     @Test
-    void theRestBeginsBehindTheLastHash() {
-        HashRange broken = SPREAD.get(5);
-        assertThat(CopyOrder.SPREAD.after(broken.last())).isEqualTo(SPREAD.subList(6, Slots.COUNT));
-        assertThat(CopyOrder.SPREAD.after(broken.first() + 9))
-                .hasSize(Slots.COUNT - 5)
-                .startsWith(new HashRange(broken.first() + 10, broken.last()), SPREAD.get(6));
-        assertThat(CopyOrder.SPREAD.after(SPREAD.getLast().last())).isEmpty();
-        assertThat(CopyOrder.ASCENDING.after(7)).containsExactly(new HashRange(8, -1));
-        assertThat(CopyOrder.ASCENDING.after(-1)).isEmpty();
+    void theRestBeginsBehindTheLastHashOfEachStripe() {
+        List<HashRange> third = stripe(SPREAD, 3);
+        HashRange broken = third.get(5);
+        List<HashRange> rest = CopyOrder.SPREAD.after(List.of(
+                stripe(SPREAD, 1).get(7).last(), broken.first() + 9, stripe(SPREAD, 4).getLast().last()));
+
+        assertThat(stripe(rest, 0)).isEqualTo(stripe(SPREAD, 0));
+        assertThat(stripe(rest, 1)).isEqualTo(stripe(SPREAD, 1).subList(8, 1024));
+        assertThat(stripe(rest, 3))
+                .hasSize(1024 - 5)
+                .startsWith(new HashRange(broken.first() + 10, broken.last()), third.get(6));
+        assertThat(stripe(rest, 4)).isEmpty();
+        assertThat(CopyOrder.ASCENDING.after(List.of(7L))).containsExactly(new HashRange(8, -1));
+        assertThat(CopyOrder.ASCENDING.after(List.of(-1L))).isEmpty();
+    }
+
+    private static List<HashRange> stripe(List<HashRange> ranges, int number) {
+        return ranges.stream()
+                .filter(range -> Hasher.slot(range.first()) / 1024 == number)
+                .toList();
     }
 
     /** A replica with 16 workers has 32 lanes, and keeps 16 slots of a node with 64 GB in its queue. */

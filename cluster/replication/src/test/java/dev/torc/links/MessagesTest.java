@@ -109,7 +109,7 @@ class MessagesTest {
             assertThat(Start.read(buffer.address(), buffer.length())).isEqualTo(start);
         }
         FollowRequest request =
-                new FollowRequest("a-1", "", 6380, 100, 4096, EPOCHS, new FollowRequest.Copy(9, -3), true, 3);
+                new FollowRequest("a-1", "", 6380, 100, 4096, EPOCHS, new FollowRequest.Copy(9, List.of(-3L, 5L, 7L)), true, 3);
         assertThat(FollowRequest.parse(request.arguments())).isEqualTo(request);
     }
 

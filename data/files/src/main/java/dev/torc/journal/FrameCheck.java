@@ -53,19 +53,23 @@ public final class FrameCheck {
         return Frame.padded(Frame.length(word));
     }
 
-    /** Checks effects that are not in a frame, one after the other. */
-    public void effects(long address, long length) throws BadFrameException {
-        check(effects.of(address, length));
+    /** Checks effects that are not in a frame, one after the other. Returns how many of them are SETs. */
+    public int effects(long address, long length) throws BadFrameException {
+        return check(effects.of(address, length));
     }
 
-    private void check(Effects all) throws BadFrameException {
+    private int check(Effects all) throws BadFrameException {
+        int sets = 0;
         while (all.hasNext()) {
             String wrong = all.problem();
             if (!wrong.isEmpty()) {
                 throw new BadFrameException(wrong);
             }
-            check(all.next());
+            Change change = all.checkedAt(all.address());
+            check(change);
+            sets += change.effect() == Change.Effect.SET ? 1 : 0;
         }
+        return sets;
     }
 
     private void check(Change change) throws BadFrameException {

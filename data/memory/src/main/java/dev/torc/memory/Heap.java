@@ -160,7 +160,7 @@ public final class Heap {
     public long capacity(long address) {
         long page = Page.of(address);
         return switch (Page.state(page)) {
-            case Page.SLAB -> classes[Memory.getInt(page + Page.CLASS)].size;
+            case Page.SLAB -> Memory.getInt(page + Page.CHUNK_BYTES);
             case Page.RUN -> Runs.capacity(page);
             default -> Chunk.capacity(address - Chunk.HEADER);
         };

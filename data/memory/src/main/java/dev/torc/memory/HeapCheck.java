@@ -66,6 +66,7 @@ final class HeapCheck {
         int number = Page.number(page);
         Checks.that(Page.state(page) == Page.SLAB && Page.owner(page) == heap.id, "page %d is not ours", number);
         Checks.that(Memory.getInt(page + Page.CLASS) == c.index, "page %d is of another class", number);
+        Checks.that(Memory.getInt(page + Page.CHUNK_BYTES) == c.size, "page %d has chunks of another size", number);
         Checks.that(Memory.getInt(page + Page.LIST) == list, "page %d: list", number);
         int live = Memory.getInt(page + Page.LIVE);
         int bump = Memory.getInt(page + Page.BUMP);

@@ -15,7 +15,7 @@ package dev.torc.memory;
  *   24                       live chunks                                      open {@link Loans}, long
  *   28                       below this many live
  *                            chunks it changes list
- *   32                                               bytes in use             size as offered, long
+ *   32                       bytes of a chunk        bytes in use             size as offered, long
  *   36                       list                    pool, 0 or 1
  *   40                       index of its SlabClass
  *   44                       round in which a move
@@ -44,6 +44,7 @@ final class Page {
     static final int BUMP = 20;
     static final int LIVE = 24;
     static final int LOW = 28;
+    static final int CHUNK_BYTES = 32;
     static final int LIST = 36;
     static final int CLASS = 40;
     static final int REFUSED = 44;

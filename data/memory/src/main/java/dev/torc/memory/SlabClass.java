@@ -106,6 +106,7 @@ final class SlabClass {
         Page.initialise(page, Page.SLAB, kind, owner);
         Memory.putInt(page + Page.FREE, -1);
         Memory.putInt(page + Page.CLASS, index);
+        Memory.putInt(page + Page.CHUNK_BYTES, size);
         slabs++;
         makeCurrent(page);
     }

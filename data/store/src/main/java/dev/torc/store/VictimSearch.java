@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Guarded by the partition's lock.
  */
 final class VictimSearch {
+    /** Number of entries that a command evicts in a row at most. They take it some ten microseconds. */
+    static final int IN_A_ROW_MAX = 16;
+
     private final Keyspace keyspace;
     private final Partition partition;
     private final Databases databases;
@@ -96,6 +99,25 @@ final class VictimSearch {
             partition.evict(db, hash, slot);
         }
         return usedBefore - memory.chunkBytes();
+    }
+
+    /**
+     * Evicts some more entries behind a first one, while this partition is in the processor's caches.
+     *
+     * @param firstBytes what the first one has freed, and so probably each
+     * @param bytesMax what all of them together are to free at most
+     * @return number of bytes that the further entries have freed
+     */
+    long evictFurther(long firstBytes, long bytesMax, long nowMs) {
+        long freed = 0;
+        for (int i = 1; i < IN_A_ROW_MAX && freed + 2 * firstBytes <= bytesMax; i++) {
+            long bytes = evictOne(nowMs, false);
+            if (bytes == 0) {
+                break;
+            }
+            freed += bytes;
+        }
+        return freed;
     }
 
     private long victim() {

@@ -22,6 +22,8 @@ import dev.torc.store.hashing.SlotSet;
 import dev.torc.text.Plural;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -31,7 +33,7 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>While the replica keeps up, the event loop of its connection sends the changes ({@link LoopDelegation}), so a
  * write wakes no thread of this class. All that may take long is left to the sender's own thread: a full copy, large
- * frames, a replica that reads slowly. When the ring in memory has gone on without it, it reads the files. When they
+ * frames, a replica that reads slowly. Workers read the keys of a large copy. When the ring in memory has gone on without it, it reads the files. When they
  * have gone too, the link ends and the replica copies anew.
  */
 final class ReplicaSender implements AutoCloseable {
@@ -195,24 +197,36 @@ final class ReplicaSender implements AutoCloseable {
 
     private void copy(Feed feed, Mode mode) throws IOException, PositionGoneException {
         List<HashRange> ranges =
-                mode == Mode.RESUME ? order.after(replica.request().copy().lastHash()) : order.ranges();
+                mode == Mode.RESUME ? order.after(replica.request().copy().lastHashes()) : order.ranges();
         long startNs = System.nanoTime();
         nextProgressNs = startNs + PROGRESS_NS;
-        feed.copy(keyspace, SlotSet.ALL, ranges, onFrame, (slice, keys) -> {
-            sendFrames();
-            downgrade.effects(slice.address() + RangeSource.HEADER, slice.length() - RangeSource.HEADER);
-            send(MessageType.SLICE, slice);
-            copiedKeys = keys;
-            if (System.nanoTime() - nextProgressNs >= 0) {
-                nextProgressNs = System.nanoTime() + PROGRESS_NS;
-                server.log().info("Replica {} copies: {} so far", replica, Plural.of(keys, "key"));
-            }
-        });
+        try (ExecutorService workers = newWorkers()) {
+            feed.copyInStripes(keyspace, order, ranges, workers, onFrame, this::sendSlice);
+        }
         connectedReplicas.hasAll(replica);
         send(MessageType.COPIED, body);
         out.flush();
         long tookMs = (System.nanoTime() - startNs) / 1_000_000;
         server.log().info("Replica {} has everything: {} in {} ms", replica, Plural.of(copiedKeys, "key"), tookMs);
+    }
+
+    /** Returns the workers that read a copy. They start with their first task, so a copy of one stripe has none. */
+    private ExecutorService newWorkers() {
+        int cores = Math.min(server.process().eventLoops(), Runtime.getRuntime().availableProcessors());
+        return Executors.newFixedThreadPool(
+                Math.clamp(cores, 1, order.stripes()),
+                Thread.ofPlatform().name("torc-copy-" + replica + "-", 1).daemon().factory());
+    }
+
+    private void sendSlice(long slice, long length, long keys) throws IOException {
+        sendFrames();
+        downgrade.effects(slice + RangeSource.HEADER, length - RangeSource.HEADER);
+        out.send(MessageType.SLICE, connectedReplicas.wantAcknowledgements(), false, epoch, slice, length);
+        copiedKeys = keys;
+        if (System.nanoTime() - nextProgressNs >= 0) {
+            nextProgressNs = System.nanoTime() + PROGRESS_NS;
+            server.log().info("Replica {} copies: {} so far", replica, Plural.of(keys, "key"));
+        }
     }
 
     // ---- frames

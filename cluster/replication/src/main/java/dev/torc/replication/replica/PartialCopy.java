@@ -7,6 +7,7 @@ import dev.torc.journal.BadFrameException;
 import dev.torc.journal.EffectQueue;
 import dev.torc.journal.EpochTable;
 import dev.torc.links.FollowRequest;
+import dev.torc.links.Inbox;
 import dev.torc.links.Start;
 import dev.torc.store.Keyspace;
 import dev.torc.text.Progress;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An unfinished full copy. If its link breaks, the next link continues it.
  *
- * <p><b>Threads.</b> The link's thread checks what arrives. Workers store it if the copy's order lets them. Any thread
+ * <p><b>Threads.</b> The link's thread checks what arrives. If the copy's order lets workers store it, one more thread receives it. Any thread
  * may ask for {@link #shown}.
  */
 final class PartialCopy {
@@ -50,10 +51,11 @@ final class PartialCopy {
         this.keys = new Progress(Math.max(0, start.keys()), wallMs);
     }
 
-    /** Lets workers store what arrives until {@link #settle}, if they would gain anything. */
-    void use(LaneThreads workers) {
+    /** Lets other threads receive the copy and store it until {@link #settle}, if they would gain anything. */
+    void use(Inbox messages, LaneThreads workers) {
         if (queue == null && order == CopyOrder.SPREAD && workers.count() > 1) {
             queue = new EffectQueue(keyspace, workers, workers.count());
+            messages.readAhead("torc-receiver");
         }
     }
 
@@ -95,6 +97,6 @@ final class PartialCopy {
 
     /** Returns the request for the rest, or {@link FollowRequest.Copy#NONE} if the copy must begin again. */
     FollowRequest.Copy rest() {
-        return target.isResumable() ? new FollowRequest.Copy(process, target.lastHash()) : FollowRequest.Copy.NONE;
+        return target.isResumable() ? new FollowRequest.Copy(process, target.lastHashes()) : FollowRequest.Copy.NONE;
     }
 }

@@ -427,6 +427,7 @@ public final class PrimaryLink {
             case FRAMES -> data.frames(messages, catchUp);
             case SLICE -> data.slice(messages, workers);
             case COPIED -> {
+                messages.endReadingAhead();
                 data.copied(primary.toString());
                 follows();
                 acknowledge();

@@ -282,7 +282,7 @@ final class ReplicaData {
     /** Stores a slice. It may wait for {@link #settleCopy}, and so may the frames behind it. */
     void slice(Inbox message, LaneThreads workers) throws IOException {
         PartialCopy partial = required(copy, "a slice without a copy");
-        partial.use(workers);
+        partial.use(message, workers);
         partial.slice(message.body(), message.length(), server.wallMs(), this::tell);
     }
 
