@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * {@link CopyOrder}. {@link RangeSource} reads a slice and the journal's end under the same lock. So the journal before
  * that position has all changes of the slice's keys, and none behind it is in the slice. The feed hands out exactly the
  * frames before the position, and then the slice. The target makes their changes as far as they concern keys that it
- * has already. After the last slice it has everything as of the last position. {@link StripedSource} keeps that order while
- * several threads read.
+ * has already. After the last slice it has everything as of the last position. {@link StripedSource} keeps that order
+ * while several threads read.
  *
  * <p>A feed never delays a write. If the journal has gone on without it, it throws {@link PositionGoneException}, and
  * its reader needs a new copy.
@@ -169,7 +169,12 @@ public final class Feed implements AutoCloseable {
      * has to pick the changes itself: {@link #select} does not know how far this copy is.
      */
     public void copyInStripes(
-            Keyspace keyspace, CopyOrder order, List<HashRange> ranges, Executor workers, Frames frames, SliceBytes slices)
+            Keyspace keyspace,
+            CopyOrder order,
+            List<HashRange> ranges,
+            Executor workers,
+            Frames frames,
+            SliceBytes slices)
             throws IOException, PositionGoneException {
         StripedSource.Receiver receiver = (position, address, length, keys) -> {
             readUpTo(position, frames);

@@ -29,7 +29,8 @@ import java.util.function.LongSupplier;
  *
  * <p><b>Large collections</b> go in pieces too, all as of the slice that they belong to: so no change comes between.
  *
- * <p>One thread at a time may use a source. Several sources may read different ranges of one copy ({@link StripedSource}).
+ * <p>One thread at a time may use a source. Several sources may read different ranges of one copy
+ * ({@link StripedSource}).
  *
  * <pre>
  *  0   8  last hash that is done

@@ -93,7 +93,10 @@ public final class RangeTarget {
 
     /** Returns the last copied hash of each stripe that was begun, unsigned and with the source's seed. */
     public List<Long> lastHashes() {
-        return Arrays.stream(stripes).filter(stripe -> stripe.isBegun).map(stripe -> stripe.last).toList();
+        return Arrays.stream(stripes)
+                .filter(stripe -> stripe.isBegun)
+                .map(stripe -> stripe.last)
+                .toList();
     }
 
     /** Returns the approximate number of copied keys. */
@@ -111,8 +114,8 @@ public final class RangeTarget {
         long upTo = header.getLong(address);
         Stripe stripe = stripes[order.stripeOf(upTo)];
         if (stripe.isBegun && order.isBefore(upTo, stripe.last)) {
-            throw new BadFrameException(
-                    "slice up to " + Long.toHexString(upTo) + " (expected: at least " + Long.toHexString(stripe.last) + ")");
+            throw new BadFrameException("slice up to " + Long.toHexString(upTo) + " (expected: at least "
+                    + Long.toHexString(stripe.last) + ")");
         }
         keys += sets;
         store.store(address + HEADER, length - HEADER, nowMs);

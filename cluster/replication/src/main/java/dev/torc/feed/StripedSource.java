@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 
 /**
  * The slices of a copy of all slots, read by several workers. Each stripe of the {@link CopyOrder} has a
- * {@link RangeSource} of its own. In a <em>round</em>, workers read some slices of each stripe. The calling thread hands
- * them out while the workers read the next round.
+ * {@link RangeSource} of its own. In a <em>round</em>, workers read some slices of each stripe. The calling thread
+ * hands them out while the workers read the next round.
  *
  * <p><b>Why the copy is right.</b> {@link Feed}'s argument needs the slices in the order of their positions, and a
  * target that knows which keys it has.

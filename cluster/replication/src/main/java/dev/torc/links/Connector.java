@@ -13,6 +13,11 @@ public interface Connector {
     /** @throws IOException if there is no connection; the message has the reason */
     Socket connect(String host, int port) throws IOException;
 
+    /** Connects like {@link #connect}, for a link that may carry a full copy. The socket has a channel if it can. */
+    default Socket connectForCopies(String host, int port) throws IOException {
+        return connect(host, port);
+    }
+
     /** Closes a socket if there is one. This ends the wait of a thread that reads it. */
     static void close(@Nullable Socket socket) {
         try {

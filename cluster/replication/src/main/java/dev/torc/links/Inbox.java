@@ -5,6 +5,8 @@ import dev.torc.memory.PageHeap;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -16,19 +18,36 @@ public final class Inbox implements AutoCloseable {
     private static final int PIECE = 128 << 10;
 
     private final InputStream in;
+    private final ReadableByteChannel channel;
+    private final long timeoutMs;
     private final Buffer body;
     private final Checksum crc = new Checksum();
-    private final byte[] own = new byte[PIECE];
-    private byte[] piece = own;
+    private final byte[] piece = new byte[PIECE];
     private @Nullable Receiver receiver;
+
+    /** The address of the {@link #receiver}'s piece that is being read, or 0 if {@link #piece} is. */
+    private long ahead;
+
     private int start;
     private int end;
+    private long bodyAddress;
+    private long bodyLength;
     private int flags;
     private long epoch;
     private final AtomicLong received = new AtomicLong();
 
     public Inbox(InputStream in, PageHeap pages) {
+        this(in, Channels.newChannel(in), Long.MAX_VALUE, pages);
+    }
+
+    /**
+     * @param channel has the same bytes as the stream; for {@link #readAhead}
+     * @param timeoutMs the stream's time limit for a read
+     */
+    Inbox(InputStream in, ReadableByteChannel channel, long timeoutMs, PageHeap pages) {
         this.in = in;
+        this.channel = channel;
+        this.timeoutMs = timeoutMs;
         this.body = new Buffer(pages);
     }
 
@@ -59,8 +78,15 @@ public final class Inbox implements AutoCloseable {
         }
         flags = first >>> 8;
         body.clear();
-        read(length);
-        int actual = crc.of(body.address(), length);
+        if (found == MessageType.SLICE && ahead != 0 && length <= end - start) {
+            bodyAddress = ahead + start;
+            start += (int) length;
+        } else {
+            read(length);
+            bodyAddress = body.address();
+        }
+        bodyLength = length;
+        int actual = crc.of(bodyAddress, length);
         if (actual != checksum) {
             throw new LinkException("checksum of a message " + Integer.toHexString(checksum) + " (expected: "
                     + Integer.toHexString(actual) + ")");
@@ -82,28 +108,37 @@ public final class Inbox implements AutoCloseable {
                 end = n;
             }
             int n = (int) Math.min(left, end - start);
-            body.append(piece, start, n);
+            if (ahead == 0) {
+                body.append(piece, start, n);
+            } else {
+                body.append(ahead + start, n);
+            }
             start += n;
             left -= n;
         }
     }
 
-    /** Waits for the next {@link #piece}. Returns its length, or -1 if the connection has ended. */
+    /** Waits for the next piece. Returns its length, or -1 if the connection has ended. */
     private int receive() throws IOException {
-        if (receiver == null) {
-            piece = own;
-            return in.read(own, 0, own.length);
+        ahead = 0;
+        if (receiver != null) {
+            Receiver.Piece next = receiver.next();
+            if (next != null) {
+                ahead = next.address();
+                return next.length();
+            }
+            closeReceiver();
         }
-        Receiver.Piece next = receiver.next();
-        receiver = next.isLast() ? null : receiver;
-        piece = next.bytes();
-        return next.length();
+        return in.read(piece, 0, piece.length);
     }
 
-    /** Lets another thread read the connection ahead, until {@link #endReadingAhead}. That suits a full copy. */
-    public void readAhead(String threadName) {
+    /**
+     * Lets another thread read the connection ahead, until {@link #endReadingAhead}. Most slices of a full copy then
+     * stay where they have arrived. {@link #close} may close the connection meanwhile.
+     */
+    public void readAhead() {
         if (receiver == null) {
-            receiver = new Receiver(in, threadName);
+            receiver = new Receiver(channel, timeoutMs);
         }
     }
 
@@ -111,6 +146,13 @@ public final class Inbox implements AutoCloseable {
     public void endReadingAhead() {
         if (receiver != null) {
             receiver.end();
+        }
+    }
+
+    private void closeReceiver() {
+        if (receiver != null) {
+            receiver.close();
+            receiver = null;
         }
     }
 
@@ -139,11 +181,11 @@ public final class Inbox implements AutoCloseable {
 
     /** Returns the address of the last message's body. It is valid until {@link #next}. */
     public long body() {
-        return body.address();
+        return bodyAddress;
     }
 
     public long length() {
-        return body.length();
+        return bodyLength;
     }
 
     /** Returns the number of received bytes. Any thread may call this. */
@@ -153,9 +195,7 @@ public final class Inbox implements AutoCloseable {
 
     @Override
     public void close() {
-        if (receiver != null) {
-            receiver.abandon();
-        }
+        closeReceiver();
         body.close();
     }
 }

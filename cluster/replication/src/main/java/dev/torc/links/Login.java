@@ -10,10 +10,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.net.Socket;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that begin a connection to another server. */
@@ -47,7 +50,12 @@ public final class Login {
         if (first == '-') {
             throw new IOException(refusal(line(in).substring(1)));
         }
-        return new Inbox(in, server.keyspace().pages());
+        SocketChannel channel = open instanceof SSLSocket ? null : open.getChannel();
+        return new Inbox(
+                in,
+                channel != null ? channel : Channels.newChannel(in),
+                open.getSoTimeout(),
+                server.keyspace().pages());
     }
 
     /**

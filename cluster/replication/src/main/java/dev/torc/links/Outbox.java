@@ -13,12 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The sending end of a link to a replica, a slot move's target or a tool. It collects messages in a few buffers, which
- * the connection's event loop copies as fast as the other side reads. So a slow reader costs {@value #WAITING_MAX}
- * bytes, the buffers and its sender's time, and delays nobody else.
+ * the connection's event loop takes as fast as the other side reads. It sends a full buffer from where it is. So a slow
+ * reader costs {@value #WAITING_MAX} bytes, the buffers and its sender's time, and delays nobody else.
  *
  * <p>After {@link #drain}, the event loop itself may send in place of the thread. It never waits, so it asks
  * {@link #isFull} first.
@@ -29,18 +30,25 @@ public final class Outbox implements AutoCloseable {
     /** Maximum number of bytes that wait in the connection. */
     private static final int WAITING_MAX = 1 << 20;
 
-    /** Number of bytes that an event loop copies at a time. */
+    /** Number of bytes that an event loop takes at a time. */
     private static final int CHUNK = 256 << 10;
 
     private static final int CHUNKS = 4;
     private static final long REFUSAL_NS = 5_000_000_000L;
+    private static final long NAP_NS = 200_000;
 
-    /** The wait for a slow reader begins with this nap, and doubles it up to the longest. */
-    private static final long NAP_MIN_NS = 200_000;
+    /** The event loop ends a wait for a chunk. Only a reader's silence has to be noticed meanwhile. */
+    private static final long CHUNK_NAP_NS = 50_000_000;
 
-    private static final long NAP_MAX_NS = 3_200_000;
+    private static final int FREE = 0;
 
-    /** Has a 1 for each chunk that an event loop still has to copy. */
+    /** State of a chunk that the event loop copies in its next turn. */
+    private static final int PUSHED = 1;
+
+    /** State of a chunk that the event loop may keep until the reader has taken it. */
+    private static final int LENT = 2;
+
+    /** The state of each chunk. */
     private final AtomicIntegerArray given = new AtomicIntegerArray(CHUNKS);
 
     private final ClientConnection connection;
@@ -144,6 +152,7 @@ public final class Outbox implements AutoCloseable {
 
     /** Sends an error in place of a message, and gives the other side some time to read it and disconnect. */
     public void refuse(String error) throws IOException {
+        requireOpen(); // after a wait that has failed, the current chunk may still be lent
         write("-" + error + "\r\n");
         flush();
         pause(REFUSAL_NS);
@@ -171,21 +180,29 @@ public final class Outbox implements AutoCloseable {
         awaitRoom();
         requireOpen();
         int chunk = current;
-        given.set(chunk, 1);
-        connection.push(chunks + (long) chunk * CHUNK, filled, () -> {
-            given.set(chunk, 0);
+        Runnable taken = () -> {
+            given.set(chunk, FREE);
             wake();
-        });
+        };
+        if (filled > CHUNK / 2) {
+            given.set(chunk, LENT);
+            connection.lend(chunks + (long) chunk * CHUNK, filled, taken);
+        } else {
+            given.set(chunk, PUSHED);
+            connection.push(chunks + (long) chunk * CHUNK, filled, taken);
+        }
         sent.addAndGet(filled);
         filled = 0;
         current = (current + 1) % CHUNKS;
-        awaitCopy(current);
+        awaitChunk(current);
     }
 
     /** Waits until the connection has all messages, and room for more. */
     public void drain() throws IOException {
         flush();
-        awaitCopies();
+        for (int i = 0; i < CHUNKS; i++) {
+            awaitChunk(i);
+        }
         awaitRoom();
     }
 
@@ -194,25 +211,22 @@ public final class Outbox implements AutoCloseable {
         return connection.outputBytes() > WAITING_MAX;
     }
 
-    private void awaitCopies() {
-        for (int i = 0; i < CHUNKS; i++) {
-            awaitCopy(i);
-        }
-    }
-
-    private void awaitCopy(int chunk) {
-        while (given.get(chunk) != 0) {
-            LockSupport.park(this);
-        }
+    private void awaitChunk(int chunk) throws IOException {
+        awaitReader(() -> given.get(chunk) == FREE, CHUNK_NAP_NS);
     }
 
     private void awaitRoom() throws IOException {
+        awaitReader(() -> cut || !isFull(), NAP_NS);
+    }
+
+    private void awaitReader(BooleanSupplier isDone, long napNs) throws IOException {
         long deadline = System.nanoTime() + timeoutNs;
         long before = connection.outputBytes();
-        for (long napNs = NAP_MIN_NS; before > WAITING_MAX && !cut; napNs = Math.min(2 * napNs, NAP_MAX_NS)) {
+        while (!isDone.getAsBoolean()) {
+            requireOpen();
             LockSupport.parkNanos(this, napNs);
             long now = connection.outputBytes();
-            if (now < before) {
+            if (now < before || now == 0) {
                 deadline = System.nanoTime() + timeoutNs;
             } else if (System.nanoTime() - deadline > 0) {
                 cut = true; // a message may be sent in part
@@ -223,11 +237,20 @@ public final class Outbox implements AutoCloseable {
         }
     }
 
-    /** Ends the link. Waits until the event loop no longer needs the buffers, which takes one of its turns. */
+    /** Ends the link. Waits until the event loop no longer needs the buffers, which takes two of its turns. */
     @Override
     public void close() {
-        awaitCopies();
-        pages.free(chunks, PageHeap.pages((long) CHUNK * CHUNKS));
+        awaitNone(PUSHED);
         connection.kill();
+        awaitNone(LENT);
+        pages.free(chunks, PageHeap.pages((long) CHUNK * CHUNKS));
+    }
+
+    private void awaitNone(int state) {
+        for (int i = 0; i < CHUNKS; i++) {
+            while (given.get(i) == state) {
+                LockSupport.park(this);
+            }
+        }
     }
 }

@@ -1,11 +1,16 @@
 package dev.torc.links;
 
+import dev.torc.memory.NativeBuffer;
+import dev.torc.transport.thread.Joining;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -13,100 +18,102 @@ import org.jspecify.annotations.Nullable;
  * A thread that reads a connection ahead of an {@link Inbox}. Receiving a full copy takes the kernel about as long as
  * checking it takes the link's thread, so the two run side by side. It is at most {@value #PIECES} pieces ahead.
  */
-final class Receiver {
+final class Receiver implements AutoCloseable {
     static final int PIECES = 4;
     static final int PIECE_BYTES = 512 << 10;
 
-    /**
-     * @param length at least 1, or -1 if the connection has ended
-     * @param isLast whether the thread has ended, so that further bytes are in the connection
-     */
-    record Piece(byte[] bytes, int length, boolean isLast) {}
+    /** Bytes that one read has brought. */
+    record Piece(long address, int length) {}
 
-    private static final Piece END = new Piece(new byte[0], -1, true);
+    /** Follows the last piece. */
+    private static final Piece END = new Piece(0, 0);
 
-    private final InputStream in;
-    private final BlockingQueue<byte[]> empty = new ArrayBlockingQueue<>(PIECES);
+    private final ReadableByteChannel channel;
+    private final long timeoutMs;
+    private final NativeBuffer memory = NativeBuffer.shared((long) PIECES * PIECE_BYTES, Long.BYTES);
+
+    /** The addresses of the pieces that the thread may fill. */
+    private final BlockingQueue<Long> empty = new LinkedBlockingQueue<>();
+
     private final BlockingQueue<Piece> filled = new LinkedBlockingQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final Thread thread;
     private volatile boolean isEnding;
-    private volatile @Nullable Throwable failure;
+    private volatile @Nullable IOException failure;
 
     /** The piece that the inbox reads. */
-    private byte @Nullable [] taken;
+    private Piece taken = END;
 
-    Receiver(InputStream in, String threadName) {
-        this.in = in;
+    /** @param timeoutMs how long {@link #next} waits */
+    Receiver(ReadableByteChannel channel, long timeoutMs) {
+        this.channel = channel;
+        this.timeoutMs = timeoutMs;
         for (int i = 0; i < PIECES; i++) {
-            empty.add(new byte[PIECE_BYTES]);
+            empty.add(memory.address() + (long) i * PIECE_BYTES);
         }
-        this.thread = Thread.ofPlatform().name(threadName).daemon().start(this::run);
+        this.thread = Thread.ofPlatform().name("torc-receiver").daemon().start(this::run);
     }
 
     private void run() {
         try {
-            for (boolean isLast = false; !isLast; ) {
-                isLast = fill(empty.take());
+            while (!isEnding) {
+                fill(empty.take());
             }
-        } catch (IOException | InterruptedException | RuntimeException | Error e) {
-            failure = e;
-            filled.add(END);
-        }
-    }
-
-    /** Waits for some bytes, and takes as many more as have come. Returns whether the piece was the last. */
-    private boolean fill(byte[] bytes) throws IOException {
-        int length = 0;
-        int read;
-        try {
-            do {
-                read = in.read(bytes, length, bytes.length - length);
-                length += Math.max(0, read);
-            } while (read > 0 && length < bytes.length && in.available() > 0);
         } catch (IOException e) {
-            hand(bytes, length, false); // they may be the last that a dead primary has sent
-            throw e;
-        }
-        boolean isLast = isEnding;
-        hand(bytes, length, isLast && read >= 0);
-        if (read < 0) {
+            failure = e;
+        } catch (InterruptedException | RuntimeException e) {
+            failure = new IOException(e);
+        } finally {
             filled.add(END);
         }
-        return isLast || read < 0;
     }
 
-    private void hand(byte[] bytes, int length, boolean isLast) {
-        if (length > 0) {
-            waitingBytes.addAndGet(length);
-            filled.add(new Piece(bytes, length, isLast));
+    private void fill(long address) throws IOException {
+        ByteBuffer piece = memory.asByteBuffer().slice((int) (address - memory.address()), PIECE_BYTES);
+        try {
+            if (channel.read(piece) < 0) {
+                throw new EOFException("the connection was closed");
+            }
+        } finally {
+            // The channel of a stream may fail after it has read some bytes.
+            waitingBytes.addAndGet(piece.position());
+            filled.add(new Piece(address, piece.position()));
         }
     }
 
     /**
-     * Waits for the next piece. The one before is no longer valid.
+     * Waits for the next piece, which may be empty. The one before is no longer valid.
      *
+     * @return null if the thread has {@linkplain #end ended}, so that further bytes are in the connection
      * @throws IOException what reading has thrown, behind all bytes before it
      */
-    Piece next() throws IOException {
-        if (taken != null) {
-            empty.add(taken);
-            taken = null;
+    @Nullable Piece next() throws IOException {
+        if (!taken.equals(END)) {
+            empty.add(taken.address);
+            taken = END;
         }
-        Piece piece;
+        taken = await();
+        waitingBytes.addAndGet(-taken.length);
+        if (!taken.equals(END)) {
+            return taken;
+        }
+        if (failure instanceof IOException thrown) {
+            throw thrown;
+        }
+        return null;
+    }
+
+    private Piece await() throws IOException {
         try {
-            piece = filled.take();
+            Piece piece = filled.poll(timeoutMs, TimeUnit.MILLISECONDS);
+            if (piece == null) {
+                throw new SocketTimeoutException("Read timed out");
+            }
+            return piece;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
         }
-        if (piece.length >= 0) {
-            taken = piece.bytes;
-            waitingBytes.addAndGet(-piece.length);
-        } else if (failure instanceof Throwable thrown) {
-            throw thrown instanceof IOException broken ? broken : new IOException(thrown);
-        }
-        return piece;
     }
 
     /** Returns the bytes of the pieces that {@link #next} has yet to return. */
@@ -114,14 +121,16 @@ final class Receiver {
         return waitingBytes.get();
     }
 
-    /** Lets the thread end with its next piece. */
+    /** Lets the thread end behind its next piece. */
     void end() {
         isEnding = true;
     }
 
-    /** Ends the thread without a last piece. If it is reading, it ends when the connection is closed. */
-    void abandon() {
-        isEnding = true;
+    /** Ends the thread, and frees the pieces. If the thread is reading, that closes the connection. */
+    @Override
+    public void close() {
         thread.interrupt();
+        Joining.await(thread);
+        memory.close();
     }
 }

@@ -25,6 +25,13 @@ public final class SocketConnector implements Connector {
         return ClientSockets.link(host, port, tls, CONNECT_MS, CONNECT_MS);
     }
 
+    @Override
+    public Socket connectForCopies(String host, int port) throws IOException {
+        return server.state().settings().tls.replication.isOn()
+                ? connect(host, port)
+                : ClientSockets.linkWithChannel(host, port, CONNECT_MS, CONNECT_MS);
+    }
+
     /** Keeps the factory while the settings stay, because it has the last valid files while new ones are written. */
     private synchronized SSLSocketFactory sockets() throws IOException {
         TlsConfig now = server.outgoingTls();

@@ -26,7 +26,9 @@ class CopyOrderTest {
         List<HashRange> third = stripe(SPREAD, 3);
         HashRange broken = third.get(5);
         List<HashRange> rest = CopyOrder.SPREAD.after(List.of(
-                stripe(SPREAD, 1).get(7).last(), broken.first() + 9, stripe(SPREAD, 4).getLast().last()));
+                stripe(SPREAD, 1).get(7).last(),
+                broken.first() + 9,
+                stripe(SPREAD, 4).getLast().last()));
 
         assertThat(stripe(rest, 0)).isEqualTo(stripe(SPREAD, 0));
         assertThat(stripe(rest, 1)).isEqualTo(stripe(SPREAD, 1).subList(8, 1024));

@@ -10,7 +10,13 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.hashing.SlotSet;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,6 +63,66 @@ class MessagesTest {
             assertThat(inbox.epoch()).isEqualTo(4);
             assertThat(Heartbeat.read(inbox.body(), inbox.length()))
                     .isEqualTo(new Heartbeat(4096, 100, 1_700_000_000_000L, -5, null));
+        }
+    }
+
+    private byte[] slices(int count, int length) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        try (Buffer message = new Buffer(pages)) {
+            long body = message.extend(Header.BYTES + length) + Header.BYTES;
+            for (int i = 0; i < count; i++) {
+                Memory.fill(body, length, i);
+                Header.write(message.address(), MessageType.SLICE, 0, 4, new Checksum().of(body, length), length);
+                all.writeBytes(Memory.toArray(message.address(), (int) message.length()));
+            }
+        }
+        return all.toByteArray();
+    }
+
+    @Test
+    void anotherThreadReadsAheadUntilItIsEnded() throws IOException {
+        Thread link = Thread.currentThread();
+        long[] readByLink = {0};
+        InputStream in = new ByteArrayInputStream(slices(100, 50_001)) {
+            @Override
+            public synchronized int read(byte[] bytes, int offset, int length) {
+                readByLink[0] += Thread.currentThread().equals(link) ? 1 : 0;
+                return super.read(bytes, offset, length);
+            }
+        };
+        try (Inbox inbox = new Inbox(in, pages)) {
+            inbox.readAhead();
+            for (int i = 0; i < 100; i++) {
+                assertThat(inbox.next()).isEqualTo(MessageType.SLICE);
+                assertThat(Memory.getByte(inbox.body() + inbox.length() - 1)).isEqualTo((byte) i);
+                if (i == 30) {
+                    assertThat(readByLink[0]).isZero();
+                    inbox.endReadingAhead();
+                }
+            }
+            assertThat(readByLink[0]).isPositive();
+            assertThat(inbox.hasMore()).isFalse();
+        }
+    }
+
+    @Test
+    void theEndOfAConnectionThatIsReadAheadComesBehindItsMessages() throws IOException {
+        try (Inbox inbox = new Inbox(new ByteArrayInputStream(slices(2, 100)), pages)) {
+            inbox.readAhead();
+            inbox.next();
+            inbox.next();
+            assertThatThrownBy(inbox::next).isInstanceOf(EOFException.class);
+        }
+    }
+
+    @Test
+    void readingAheadGivesUpOnASilentPrimary() throws IOException {
+        Pipe silent = Pipe.open();
+        try (Pipe.SinkChannel _ = silent.sink();
+                Pipe.SourceChannel channel = silent.source();
+                Inbox inbox = new Inbox(Channels.newInputStream(channel), channel, 1, pages)) {
+            inbox.readAhead();
+            assertThatThrownBy(inbox::next).isInstanceOf(SocketTimeoutException.class);
         }
     }
 
@@ -108,8 +174,8 @@ class MessagesTest {
             start.write(buffer);
             assertThat(Start.read(buffer.address(), buffer.length())).isEqualTo(start);
         }
-        FollowRequest request =
-                new FollowRequest("a-1", "", 6380, 100, 4096, EPOCHS, new FollowRequest.Copy(9, List.of(-3L, 5L, 7L)), true, 3);
+        FollowRequest request = new FollowRequest(
+                "a-1", "", 6380, 100, 4096, EPOCHS, new FollowRequest.Copy(9, List.of(-3L, 5L, 7L)), true, 3);
         assertThat(FollowRequest.parse(request.arguments())).isEqualTo(request);
     }
 

@@ -44,12 +44,14 @@ class SpreadCopyTest {
             fill(primary);
             replica.follow(primary);
             awaitTrue(network::isWaiting);
+            // Another thread reads ahead, so the link's thread may still be at work.
+            awaitTrue(() -> figure(replica, "read") >= BYTES * 22 / 100);
             assertThat(Double.parseDouble(replica.info("master_sync_perc"))).isBetween(20.0, 26.0);
-            long total = Long.parseLong(replica.info("master_sync_total_bytes"));
-            long read = Long.parseLong(replica.info("master_sync_read_bytes"));
+            long total = figure(replica, "total");
+            long read = figure(replica, "read");
             assertThat(total).isBetween(BYTES, BYTES * 11 / 10);
             assertThat(read).isBetween(BYTES / 5, BYTES / 4);
-            assertThat(Long.parseLong(replica.info("master_sync_left_bytes"))).isEqualTo(total - read);
+            awaitTrue(() -> figure(replica, "left") == figure(replica, "total") - figure(replica, "read"));
             assertThat(Long.parseLong(replica.info("master_sync_eta_seconds"))).isPositive();
             if (Runtime.getRuntime().availableProcessors() > 1) {
                 assertThat(Thread.getAllStackTraces().keySet())
@@ -66,6 +68,10 @@ class SpreadCopyTest {
             assertThat(primary.info("sync_full")).as("copies begun").isEqualTo("1");
             replica.server().state().keyspace().check();
         }
+    }
+
+    private static long figure(Node replica, String bytes) throws IOException {
+        return Long.parseLong(replica.info("master_sync_" + bytes + "_bytes"));
     }
 
     /** An APPEND shows if a replica makes it twice, too early or never. */

@@ -6,6 +6,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.channels.SocketChannel;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class ClientSockets {
     /** TCP repeats its request for a connection after one second, and then doubles the pause. */
     private static final int ATTEMPT_MILLIS = 1_500;
+
+    private enum Use {
+        PLAIN,
+        LINK,
+        LINK_WITH_CHANNEL
+    }
 
     private ClientSockets() {}
 
@@ -28,7 +35,7 @@ public final class ClientSockets {
     public static Socket connect(
             String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis)
             throws IOException {
-        return open(host, port, tls, connectMillis, silenceMillis, false);
+        return open(host, port, tls, connectMillis, silenceMillis, Use.PLAIN);
     }
 
     /**
@@ -38,15 +45,24 @@ public final class ClientSockets {
     public static Socket link(
             String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis)
             throws IOException {
-        return open(host, port, tls, connectMillis, silenceMillis, true);
+        return open(host, port, tls, connectMillis, silenceMillis, Use.LINK);
+    }
+
+    /**
+     * Connects like {@link #link} without TLS. The socket has a channel, which reads much data without a copy on the
+     * Java heap. An interrupt of a thread that uses the socket closes it.
+     */
+    public static Socket linkWithChannel(String host, int port, int connectMillis, int silenceMillis)
+            throws IOException {
+        return open(host, port, null, connectMillis, silenceMillis, Use.LINK_WITH_CHANNEL);
     }
 
     private static Socket open(
-            String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis, boolean isLink)
+            String host, int port, @Nullable SSLSocketFactory tls, int connectMillis, int silenceMillis, Use use)
             throws IOException {
-        Socket plain = dial(new InetSocketAddress(host, port), connectMillis);
+        Socket plain = dial(new InetSocketAddress(host, port), connectMillis, use);
         try {
-            if (isLink) {
+            if (use != Use.PLAIN) {
                 SilenceLimit.set(plain);
             }
             plain.setTcpNoDelay(true);
@@ -64,9 +80,9 @@ public final class ClientSockets {
     }
 
     /** Makes short attempts until the time is over. */
-    private static Socket dial(InetSocketAddress address, int millis) throws IOException {
+    private static Socket dial(InetSocketAddress address, int millis, Use use) throws IOException {
         for (int left = millis; ; left -= ATTEMPT_MILLIS) {
-            Socket socket = new Socket();
+            Socket socket = use == Use.LINK_WITH_CHANNEL ? SocketChannel.open().socket() : new Socket();
             try {
                 socket.connect(address, Math.min(left, ATTEMPT_MILLIS));
                 return socket;

@@ -8,6 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.reflect.Field;
 import java.net.Socket;
 import java.net.SocketImpl;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Objects;
 import jdk.net.ExtendedSocketOptions;
@@ -74,13 +75,19 @@ final class SilenceLimit {
     }
 
     private static int descriptor(Socket socket) throws ReflectiveOperationException {
+        return (int) field(fileOf(socket), FileDescriptor.class, "fd", "getInt");
+    }
+
+    private static Object fileOf(Socket socket) throws ReflectiveOperationException {
+        if (socket.getChannel() instanceof SocketChannel channel) {
+            return field(channel, channel.getClass(), "fd", "getReference");
+        }
         Object impl = field(socket, Socket.class, "impl", "getReference");
         Class<?> wrapper = Class.forName("java.net.DelegatingSocketImpl");
         if (wrapper.isInstance(impl)) {
             impl = field(impl, wrapper, "delegate", "getReference");
         }
-        Object file = field(impl, SocketImpl.class, "fd", "getReference");
-        return (int) field(file, FileDescriptor.class, "fd", "getInt");
+        return field(impl, SocketImpl.class, "fd", "getReference");
     }
 
     /** @param getter the method of {@code Unsafe} for the field's type */

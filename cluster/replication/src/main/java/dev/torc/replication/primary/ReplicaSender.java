@@ -33,8 +33,8 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>While the replica keeps up, the event loop of its connection sends the changes ({@link LoopDelegation}), so a
  * write wakes no thread of this class. All that may take long is left to the sender's own thread: a full copy, large
- * frames, a replica that reads slowly. Workers read the keys of a large copy. When the ring in memory has gone on without it, it reads the files. When they
- * have gone too, the link ends and the replica copies anew.
+ * frames, a replica that reads slowly. Workers read the keys of a large copy. When the ring in memory has gone on
+ * without it, it reads the files. When they have gone too, the link ends and the replica copies anew.
  */
 final class ReplicaSender implements AutoCloseable {
     /** Time between two heartbeats while there are changes. */
@@ -215,7 +215,10 @@ final class ReplicaSender implements AutoCloseable {
         int cores = Math.min(server.process().eventLoops(), Runtime.getRuntime().availableProcessors());
         return Executors.newFixedThreadPool(
                 Math.clamp(cores, 1, order.stripes()),
-                Thread.ofPlatform().name("torc-copy-" + replica + "-", 1).daemon().factory());
+                Thread.ofPlatform()
+                        .name("torc-copy-" + replica + "-", 1)
+                        .daemon()
+                        .factory());
     }
 
     private void sendSlice(long slice, long length, long keys) throws IOException {

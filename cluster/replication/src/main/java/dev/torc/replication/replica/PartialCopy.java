@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An unfinished full copy. If its link breaks, the next link continues it.
  *
- * <p><b>Threads.</b> The link's thread checks what arrives. If the copy's order lets workers store it, one more thread receives it. Any thread
- * may ask for {@link #shown}.
+ * <p><b>Threads.</b> The link's thread checks what arrives. If the copy's order lets workers store it, one more thread
+ * receives it. Any thread may ask for {@link #shown}.
  */
 final class PartialCopy {
     final RangeTarget target;
@@ -53,10 +53,15 @@ final class PartialCopy {
 
     /** Lets other threads receive the copy and store it until {@link #settle}, if they would gain anything. */
     void use(Inbox messages, LaneThreads workers) {
-        if (queue == null && order == CopyOrder.SPREAD && workers.count() > 1) {
+        if (queue == null && isSpread() && workers.count() > 1) {
             queue = new EffectQueue(keyspace, workers, workers.count());
-            messages.readAhead("torc-receiver");
+            messages.readAhead();
         }
+    }
+
+    /** Returns whether the copy is large, so that it pays to share its work. */
+    boolean isSpread() {
+        return order == CopyOrder.SPREAD;
     }
 
     private void store(long effects, long length, long nowMs) {

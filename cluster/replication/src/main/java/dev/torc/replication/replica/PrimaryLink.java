@@ -343,7 +343,7 @@ public final class PrimaryLink {
         if (!enter(State.CONNECTING)) {
             return;
         }
-        try (Socket open = connector.connect(primary.host(), primary.port())) {
+        try (Socket open = connector.connectForCopies(primary.host(), primary.port())) {
             socket = open;
             if (!enter(State.ASKING)) {
                 return;
@@ -428,7 +428,7 @@ public final class PrimaryLink {
             case SLICE -> data.slice(messages, workers);
             case COPIED -> {
                 messages.endReadingAhead();
-                data.copied(primary.toString());
+                data.copied(primary.toString(), workers);
                 follows();
                 acknowledge();
             }

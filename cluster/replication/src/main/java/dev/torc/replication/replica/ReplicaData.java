@@ -19,6 +19,7 @@ import dev.torc.store.notes.Notes;
 import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -272,10 +273,14 @@ final class ReplicaData {
     }
 
     /** Tells the keyspace that no more keys arrive in bulk. */
-    synchronized void endBulk() {
+    void endBulk() {
+        endBulk(Runnable::run);
+    }
+
+    private synchronized void endBulk(Executor executor) {
         if (isBulk) {
             isBulk = false;
-            keyspace.endBulk();
+            keyspace.endBulk(executor);
         }
     }
 
@@ -302,12 +307,12 @@ final class ReplicaData {
     }
 
     /** Called when the full copy is complete. */
-    void copied(String primary) throws IOException {
+    void copied(String primary, LaneThreads workers) throws IOException {
         PartialCopy partial = required(copy, "the end of a copy that nobody began");
         partial.settle();
         ReplicaAppender next = log.endCopy(partial.position, partial.epochs);
         next.epochs(partial.epochs);
-        endBulk();
+        endBulk(partial.isSpread() ? workers : Runnable::run);
         server.log()
                 .info(
                         "Copied {}; following primary {} from position {}",

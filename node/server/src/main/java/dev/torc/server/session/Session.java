@@ -78,6 +78,9 @@ class Session implements ConnectionHandler, ClientConnection {
     /** The large value of the first request in the own buffer, or null. */
     private @Nullable IncomingValue value;
 
+    /** What is to be sent before the {@link #output}, or null if there is nothing. */
+    private @Nullable LentBytes lent;
+
     /** Where in its request {@link #value} belongs. */
     private int valuePosition;
 
@@ -249,12 +252,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     /** Whether nothing of its client is under way, so that others may answer what comes. */
     boolean isIdle() {
-        return own == 0
-                && !moreToRun
-                && !holdsReplies()
-                && !broken
-                && !client.isStopped()
-                && output.pendingBytes() == 0;
+        return own == 0 && !moreToRun && !holdsReplies() && !broken && !client.isStopped() && outputBytes() == 0;
     }
 
     @Override
@@ -507,12 +505,15 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long outputAddress() {
-        return output.pieceAddress();
+        return lent != null ? lent.pieceAddress() : output.pieceAddress();
     }
 
     @Override
     public int outputLength() {
-        return broken || holdsReplies() ? 0 : output.pieceLength();
+        if (broken || holdsReplies()) {
+            return 0;
+        }
+        return lent != null ? lent.pieceLength() : output.pieceLength();
     }
 
     @Override
@@ -520,7 +521,12 @@ class Session implements ConnectionHandler, ClientConnection {
         context.traffic.sent(bytes);
         client.traffic().sent(bytes);
         client.active(context.nowMs());
-        output.sent(bytes);
+        if (lent == null) {
+            output.sent(bytes);
+        } else {
+            lent.sent(bytes);
+            lent = lent.bytes() == 0 ? null : lent;
+        }
     }
 
     @Override
@@ -655,6 +661,10 @@ class Session implements ConnectionHandler, ClientConnection {
         releaseOwn();
         context.dispatcher.forget(client);
         output.close();
+        if (lent != null) {
+            lent.close();
+            lent = null;
+        }
         context.sessions.remove(this);
         countTransport(0);
         context.budget.count(-Client.OBJECT_BYTES);
@@ -736,7 +746,8 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long outputBytes() {
-        return Math.max(0, output.pendingBytes()); // another thread may see half of a change
+        LentBytes unsent = lent; // another thread may see half of a change
+        return Math.max(0, output.pendingBytes()) + (unsent == null ? 0 : unsent.bytes());
     }
 
     @Override
@@ -794,11 +805,32 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public void push(long address, int length, Runnable taken) {
+        runOrGiveBack(() -> copy(address, length, taken), taken);
+    }
+
+    private void copy(long address, int length, Runnable taken) {
+        write(address, length);
+        taken.run();
+    }
+
+    @Override
+    public void lend(long address, int length, Runnable taken) {
+        runOrGiveBack(() -> borrow(address, length, taken), taken);
+    }
+
+    private void borrow(long address, int length, Runnable taken) {
+        if (broken || output.pendingBytes() > 0) {
+            copy(address, length, taken);
+            return;
+        }
+        lent = lent == null ? new LentBytes() : lent;
+        lent.add(address, length, taken);
+        connection.wake();
+    }
+
+    private void runOrGiveBack(Runnable task, Runnable taken) {
         try {
-            connection.loop().execute(() -> {
-                write(address, length);
-                taken.run();
-            });
+            connection.loop().execute(task);
         } catch (RejectedExecutionException e) {
             taken.run(); // the loop has ended, and the connection with it
         }

@@ -86,6 +86,15 @@ public interface ClientConnection {
      */
     void push(long address, int length, Runnable taken);
 
+    /**
+     * Appends bytes like {@link #push(long, int, Runnable)}, but may send them from where they are.
+     *
+     * @param taken run when the bytes are sent or copied, or the connection is gone. So it may wait for the reader
+     */
+    default void lend(long address, int length, Runnable taken) {
+        push(address, length, taken);
+    }
+
     /** Appends bytes outside the heap to the output. Only for a task on the connection's own loop. */
     void write(long address, int length);
 
