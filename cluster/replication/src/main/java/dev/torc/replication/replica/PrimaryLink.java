@@ -343,7 +343,7 @@ public final class PrimaryLink {
         if (!enter(State.CONNECTING)) {
             return;
         }
-        try (Socket open = connector.connect(primary.host(), primary.port())) {
+        try (Socket open = connector.connectForCopies(primary.host(), primary.port())) {
             socket = open;
             if (!enter(State.ASKING)) {
                 return;
@@ -427,7 +427,8 @@ public final class PrimaryLink {
             case FRAMES -> data.frames(messages, catchUp);
             case SLICE -> data.slice(messages, workers);
             case COPIED -> {
-                data.copied(primary.toString());
+                messages.endReadingAhead();
+                data.copied(primary.toString(), workers);
                 follows();
                 acknowledge();
             }
