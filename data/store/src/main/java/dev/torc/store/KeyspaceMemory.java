@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A cache is normally full, so a command that evicts must share as little with other threads as any other.
  *
  * <ul>
- *   <li>It frees as much as it brings, and the total learns of both only with the partition's next step.
+ *   <li>The total learns of what it frees and brings only with the partition's next step.
+ *   <li>It evicts a few small entries at once, which makes room for the next commands too. The more partitions there
+ *       are, the less of each stays in the processor's caches. So only the first victim has to wait for that.
  *   <li>It mostly evicts from its own key's partition. Victims must come from all partitions in proportion to their
  *       bytes, so a partition is drawn by size. But if that is about as full as the command's own, the own one takes
  *       its place: as many commands do the reverse. The more their sizes differ, the more often the draw stands, and
@@ -382,6 +384,9 @@ public final class KeyspaceMemory {
                 }
                 boolean isRoutine = entries == 1 && bytesOfOne > 0 && keyspace.mayDelete();
                 if (isRoutine) {
+                    if (own != null && keyspace.ssd() == null) {
+                        freed += partition.victims.evictFurther(bytesOfOne, publishStep / 3, nowMs);
+                    }
                     partition.memory().publish();
                 } else {
                     partition.memory().publishNow(); // the total decides when to stop

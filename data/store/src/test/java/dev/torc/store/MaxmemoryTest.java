@@ -118,6 +118,26 @@ class MaxmemoryTest {
         }
     }
 
+    /** Each visit of a partition costs cache misses, the more the more partitions there are. */
+    @Test
+    void oneCommandMakesRoomForSeveral() {
+        SplittableRandom random = new SplittableRandom(1);
+        long limit = 16 << 20;
+        try (StoreFixture store = new StoreFixture(1)) {
+            evictAllkeys(store.keyspace, limit);
+            names("old:", 0, 140_000).forEach(name -> setAsACommand(store, name, NOW_MS, random));
+            int evicting = 0;
+            for (String name : names("new:", 0, 5_000)) {
+                long before = store.keyspace.size(0);
+                setAsACommand(store, name, NOW_MS, random);
+                evicting += store.keyspace.size(0) > before ? 0 : 1;
+            }
+
+            assertThat(evicting).isBetween(5_000 / VictimSearch.IN_A_ROW_MAX, 5_000 / 5);
+            assertThat(store.keyspace.memory().usedBytesNow()).isBetween(limit - limit / 400, limit + limit / 400);
+        }
+    }
+
     private static void setAsACommand(StoreFixture store, String name, long nowMs, SplittableRandom random) {
         Partition own = store.keyspace.partitionOf(store.key(StoreFixture.bytes(name)));
         assertThat(store.keyspace.memory().makeRoom(174, own, nowMs, random::nextLong))
