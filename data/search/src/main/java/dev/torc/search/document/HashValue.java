@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads a hash. */
 final class HashValue implements ValueReader.Reusable {
     /** A hash looks names up by their address. Each thread has room for one, so that a reader needs no memory. */
-    private static final ThreadLocal<NativeBuffer> NAME =
-            ThreadLocal.withInitial(() -> NativeBuffer.automatic(SchemaParser.WORD_MAX));
+    private static final ThreadLocal<Room> NAME = ThreadLocal.withInitial(Room::new);
+
+    private static final class Room {
+        final NativeBuffer bytes = NativeBuffer.automatic(SchemaParser.WORD_MAX);
+    }
 
     private final Schema schema;
     private final CollectionView view = new CollectionView();
@@ -56,7 +59,7 @@ final class HashValue implements ValueReader.Reusable {
                 return hash().find(copy.address(), name.length());
             }
         }
-        long address = NAME.get().address();
+        long address = NAME.get().bytes.address();
         for (int i = 0; i < name.length(); i++) {
             Memory.putByte(address + i, name.charAt(i));
         }
@@ -70,9 +73,12 @@ final class HashValue implements ValueReader.Reusable {
     @Override
     public Document document() {
         @Nullable Object[] values = new Object[schema.fields().size()];
+        long bytes = 0;
         for (Field field : schema.fields()) {
             long entry = find(field.identifier());
             if (entry != 0) {
+                bytes += field.type() instanceof FieldType.Vector ? 0 : hash().valueLength(entry);
+                CopyLimit.checkIndexed(bytes);
                 values[field.number()] = copy(field, entry);
             }
         }
@@ -139,20 +145,20 @@ final class HashValue implements ValueReader.Reusable {
         if (entry == 0) {
             return null;
         }
-        LoadLimit.check(hash().valueLength(entry));
+        CopyLimit.checkReturned(hash().valueLength(entry));
         return text(entry);
     }
 
     @Override
     public List<String> loadAll(int dialect) {
         Collection hash = hash();
-        long bytes = (long) LoadLimit.FIELD_BYTES * hash.count();
-        LoadLimit.check(bytes);
+        long bytes = (long) CopyLimit.FIELD_BYTES * hash.count();
+        CopyLimit.checkReturned(bytes);
         List<String> all = new ArrayList<>(2 * hash.count());
         for (int i = 0; i < hash.count(); i++) {
             long entry = hash.entry(i);
             bytes += (long) hash.nameLength(entry) + hash.valueLength(entry);
-            LoadLimit.check(bytes);
+            CopyLimit.checkReturned(bytes);
             all.add(Latin1.of(hash.nameToArray(entry)));
             all.add(text(entry));
         }

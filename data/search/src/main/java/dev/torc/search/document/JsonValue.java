@@ -37,6 +37,9 @@ final class JsonValue implements ValueReader.Reusable {
     private final Map<String, JsonPath> paths = new HashMap<>();
     private @Nullable Partition owner;
 
+    /** What the running call of {@link #document} has copied. */
+    private long indexedBytes;
+
     JsonValue(Schema schema) {
         this.schema = schema;
     }
@@ -77,6 +80,7 @@ final class JsonValue implements ValueReader.Reusable {
     @Override
     public Document document() {
         @Nullable Object[] values = new Object[schema.fields().size()];
+        indexedBytes = 0;
         for (Field field : schema.fields()) {
             try {
                 List<Place> found = find(field.identifier());
@@ -120,14 +124,20 @@ final class JsonValue implements ValueReader.Reusable {
         for (Place place : found) {
             if (json.kind(place.node()) == JsonKind.ARRAY) {
                 json.forEach(place.node(), 0, (_, element) -> {
-                    nodes.add(element);
+                    nodes.add(counted(element));
                     return true;
                 });
             } else {
-                nodes.add(place.node());
+                nodes.add(counted(place.node()));
             }
         }
         return nodes.build().filter(node -> json.kind(node) != JsonKind.NULL);
+    }
+
+    private long counted(long node) {
+        indexedBytes += CopyLimit.VALUE_BYTES + (json.kind(node) == JsonKind.STRING ? json.size(node) : 0L);
+        CopyLimit.checkIndexed(indexedBytes);
+        return node;
     }
 
     private String string(Field field, long node) {
@@ -183,7 +193,10 @@ final class JsonValue implements ValueReader.Reusable {
         long node = place.node();
         return switch (json.kind(node)) {
             case NULL -> null;
-            case STRING -> Latin1.of(json.string(node));
+            case STRING -> {
+                CopyLimit.checkReturned(json.size(node));
+                yield Latin1.of(json.string(node));
+            }
             case BOOLEAN -> json.bool(node) ? "1" : "0";
             case INTEGER ->
                 json.isBeyondLong(node) ? Long.toUnsignedString(json.integer(node)) : Long.toString(json.integer(node));
@@ -202,7 +215,7 @@ final class JsonValue implements ValueReader.Reusable {
                     text.addByte(text.length() == 0 ? '[' : ',');
                 }
                 json.print(place.node(), text);
-                LoadLimit.check(text.length());
+                CopyLimit.checkReturned(text.length());
             }
             if (asArray) {
                 text.addByte(']');

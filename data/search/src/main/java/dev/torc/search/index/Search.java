@@ -62,7 +62,7 @@ final class Search {
         this.scope = scope;
         this.deadline = scope.deadline();
         this.entries = new EntryReader(generation.host().keyspace(), generation.schema());
-        this.matcher = new Matcher(generation.schema());
+        this.matcher = new Matcher(generation.schema(), deadline);
         this.doubtsAll = entries.mayEndUnreported();
         this.nowMs = generation.host().nowMs();
         collectNamedRanges(selection.filter());

@@ -3,6 +3,7 @@ package dev.torc.search.query;
 import dev.torc.search.document.Document;
 import dev.torc.search.document.Place;
 import dev.torc.search.schema.Field.Flag;
+import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Field;
 import dev.torc.search.schema.FieldType;
 import dev.torc.search.schema.Schema;
@@ -15,10 +16,15 @@ import org.jspecify.annotations.Nullable;
 public final class Matcher {
     private static final int NOWHERE = -1;
 
-    private final Stemmer stemmer;
+    /** What it costs to split off a word and to stem it, in the steps of a {@link Deadline}. */
+    private static final int WORD_STEPS = 32;
 
-    public Matcher(Schema schema) {
-        stemmer = new Stemmer(schema.language());
+    private final Stemmer stemmer;
+    private final Deadline deadline;
+
+    public Matcher(Schema schema, Deadline deadline) {
+        this.stemmer = new Stemmer(schema.language());
+        this.deadline = deadline;
     }
 
     public boolean matches(Query query, Document document) {
@@ -27,8 +33,11 @@ public final class Matcher {
             case Query.Or or -> hasPart(or.parts(), document, true);
             case Query.Not not -> !matches(not.part(), document);
             case Query.Missing missing -> !document.has(missing.field());
-            case Query.Tag tag ->
-                document.tags(tag.field()).stream().anyMatch(own -> isSpelled(own, tag.tag(), tag.isPrefix()));
+            case Query.Tag tag -> {
+                List<String> tags = document.tags(tag.field());
+                deadline.spend(WORD_STEPS * tags.size());
+                yield tags.stream().anyMatch(own -> isSpelled(own, tag.tag(), tag.isPrefix()));
+            }
             case Query.Range range ->
                 Arrays.stream(document.numbers(range.field())).anyMatch(own -> own >= range.min() && own <= range.max());
             case Query.Circle circle ->
@@ -46,6 +55,7 @@ public final class Matcher {
 
     private boolean hasPart(List<Query> parts, Document document, boolean thatMatches) {
         for (Query part : parts) {
+            deadline.spend(WORD_STEPS);
             if (matches(part, document) == thatMatches) {
                 return true;
             }
@@ -62,6 +72,7 @@ public final class Matcher {
         boolean hasStems = phrase.words().stream().anyMatch(word -> word.stem() != null);
         for (Field field : phrase.words().getFirst().fields()) {
             for (List<String> passage : document.passages(field)) {
+                deadline.spend(WORD_STEPS * passage.size());
                 if (hasPhrase(phrase, passage, hasStems && !field.has(Flag.NOSTEM))) {
                     return true;
                 }

@@ -49,6 +49,18 @@ class ValueReaderTest {
         return Latin1.of(HexFormat.of().parseHex(digits));
     }
 
+    @Test
+    void anEntryWithTooMuchTextIsNotIndexed() {
+        String half = "x".repeat(600_000);
+
+        assertThat(entry.hash("t", half, "other", half).value(HASHES).document().tags(field(HASHES, "t")))
+                .containsExactly(half);
+        assertThatThrownBy(entry.hash("t", half, "x", half).value(HASHES)::document)
+                .hasMessageContaining("too large to index");
+        assertThatThrownBy(entry.json("{\"n\":[" + "1,".repeat(200_000) + "1]}").value(JSON)::document)
+                .hasMessageContaining("too large to index");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 3_000})
     void readsPackedAndLargeHashes(int otherFields) {

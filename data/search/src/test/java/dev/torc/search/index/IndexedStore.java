@@ -122,7 +122,7 @@ final class IndexedStore implements AutoCloseable {
                         record -> names.add(new String(Record.keyToArray(record), StandardCharsets.ISO_8859_1)));
         names.removeIf(name -> schema.prefixes().stream().noneMatch(name::startsWith));
         ValueReader values = new ValueReader(schema);
-        Matcher matcher = new Matcher(schema);
+        Matcher matcher = new Matcher(schema, Deadline.never());
         Map<String, Document> found = new TreeMap<>();
         for (String name : names) {
             locked(name, (partition, key) -> {

@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.torc.peers.Large;
 import dev.torc.search.document.Document;
 import dev.torc.search.document.OneEntry;
+import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Field;
 import dev.torc.search.schema.Latin1;
 import dev.torc.search.schema.Schema;
@@ -54,7 +55,7 @@ class QueryTest {
     }
 
     private static String find(Query query) {
-        Matcher matcher = new Matcher(SCHEMA);
+        Matcher matcher = new Matcher(SCHEMA, Deadline.never());
         return IntStream.range(0, DOCUMENTS.size())
                 .filter(i -> matcher.matches(query, DOCUMENTS.get(i)))
                 .mapToObj(String::valueOf)

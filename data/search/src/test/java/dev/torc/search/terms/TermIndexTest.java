@@ -50,7 +50,7 @@ class TermIndexTest {
             new Keyspace(16, 1, pages, () -> 7, 0).memory().newHeap();
     private final TermIndex index = new TermIndex(SCHEMA, heap);
     private final Stemmer stemmer = new Stemmer("english");
-    private final Matcher matcher = new Matcher(SCHEMA);
+    private final Matcher matcher = new Matcher(SCHEMA, Deadline.never());
     private final Map<Integer, Sample> documents = new HashMap<>();
     private final RoaringBitmap live = new RoaringBitmap();
 
