@@ -228,6 +228,19 @@ public final class Memory {
         }
     }
 
+    /** Fills a whole array from an address. */
+    public static void copy(long from, int[] to) {
+        long length = (long) to.length * Integer.BYTES;
+        if (CheckedMode.ON) {
+            Poison.refuseRange(from, length);
+        }
+        if (UNSAFE != null) {
+            UNSAFE.copyMemory(null, from, to, Unsafe.ARRAY_INT_BASE_OFFSET, length);
+        } else {
+            MemorySegment.copy(ALL, INT, from, to, 0, to.length);
+        }
+    }
+
     /** Copies to or from an array. Two overlapping words serve for a short range. */
     private static void copy(
             Unsafe unsafe, byte @Nullable [] source, long from, byte @Nullable [] target, long to, int length) {

@@ -49,8 +49,8 @@ final class Code {
     /** For each four levels, the second in the upper half and the fourth in the lower half. */
     private final int[] oddLevels;
 
-    /** A copy of stored levels, four in the bits of each float. C2 vectorises loops over arrays, but not over addresses. */
-    private final float[] words;
+    /** A copy of stored levels, four in each word. C2 vectorises loops over arrays, but not over addresses. */
+    private final int[] words;
 
     private double low;
     private double step;
@@ -62,7 +62,7 @@ final class Code {
         this.metric = metric;
         this.dimensions = dimensions;
         this.judgeRounding = (dimensions + 8) * 0x1p-22;
-        this.words = new float[Math.ceilDiv(dimensions, Integer.BYTES)];
+        this.words = new int[Math.ceilDiv(dimensions, Integer.BYTES)];
         this.evenLevels = new int[words.length];
         this.oddLevels = new int[words.length];
     }
@@ -133,9 +133,9 @@ final class Code {
         error = getFloat(code + ERROR);
         sum = Memory.getInt(code + SUM);
         squares = Memory.getInt(code + SQUARES);
-        Memory.copy(code + LEVELS, words, 0, words.length);
+        Memory.copy(code + LEVELS, words);
         for (int i = 0; i < words.length; i++) {
-            int swapped = Integer.rotateLeft(Float.floatToRawIntBits(words[i]), 16);
+            int swapped = Integer.rotateLeft(words[i], 16);
             evenLevels[i] = swapped & EVEN_BYTES;
             oddLevels[i] = swapped >>> 8 & EVEN_BYTES;
         }
@@ -178,19 +178,19 @@ final class Code {
 
     /** Returns the sum of the products of this code's levels and those of a stored one. */
     private int product(long code) {
-        Memory.copy(code + LEVELS, words, 0, words.length);
+        Memory.copy(code + LEVELS, words);
         return product(evenLevels, oddLevels, words);
     }
 
     /**
-     * One multiplication gives the sum of two products in its upper half. C2 vectorises this loop, and makes it five
+     * One multiplication gives the sum of two products in its upper half. C2 vectorises this loop, and makes it several
      * times as fast. With the server's flags it does so only if the loop's bound is the least of all three lengths.
      */
-    private static int product(int[] evenLevels, int[] oddLevels, float[] words) {
+    private static int product(int[] evenLevels, int[] oddLevels, int[] words) {
         int length = Math.min(evenLevels.length, Math.min(oddLevels.length, words.length));
         int product = 0;
         for (int i = 0; i < length; i++) {
-            int word = Float.floatToRawIntBits(words[i]);
+            int word = words[i];
             product += (evenLevels[i] * (word & EVEN_BYTES) >>> 16) + (oddLevels[i] * (word >>> 8 & EVEN_BYTES) >>> 16);
         }
         return product;

@@ -71,7 +71,8 @@ final class Walk {
     void search(Code query, int start, int layer, int width, Deadline deadline) {
         clear(width);
         forgetSeen();
-        see(start);
+        fresh[0] = start;
+        remember(see(start));
         offer(start, (float) query.estimate(graph.nodes.code(start)));
         int rank = 0;
         while (rank < size) {
@@ -86,10 +87,10 @@ final class Walk {
         int count = 0;
         for (int i = Links.degree(list) - 1; i >= 0; i--) {
             int neighbour = Links.neighbour(list, i);
-            if (see(neighbour)) {
-                fresh[count++] = neighbour;
-            }
+            fresh[count] = neighbour;
+            count += see(neighbour);
         }
+        remember(count);
         deadline.spend(1 + count * query.work());
         graph.nodes.prefetch(fresh, count);
         int first = rank + 1;
@@ -126,18 +127,20 @@ final class Walk {
         return low;
     }
 
-    /** Marks a node as seen, and returns whether it is new. */
-    private boolean see(int node) {
+    /** Marks a node as seen, and returns 1 if it is new, or else 0. A branch here would be mispredicted often. */
+    private int see(int node) {
         long bits = seenBits[node >>> 6];
-        if ((bits & 1L << node) != 0) {
-            return false;
-        }
         seenBits[node >>> 6] = bits | 1L << node;
-        if (seenCount == seen.length) {
-            seen = Arrays.copyOf(seen, 2 * seenCount);
+        return (int) (~bits >>> node) & 1;
+    }
+
+    /** Notes the first of the fresh nodes, so that their bits can be cleared. */
+    private void remember(int count) {
+        if (seenCount + count > seen.length) {
+            seen = Arrays.copyOf(seen, 2 * (seenCount + count));
         }
-        seen[seenCount++] = node;
-        return true;
+        System.arraycopy(fresh, 0, seen, seenCount, count);
+        seenCount += count;
     }
 
     private void forgetSeen() {
