@@ -8,11 +8,11 @@ import java.util.Arrays;
  * A vector in one byte a component (scalar quantisation), ready to be compared with stored codes. Component {@code i}
  * stands for {@code low + step * level[i]}. For the cosine, the vector is scaled to length 1 first. One thread.
  *
- * <p>A code knows its error, the Euclidean distance between the vector and what the code stands for. So two codes give a
- * lower bound of the true distance, by the triangle inequality.
+ * <p>A code knows its error, the Euclidean distance between the vector and what the code stands for. So two codes give
+ * a lower bound of the true distance, by the triangle inequality.
  *
- * <p>A vector is <i>irregular</i> if floats cannot hold its distances: it has a NaN or a huge component, or no direction
- * for the cosine. Its code has no bound, and only the judge can place it.
+ * <p>A vector is <i>irregular</i> if floats cannot hold its distances: it has a NaN or a huge component, or no
+ * direction for the cosine. Its code has no bound, and only the judge can place it.
  *
  * <pre>
  *   stored:  float low | float step | float error | int sum of levels | int sum of their squares | levels, padded to 4
@@ -202,8 +202,8 @@ final class Code {
     }
 
     /**
-     * Returns a distance that the judge's is hardly ever below. In many dimensions it is much closer than {@link
-     * #lowerBound}, because the errors point in random directions. It allows for four standard deviations.
+     * Returns a distance that the judge's is hardly ever below. In many dimensions it is much closer than
+     * {@link #lowerBound}, because the errors point in random directions. It allows for four standard deviations.
      */
     float likelyBound(long code, double estimate) {
         double itsError = getFloat(code + ERROR);
@@ -215,7 +215,7 @@ final class Code {
         double itsError = getFloat(code + ERROR);
         double bound;
         if (metric == Metric.IP) {
-            double length = length(low, step, sum, squares) + error;
+            double length = length() + error;
             double itsLength = itsError
                     + length(
                             getFloat(code + LOW),
@@ -232,6 +232,11 @@ final class Code {
                     : squared / 2 - judgeRounding;
         }
         return Double.isNaN(bound) ? Float.NEGATIVE_INFINITY : (float) bound;
+    }
+
+    /** Returns the length of what this code stands for. */
+    double length() {
+        return length(low, step, sum, squares);
     }
 
     private double length(double low, double step, int sum, int squares) {

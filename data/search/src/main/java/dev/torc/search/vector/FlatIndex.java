@@ -44,7 +44,12 @@ final class FlatIndex implements VectorIndex {
 
     @Override
     public List<Neighbour> within(
-            float[] vector, double radius, double epsilon, @Nullable RoaringBitmap among, Judge judge, Deadline deadline) {
+            float[] vector,
+            double radius,
+            double epsilon,
+            @Nullable RoaringBitmap among,
+            Judge judge,
+            Deadline deadline) {
         return scan(new Search(nodes, vector, Integer.MAX_VALUE, radius, among, judge, deadline));
     }
 

@@ -14,8 +14,8 @@ import java.util.Arrays;
  * <p><b>Changes keep a layer connected.</b> A full node drops a link only if a detour of two links remains. A removed
  * node's neighbours are joined by a minimum spanning tree, as far as they have room.
  *
- * <p><b>Links follow the Euclidean distance</b> of the codes, whatever the metric. By the inner product, all nodes would
- * want links to the few longest vectors.
+ * <p><b>Links follow the Euclidean distance</b> of the codes, whatever the metric. By the inner product, all nodes
+ * would want links to the few longest vectors.
  *
  * <p>The nodes below {@link #linked} are in the graph. The others wait for a {@link Linker}. An irregular vector counts
  * as linked but has no links, so only a scan finds it. Changes need the write lock.

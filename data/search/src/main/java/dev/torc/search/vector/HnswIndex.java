@@ -20,6 +20,12 @@ final class HnswIndex implements VectorIndex {
     /** The least {@code EF_RUNTIME}. A narrower beam saves little beside the rest of a request, and misses much. */
     private static final int BREADTH_MIN = 24;
 
+    /**
+     * The least breadth if the vectors' lengths are uneven. The nearest vectors are then often the shortest or the
+     * longest ones, which need not be near each other.
+     */
+    private static final int UNEVEN_BREADTH_MIN = 72;
+
     /** The widest beam. A search that needs more scans. */
     private static final int WIDTH_MAX = 16_384;
 
@@ -67,22 +73,30 @@ final class HnswIndex implements VectorIndex {
     public List<Neighbour> nearest(
             float[] vector, int count, int breadth, @Nullable RoaringBitmap among, Judge judge, Deadline deadline) {
         Search search = new Search(graph.nodes, vector, count, Double.POSITIVE_INFINITY, among, judge, deadline);
-        long width = Math.max(Math.max(breadth, BREADTH_MIN), count + count / 2L);
+        long width = Math.max(Math.max(breadth, breadthMin()), count + count / 2L);
         return run(search, width, (width - count) / 2, 0);
     }
 
     @Override
     public List<Neighbour> within(
-            float[] vector, double radius, double epsilon, @Nullable RoaringBitmap among, Judge judge, Deadline deadline) {
+            float[] vector,
+            double radius,
+            double epsilon,
+            @Nullable RoaringBitmap among,
+            Judge judge,
+            Deadline deadline) {
         Search search = new Search(graph.nodes, vector, Integer.MAX_VALUE, radius, among, judge, deadline);
-        return run(search, BREADTH_MIN, BREADTH_MIN / 2, epsilon);
+        return run(search, breadthMin(), breadthMin() / 2, epsilon);
+    }
+
+    private int breadthMin() {
+        return graph.nodes.hasUnevenLengths() ? UNEVEN_BREADTH_MIN : BREADTH_MIN;
     }
 
     /** @param reserve how many nodes at the end of the beam must be too far to be results */
     private List<Neighbour> run(Search search, long breadth, long reserve, double epsilon) {
-        boolean isFound = graph.entry() != Graph.NO_ENTRY
-                && search.query.isRegular()
-                && walk(search, breadth, reserve, epsilon);
+        boolean isFound =
+                graph.entry() != Graph.NO_ENTRY && search.query.isRegular() && walk(search, breadth, reserve, epsilon);
         search.scan(isFound ? graph.linked() : 0);
         return search.finish();
     }

@@ -26,7 +26,9 @@ final class Linker {
     private static final int BATCH_MAX = 32;
     private static final int LEVEL_MAX = 15;
 
-    /** @param chosen for each of the node's layers, the documents of its neighbours. An irregular vector has no layer */
+    /**
+     * @param chosen for each of the node's layers, the documents of its neighbours. An irregular vector has no layer
+     */
     private record Plan(int document, long ticket, int[][] chosen) {}
 
     private record Claim(int node, long ticket, int level) {}
@@ -42,7 +44,8 @@ final class Linker {
         this.graph = graph;
         this.dimensions = type.dimensions();
         this.breadth = Math.clamp(type.buildBreadth(), graph.chosenMax(), BREADTH_MAX);
-        this.batch = Math.clamp(BATCH_WORK / (breadth * graph.chosenMax() * newCode().work()), 1, BATCH_MAX);
+        this.batch =
+                Math.clamp(BATCH_WORK / (breadth * graph.chosenMax() * newCode().work()), 1, BATCH_MAX);
         this.random = new SplittableRandom(seed);
     }
 
@@ -116,6 +119,13 @@ final class Linker {
             candidate.load(graph.nodes.code(walk.node(rank)));
             if (!isCovered(candidate, walk.distance(rank), chosen, count)) {
                 chosen[count++] = walk.node(rank);
+            }
+        }
+        // One near node can cover all others, and would be the only way to this one.
+        for (int rank = 1; rank < walk.size() && count < chosen.length / 2; rank++) {
+            int node = walk.node(rank);
+            if (Arrays.stream(chosen, 0, count).noneMatch(other -> other == node)) {
+                chosen[count++] = node;
             }
         }
         int[] documents = new int[count];

@@ -19,6 +19,8 @@ final class Nodes {
     private final NodeNumbers numbers;
     private final Code added;
     private volatile int size;
+    private double shortest;
+    private double longest;
 
     @SuppressWarnings("unused")
     private int unused;
@@ -83,6 +85,21 @@ final class Nodes {
         assign(node, document);
         added.store(code(node));
         size = node + 1;
+        if (node == 0) {
+            shortest = Double.POSITIVE_INFINITY;
+            longest = 0;
+        }
+        if (added.isRegular()) {
+            shortest = Math.min(shortest, added.length());
+            longest = Math.max(longest, added.length());
+        }
+    }
+
+    /**
+     * Returns whether codes of clearly different lengths were added since there was no node. Never so for the cosine.
+     */
+    boolean hasUnevenLengths() {
+        return longest > 1.25 * shortest;
     }
 
     /** Removes a node. The last node takes its number. */

@@ -6,8 +6,8 @@ import dev.torc.store.CountedHeap;
 import java.util.Arrays;
 
 /**
- * An array of equal rows outside the Java heap. It lies in pages, so it grows and shrinks without a pause. A single page
- * is only as large as its rows need. A row's address is valid until the capacity changes.
+ * An array of equal rows outside the Java heap. It lies in pages, so it grows and shrinks without a pause. A single
+ * page is only as large as its rows need. A row's address is valid until the capacity changes.
  */
 final class Rows {
     private static final int PAGE_BYTES_MAX = 64 << 10;

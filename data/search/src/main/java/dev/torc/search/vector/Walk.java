@@ -8,7 +8,10 @@ import java.util.Arrays;
  * thread at a time, under the read lock. A walk can be used again, and keeps one bit for each node.
  */
 final class Walk {
-    /** How many nodes the beam holds in a layer that is only passed. With one, a walk ends in a wrong cluster more often. */
+    /**
+     * How many nodes the beam holds in a layer that is only passed. With one, a walk ends in a wrong cluster more
+     * often.
+     */
     static final int PASSING_WIDTH = 2;
 
     private final Graph graph;

@@ -20,13 +20,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.roaringbitmap.RoaringBitmap;
 
+/** The graphs are large enough to be walked: a search scans up to 768 vectors, or 2,304 of uneven lengths. */
 class HnswIndexTest {
     @Large
     @ParameterizedTest
     @EnumSource
     void findsNearlyAllNeighboursInAnyData(Shape shape) {
         for (Metric metric : Metric.values()) {
-            try (Trial trial = new Trial(HNSW, metric, shape).fill(2_500)) {
+            try (Trial trial = new Trial(HNSW, metric, shape).fill(3_500)) {
                 trial.shuffledDocuments().subList(0, 500).forEach(trial::remove);
                 trial.checkGraph();
                 assertThat(trial.recall(50, null)).as("%s", metric).isGreaterThan(0.95);
@@ -38,7 +39,7 @@ class HnswIndexTest {
     @ParameterizedTest
     @EnumSource(names = {"EMBEDDED", "SPACE", "CLUSTERS"})
     void recallAndMemoryAreAsAtTheStartAfterTenTurnovers(Shape shape) {
-        try (Trial trial = new Trial(HNSW, Metric.L2, shape).fill(2_000)) {
+        try (Trial trial = new Trial(HNSW, Metric.COSINE, shape).fill(2_000)) {
             double recall = trial.recall(200, null);
             long bytes = trial.heap.usedBytes();
             for (int turnover = 0; turnover < 10; turnover++) {
@@ -73,16 +74,19 @@ class HnswIndexTest {
     @Large
     @Test
     void filtersAndRejectionsCostNeitherResultsNorRecall() {
-        try (Trial trial = new Trial(HNSW, Metric.L2, Shape.EMBEDDED).fill(8_000)) {
+        try (Trial trial = new Trial(HNSW, Metric.COSINE, Shape.EMBEDDED).fill(8_000)) {
             for (int passing : new int[] {7_000, 4_000, 400, 3}) {
-                assertThat(trial.recall(30, RoaringBitmap.bitmapOfRange(0, passing))).isGreaterThan(0.95);
+                assertThat(trial.recall(30, RoaringBitmap.bitmapOfRange(0, passing)))
+                        .isGreaterThan(0.95);
                 trial.lives = document -> document < passing;
                 assertThat(trial.recall(30, null)).isGreaterThan(0.95);
                 trial.lives = document -> true;
             }
             // This filter removes the whole neighbourhood of half of the queries.
             RoaringBitmap oneSide = new RoaringBitmap();
-            trial.vectors.keySet().stream().filter(one -> trial.vectors.get(one)[0] > 0).forEach(oneSide::add);
+            trial.vectors.keySet().stream()
+                    .filter(one -> trial.vectors.get(one)[0] > 0)
+                    .forEach(oneSide::add);
             assertThat(trial.recall(50, oneSide)).isGreaterThan(0.95);
             trial.lives = document -> false;
             assertThat(trial.nearest(trial.draw(), 10, null)).isEmpty();
@@ -125,7 +129,7 @@ class HnswIndexTest {
     @Large
     @Test
     void shrinksWithEachRemovalAndToNothing() {
-        try (Trial trial = new Trial(HNSW, Metric.L2, Shape.EMBEDDED).fill(10_000)) {
+        try (Trial trial = new Trial(HNSW, Metric.COSINE, Shape.EMBEDDED).fill(10_000)) {
             long bytes = trial.heap.usedBytes();
             trial.shuffledDocuments().stream().skip(1_000).forEach(trial::remove);
             trial.checkGraph();
@@ -180,7 +184,7 @@ class HnswIndexTest {
     @Large
     @Test
     void severalThreadsLinkBesideRemovals() throws Exception {
-        try (Trial trial = new Trial(HNSW, Metric.L2, Shape.EMBEDDED);
+        try (Trial trial = new Trial(HNSW, Metric.COSINE, Shape.EMBEDDED);
                 ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int i = 0; i < 4_000; i++) {
                 trial.add(trial.draw());

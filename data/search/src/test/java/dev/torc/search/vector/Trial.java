@@ -152,7 +152,9 @@ final class Trial implements AutoCloseable {
             List<Float> truth = scanned(query, 10, among);
             List<Float> found = nearest(query, 10, among);
             assertThat(found).hasSameSizeAs(truth).isSorted();
-            hits += found.stream().filter(distance -> distance <= truth.getLast()).count();
+            hits += found.stream()
+                    .filter(distance -> distance <= truth.getLast())
+                    .count();
             wanted += truth.size();
         }
         return (double) hits / wanted;
