@@ -78,7 +78,7 @@ add_name() {
 
 # The modules that the quick run leaves out. All their tests are large, and they bring many libraries.
 ONLY_LARGE='!tests/interleavings,!tests/spring,!client/spring-boot-versions/3.5,!client/spring-boot-versions/4.0'
-ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2'
+ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2,!examples/answers'
 
 # Starts Spotless, Error Prone and NullAway, with less priority than the tests. Sets $analysis.
 # They run in a second Maven. A module waits for those that it uses, so checks within the build would leave one of two

@@ -12,30 +12,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Types the README's examples into redis-cli, as its reader does. */
+/** Types the sessions that the README and the manual show into redis-cli, as their reader does. */
 @Large
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReadmeTest {
     private static final String PROMPT = "> ";
     private static final Pattern SESSION = Pattern.compile("(?ms)^```\n(" + PROMPT + ".*?)^```");
 
-    /** What the README says beside a reply. */
-    private static final Pattern REMARK = Pattern.compile(" {3,}.*");
+    /** What a page says beside a reply. */
+    private static final Pattern REMARK = Pattern.compile("(?<=\\S) {3,}.*");
 
-    @Test
-    void theServerRepliesAsTheReadmeShows(@TempDir Path folder) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"README.md, SHIELD", "docs/semantic-cache.md, FT.SEARCH"})
+    void theServerRepliesAsThePageShows(String page, String oneOfItsCommands, @TempDir Path folder) throws Exception {
         Programs.require("redis-cli", "redis-tools");
-        List<String> lines = SESSION.matcher(Files.readString(Project.ROOT.resolve("README.md")))
+        List<String> lines = SESSION.matcher(Files.readString(Project.ROOT.resolve(page)))
                 .results()
                 .flatMap(block -> block.group(1).lines())
                 .toList();
-        assertThat(lines).anyMatch(line -> line.startsWith(PROMPT + "SHIELD"));
+        assertThat(lines).anyMatch(line -> line.startsWith(PROMPT + oneOfItsCommands));
 
-        try (LocalServer server = new LocalServer(folder)) {
+        try (LocalServer server = new LocalServer(folder, "search-timeout 60000")) {
             Process cli = new ProcessBuilder("redis-cli", "--no-raw", "-h", "127.0.0.1", "-p", "" + server.port())
                     .redirectErrorStream(true)
                     .start();
