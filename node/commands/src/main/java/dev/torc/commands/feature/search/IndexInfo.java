@@ -1,8 +1,7 @@
 package dev.torc.commands.feature.search;
 
-import java.util.concurrent.Executor;
-import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /**
@@ -49,17 +49,17 @@ final class IndexInfo {
         Executor workers = search.workers(call.client().user());
         Figures figures = call.mayWait()
                 ? LateAnswer.ask(call.client(), index, late -> workers.execute(() -> count(index, scope, late)))
-                : index.figures(scope.deadline());
+                : figures(index, scope);
         if (figures != null) {
-            write(call.reply(), index.schema(), visible(figures, scope));
+            write(call.reply(), index.schema(), figures);
         }
     }
 
     /** Answers also if the index fails to catch up, because a client waits. */
     private static void count(SearchIndex index, Scope scope, LateAnswer<Figures> late) {
-        Figures figures = index.figures();
+        Figures figures = visible(index.figures(), scope);
         try {
-            figures = index.figures(scope.deadline());
+            figures = figures(index, scope);
         } finally {
             late.answer(figures);
         }
