@@ -52,6 +52,7 @@ class SearchOfAllShardsTest {
         for (String key : KEYS) {
             owner(key).expect("HSET", key, "n", key.substring("doc:".length()));
         }
+        assertEachOnce(near); // also loads the classes, which must not count against a brief time limit
     }
 
     @AfterEach
@@ -97,7 +98,6 @@ class SearchOfAllShardsTest {
 
     @Test
     void eachEntryIsFoundOnceAtEachStepOfAMove() {
-        assertEachOnce(near);
         String move = shards.begin(MOVING, 1);
         shards.catchUp(0);
         awaitTrue(() -> shards.stage(move, 1) == Stage.READY);
@@ -167,8 +167,9 @@ class SearchOfAllShardsTest {
         near.expect(words(create));
         RespConnection one = connect(0);
         one.expect("AUTH", "one", "pw");
+        long asked = calls(far, "torc|search");
         assertThat(one.call(words(ALL)).text()).matches("NOPERM .* \\(on shard second\\)");
-        assertThat(calls(far, "torc|search")).isEqualTo(1);
+        assertThat(calls(far, "torc|search")).isEqualTo(asked + 1);
 
         far.expect(words(create));
         assertThat(keys(one.call(words(ALL))))
@@ -227,12 +228,15 @@ class SearchOfAllShardsTest {
 
     @Test
     void onlyTheFinalResultCountsAsUsed() {
-        List.of(near, far).forEach(each -> each.expect("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu"));
+        awaitTrue(() -> calls(far, "torc|used") == 1); // of the first search
+        for (RespConnection each : List.of(near, far)) {
+            each.expect("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu", "lfu-log-factor", "0", "lfu-decay-time", "0");
+        }
         List<String> before = KEYS.stream().map(this::uses).toList();
         List<String> found = keys(near.call(words("FT.SEARCH i * NOCONTENT SORTBY n LIMIT 0 6")));
         assertThat(found.stream().map(this::owner).distinct()).hasSize(2);
 
-        awaitTrue(() -> calls(far, "torc|used") == 1);
+        awaitTrue(() -> calls(far, "torc|used") == 2);
         assertThat(KEYS.stream().filter(key -> !uses(key).equals(before.get(KEYS.indexOf(key)))))
                 .isEqualTo(found);
     }
@@ -256,9 +260,10 @@ class SearchOfAllShardsTest {
     @Test
     void shardWithAllSlotsAsksNobody() {
         shards.move(UPPER, 0);
+        long asked = calls(near, "torc|search") + calls(far, "torc|search");
 
         assertEachOnce(near);
-        assertThat(calls(near, "torc|search") + calls(far, "torc|search")).isZero();
+        assertThat(calls(near, "torc|search") + calls(far, "torc|search")).isEqualTo(asked);
         shards.catchUp(1);
         assertEachOnce(far);
     }

@@ -52,6 +52,7 @@ class SearchLinksTest {
         assertThat(links).hasSize(AT_A_TIME);
 
         links.forEach(link -> link.send(NOTHING));
+        settle();
         List<Peer> later = cluster.allAsked(SEARCH);
         assertThat(later).hasSize(8).isSubsetOf(links);
         later.forEach(link -> link.send(NOTHING));
@@ -62,6 +63,7 @@ class SearchLinksTest {
     void lostConnectionsGiveTheirTurnsBack() {
         searchers(AT_A_TIME);
         cluster.allAsked(SEARCH).forEach(Peer::disconnect);
+        settle();
 
         assertThat(cluster.allAsked(SEARCH)).as("sent again").hasSize(AT_A_TIME);
     }
@@ -69,7 +71,15 @@ class SearchLinksTest {
     private List<Peer> searchers(int count) {
         List<Peer> clients = Stream.generate(cluster::client).limit(count).toList();
         clients.forEach(each -> each.say(SEARCH));
+        settle();
         return clients;
+    }
+
+    /** Gives the simulated loop the further steps that so many connections need. */
+    private void settle() {
+        for (int i = 0; i < 4; i++) {
+            assertThat(client.replies()).isEmpty();
+        }
     }
 
     @Test
