@@ -219,7 +219,8 @@ class SearchFaultsTest {
 
     @Test
     void theProxyActsAsItsClientsUserInResp3() throws IOException {
-        write(words("ACL SETUSER seven on >pw ~doc:7* +@all"));
+        RespReply created = call(ports.getFirst(), words("ACL SETUSER seven on >pw ~doc:7* +@all"));
+        assertThat(created.text()).isEqualTo("OK");
         try (RespConnection client = new RespConnection(TestCluster.HOST, proxy.port(), TIMEOUT_MS)) {
             assertThat(client.expect("HELLO", "3", "AUTH", "seven", "pw").get("modules").toString())
                     .contains("search");
