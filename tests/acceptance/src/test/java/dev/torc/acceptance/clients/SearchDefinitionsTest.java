@@ -107,7 +107,7 @@ class SearchDefinitionsTest {
             write(cluster.port(0), IntStream.range(0, documents).filter(i -> shardOf(i) == 0));
             write(cluster.port(1), IntStream.range(0, documents).filter(i -> shardOf(i) == 1));
             assertThat(ask(cluster.port(1), CREATE).text()).isEqualTo("OK");
-            ann.expect("ACL", "SETUSER", "ann", "on", "nopass", "+@all", "~doc:*[1-9]");
+            ann.expect("ACL", "SETUSER", "ann", "on", "nopass", "+@all", "~doc:", "~doc:*[1-9]");
             ann.expect("AUTH", "ann", "x");
 
             assertThat(ann.call("FT.DROPINDEX", "idx", "DD").text()).isEqualTo("OK");

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.List;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.search.index.SearchIndex;
 import dev.torc.search.schema.SchemaParser;
 import dev.torc.search.schema.SearchException;
 import dev.torc.store.notes.IndexDefinition;
@@ -49,9 +50,21 @@ final class IndexCommands {
             if (!stored.all().containsKey(name)) {
                 throw new CommandException(StoredIndexes.missing(name));
             }
+            requireRightToDrop(call, name);
             if (!deletes || DocumentDeletion.goOn(call)) {
                 stored.change(call, changes -> stored.drop(name, changes));
             }
         });
+    }
+
+    /** Keeps applications from dropping each other's indexes. A definition that cannot be read may cover any key. */
+    private static void requireRightToDrop(Call call, String name) {
+        SearchState search = SearchState.of(call.server());
+        SearchIndex index = search.indexes().find(name);
+        List<String> prefixes = index == null ? List.of("") : index.schema().prefixes();
+        if (!prefixes.stream().allMatch(search.requireUser(call.client().user()).writableKeys(StoredIndexes.DB))) {
+            throw new SearchException("NOPERM this user may not drop the index " + SearchState.quoted(name)
+                    + " (expected: the right to write keys that are named like each of its prefixes)");
+        }
     }
 }
