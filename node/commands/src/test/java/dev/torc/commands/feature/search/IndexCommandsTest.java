@@ -176,10 +176,20 @@ class IndexCommandsTest {
     }
 
     @Test
+    void aUserDropsOnlyIndexesOfItsOwnPrefixes() {
+        run(CREATE);
+        Client ann = user("~own:*", "%R~doc:*");
+        run(ann, "FT.CREATE own PREFIX 1 own: SCHEMA n NUMERIC");
+
+        assertThat(run(ann, "FT.DROPINDEX idx")).startsWith("-NOPERM");
+        assertThat(run(ann, "FT.DROPINDEX own")).isEqualTo("+OK");
+    }
+
+    @Test
     void ddLeavesWhatTheUserMayNotWrite() {
         run(CREATE);
         List.of("own", "read", "selected", "elsewhere").forEach(name -> run("HSET doc:" + name + " n 1"));
-        Client ann = user("~doc:own", "%R~doc:read", "(%W~doc:selected)", "(~doc:elsewhere db=1)");
+        Client ann = user("~doc:", "~doc:own", "%R~doc:read", "(%W~doc:selected)", "(~doc:elsewhere db=1)");
 
         run(ann, "MULTI");
         run(ann, "FT.DROPINDEX idx DD");
