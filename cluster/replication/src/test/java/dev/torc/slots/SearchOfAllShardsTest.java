@@ -230,7 +230,8 @@ class SearchOfAllShardsTest {
     void onlyTheFinalResultCountsAsUsed() {
         awaitTrue(() -> calls(far, "torc|used") == 1); // of the first search
         for (RespConnection each : List.of(near, far)) {
-            each.expect("CONFIG", "SET", "maxmemory-policy", "allkeys-lfu", "lfu-log-factor", "0", "lfu-decay-time", "0");
+            each.expect(
+                    "CONFIG", "SET", "maxmemory-policy", "allkeys-lfu", "lfu-log-factor", "0", "lfu-decay-time", "0");
         }
         List<String> before = KEYS.stream().map(this::uses).toList();
         List<String> found = keys(near.call(words("FT.SEARCH i * NOCONTENT SORTBY n LIMIT 0 6")));

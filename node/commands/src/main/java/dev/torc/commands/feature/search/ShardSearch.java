@@ -96,8 +96,7 @@ final class ShardSearch {
     static void search(Call call) {
         Outcome outcome;
         try {
-            Cluster cluster = requireMember(call, "torc|search");
-            outcome = LateAnswer.ask(call.client(), ShardSearch.class, late -> start(call, cluster.view(), late));
+            outcome = LateAnswer.ask(call.client(), ShardSearch.class, late -> start(call, late));
         } catch (SearchException e) {
             throw new CommandException(lasting(e.reply()));
         }
@@ -130,7 +129,8 @@ final class ShardSearch {
         return cluster;
     }
 
-    private static void start(Call call, ClusterView began, LateAnswer<Outcome> late) {
+    private static void start(Call call, LateAnswer<Outcome> late) {
+        ClusterView began = requireMember(call, "torc|search").view();
         ServerState server = call.server();
         long startNs = server.nanoTime();
         Question question = Arrays.stream(Question.values())
