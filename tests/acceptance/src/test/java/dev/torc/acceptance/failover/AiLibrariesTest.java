@@ -34,16 +34,13 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The programs are in {@code src/test/npm} and in {@code tests/ai-libraries}. They check their results themselves.
  */
 @Large
-@Timeout(600)
+@Timeout(300)
 class AiLibrariesTest {
     private static final Path JAVA_SOURCES = Project.ROOT.resolve("tests/ai-libraries/src/test/java/dev/torc/ai");
     private static final Path JARS = Project.ROOT.resolve(".torc/ai-libraries");
 
     /** A busy machine may stand still for longer than the default time limit of a search. */
     private static final String PATIENCE_MS = "60000";
-
-    /** The makers' suite has this many cases. None may be skipped. */
-    private static final int CHECKPOINTER_CASES = 0;
 
     @TempDir
     static Path home;
@@ -96,7 +93,8 @@ class AiLibrariesTest {
         vitest.environment().put("REDIS_URL", target.emptied());
 
         assertThat(run(vitest))
-                .contains("Tests  %d passed (%1$d)".formatted(CHECKPOINTER_CASES))
+                .as("all of its hundreds of cases pass, and none is skipped")
+                .containsPattern("Tests +(\\d{3}) passed \\(\\1\\)")
                 .as("the checkpointer only logs that it has no index, and then scans the keys")
                 .doesNotContain("Failed to create");
     }
