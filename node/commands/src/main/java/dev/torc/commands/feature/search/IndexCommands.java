@@ -63,7 +63,7 @@ final class IndexCommands {
         SearchIndex index = search.indexes().find(name);
         List<String> prefixes = index == null ? List.of("") : index.schema().prefixes();
         if (!prefixes.stream().allMatch(search.requireUser(call.client().user()).writableKeys(StoredIndexes.DB))) {
-            throw new SearchException("NOPERM this user may not drop the index " + SearchState.quoted(name)
+            throw new SearchException("NOPERM this user may not drop the index " + StoredIndexes.quoted(name)
                     + " (expected: the right to write keys that are named like each of its prefixes)");
         }
     }
