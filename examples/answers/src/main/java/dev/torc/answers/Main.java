@@ -16,8 +16,8 @@ final class Main {
 
     private static final String UPDATE = "UPDATE product SET price = 25 WHERE name = 'kettle'";
 
-    private static final List<String> AFTER = List.of(
-            "What is the price of the kettle?", "How much is the kettle?", "What is the price of the toaster?");
+    private static final List<String> AFTER =
+            List.of("What is the price of the kettle?", "How much is the kettle?", "What is the price of the toaster?");
 
     private Main() {}
 
@@ -37,8 +37,7 @@ final class Main {
         ask(cache, AFTER, out);
     }
 
-    private static void ask(SemanticCache cache, List<String> questions, PrintStream out)
-            throws SQLException {
+    private static void ask(SemanticCache cache, List<String> questions, PrintStream out) throws SQLException {
         for (String question : questions) {
             Reply reply = cache.ask(question);
             Double distance = reply.distance();

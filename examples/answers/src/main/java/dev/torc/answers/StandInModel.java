@@ -7,9 +7,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Stands in for a language model, and understands nothing: it tells the prices of the products that a question names. */
+/**
+ * Stands in for a language model, and understands nothing: it tells the prices of the products that a question names.
+ */
 final class StandInModel implements Model {
-    private static final String NAMED = "SELECT id, name, price FROM product WHERE strpos(lower(?), name) > 0 ORDER BY id";
+    private static final String NAMED =
+            "SELECT id, name, price FROM product WHERE strpos(lower(?), name) > 0 ORDER BY id";
 
     private final Connection database;
 

@@ -71,7 +71,8 @@ final class Langchain4j {
         assertThat(where(metadataKey("note").isEqualTo("needs water"))).containsExactly("rose");
         assertThat(where(metadataKey("note").isNotIn("hot water", "rides"))).containsExactly("kettle", "rose");
 
-        Filter extreme = metadataKey("price").isLessThan(7.5).or(metadataKey("price").isGreaterThan(20));
+        Filter extreme =
+                metadataKey("price").isLessThan(7.5).or(metadataKey("price").isGreaterThan(20));
         assertThat(where(extreme)).containsExactly("tea", "bicycle");
         assertThat(where(Filter.not(extreme).and(metadataKey("brand").isNotEqualTo("acme"))))
                 .containsExactly("rose");

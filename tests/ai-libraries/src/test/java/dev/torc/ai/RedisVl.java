@@ -54,7 +54,8 @@ final class RedisVl {
         assertThat(answer("Name a good tea kettle")).isEqualTo("The blue one.");
         assertThat(cache.check("Where is my bicycle?")).isEmpty();
 
-        CacheHit forBob = cache.check("Name a good tea kettle", Filter.tag("user", "bob")).orElseThrow();
+        CacheHit forBob =
+                cache.check("Name a good tea kettle", Filter.tag("user", "bob")).orElseThrow();
         assertThat(forBob.getResponse()).isEqualTo("The green one.");
         assertThat(forBob.getDistance()).isCloseTo(0.254644f, within(1e-5f));
         assertThat(cache.checkTopK("tea", 2))

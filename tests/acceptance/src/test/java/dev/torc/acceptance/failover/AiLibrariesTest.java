@@ -30,8 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Libraries for applications with language models run unchanged: on one server, and through the proxy before two shards.
- * The programs are in {@code src/test/npm} and in {@code tests/ai-libraries}. They check their results themselves.
+ * Libraries for applications with language models run unchanged: on one server, and through the proxy before two
+ * shards. The programs are in {@code src/test/npm} and in {@code tests/ai-libraries}. They check their results
+ * themselves.
  */
 @Large
 @Timeout(300)
@@ -41,6 +42,13 @@ class AiLibrariesTest {
 
     /** A busy machine may stand still for longer than the default time limit of a search. */
     private static final String PATIENCE_MS = "60000";
+
+    /**
+     * A case of the optional part of LangGraph's suite, which runs in two namespaces. It writes task-b and then task-a,
+     * and expects task-a first. But {@code RedisSaver.loadPendingWrites} sorts the writes by the client's own clock, and
+     * {@code getDeltaChannelHistory} keeps that order. No reply of a server can change it.
+     */
+    private static final String FAILS_ON_EVERY_SERVER = "orders concurrent same-superstep writes by task id";
 
     @TempDir
     static Path home;
@@ -89,14 +97,20 @@ class AiLibrariesTest {
     @EnumSource
     void langGraphsCheckpointerPassesItsMakersSuite(Target target) throws Exception {
         ProcessBuilder vitest = node("node_modules/vitest/vitest.mjs", "run", "checkpointer.spec.mjs", "--globals");
-        vitest.command().addAll(List.of("--reporter=dot", "--no-color", "--testTimeout=120000", "--hookTimeout=120000"));
+        vitest.command()
+                .addAll(List.of("--reporter=dot", "--no-color", "--testTimeout=120000", "--hookTimeout=120000"));
+        vitest.environment().put("NO_COLOR", "1");
         vitest.environment().put("REDIS_URL", target.emptied());
 
-        assertThat(run(vitest))
-                .as("all of its hundreds of cases pass, and none is skipped")
-                .containsPattern("Tests +(\\d{3}) passed \\(\\1\\)")
-                .as("the checkpointer only logs that it has no index, and then scans the keys")
-                .doesNotContain("Failed to create");
+        String printed = run(vitest, 1);
+
+        assertThat(printed.lines().filter(line -> line.startsWith(" FAIL ")))
+                .as(printed)
+                .hasSize(2)
+                .allMatch(line -> line.endsWith(FAILS_ON_EVERY_SERVER));
+        assertThat(printed).contains("Tests  2 failed | 724 passed (726)");
+        // Without its indexes, the checkpointer only logs this and then scans the keys.
+        assertThat(printed).doesNotContain("Failed to create");
     }
 
     @ParameterizedTest
@@ -130,7 +144,8 @@ class AiLibrariesTest {
     }
 
     private static ProcessBuilder node(String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder node = new ProcessBuilder("node").directory(NpmFolder.installed().toFile());
+        ProcessBuilder node =
+                new ProcessBuilder("node").directory(NpmFolder.installed().toFile());
         node.command().addAll(List.of(arguments));
         return node;
     }
@@ -166,15 +181,20 @@ class AiLibrariesTest {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
-    /** Returns what a program has printed. Fails unless it ends with 0. */
     private static String run(ProcessBuilder program) throws IOException, InterruptedException {
+        return run(program, 0);
+    }
+
+    /** Returns what a program has printed. Fails unless it ends with this status. */
+    private static String run(ProcessBuilder program, int expectedStatus) throws IOException, InterruptedException {
         Path output = home.resolve("output");
-        Process process =
-                program.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process = program.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             int status = process.waitFor();
             String printed = Files.readString(output);
-            assertThat(status).as(() -> printed).isZero();
+            assertThat(status).as(() -> printed).isEqualTo(expectedStatus);
             return printed;
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
