@@ -30,7 +30,8 @@ async function items(store) {
 
   await store.put(ann, 'ride', { text: 'a garden', stars: 3 });
   await store.delete(['notes'], 'rose');
-  assert.deepEqual((await store.search([], { query: 'rose garden', limit: 1 }))[0].value, { text: 'a garden', stars: 3 });
+  const [replaced] = await store.search([], { query: 'rose garden', limit: 1 });
+  assert.deepEqual(replaced.value, { text: 'a garden', stars: 3 });
   const { totalDocuments, vectorDocuments, namespaceCount, indexInfo } = await store.getStatistics();
   assert.deepEqual([totalDocuments, vectorDocuments, namespaceCount, Number(indexInfo.numDocs)], [3, 3, 2, 3]);
 }

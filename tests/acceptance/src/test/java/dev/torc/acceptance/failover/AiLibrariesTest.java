@@ -45,8 +45,8 @@ class AiLibrariesTest {
 
     /**
      * A case of the optional part of LangGraph's suite, which runs in two namespaces. It writes task-b and then task-a,
-     * and expects task-a first. But {@code RedisSaver.loadPendingWrites} sorts the writes by the client's own clock, and
-     * {@code getDeltaChannelHistory} keeps that order. No reply of a server can change it.
+     * and expects task-a first. But {@code RedisSaver.loadPendingWrites} sorts the writes by the client's own clock,
+     * and {@code getDeltaChannelHistory} keeps that order. No reply of a server can change it.
      */
     private static final String FAILS_ON_EVERY_SERVER = "orders concurrent same-superstep writes by task id";
 
