@@ -40,6 +40,7 @@
     <module>services/console</module>
     <module>app</module>
     <module>examples/shop</module>
+    <module>examples/answers</module>
     <module>tests/interleavings</module>
     <module>tests/acceptance</module>
     <module>tests/packaging</module>
