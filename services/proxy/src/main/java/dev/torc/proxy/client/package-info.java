@@ -25,12 +25,12 @@
  *   uses    loop routing requests transactions pubsub tracking
  *
  * routing: chooses the nodes for a command, splits it if need be, and sends it
- *   shared  Dispatcher Route KeyGroups ReplicaReads WarmUp
+ *   shared  Dispatcher Route KeyGroups ReplicaReads WarmUp SearchTurns
  *   own     Splitter MultiFetch KeyScans
  *   uses    loop connection requests transactions pubsub tracking local
  *
  * requests: keeps a client's replies in order, and sends a request again where that is safe
- *   shared  RequestQueue ClientRequest BlockingCommand PassingError AcknowledgedWrites LoadWait SearchTurns
+ *   shared  RequestQueue ClientRequest BlockingCommand PassingError AcknowledgedWrites LoadWait
  *   uses    loop connection routing transactions statistics
  *
  * transactions: MULTI, EXEC and WATCH
