@@ -87,7 +87,9 @@ class SearchDefinitionsTest {
             ask(replica.port(), "REPLICAOF 127.0.0.1 " + primary.port());
 
             await().atMost(PATIENCE).until(() -> documents(replica.port()).equals("300"));
-            assertThat(ask(replica.port(), "FT._LIST").items()).extracting(RespReply::text).containsExactly("idx");
+            assertThat(ask(replica.port(), "FT._LIST").items())
+                    .extracting(RespReply::text)
+                    .containsExactly("idx");
             assertThat(ask(replica.port(), "FT.DROPINDEX idx").text()).startsWith("READONLY");
             assertThat(ask(primary.port(), "FT.DROPINDEX idx DD").text()).isEqualTo("OK");
             await().atMost(PATIENCE).until(() -> documents(replica.port()).contains("no such index"));
@@ -132,7 +134,9 @@ class SearchDefinitionsTest {
                 .redirectOutput(home.resolve("server.log").toFile())
                 .start();
         try {
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> !ask(port, "HSET doc:1 n 1").isError());
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> !ask(port, "HSET doc:1 n 1").isError());
             for (String each : List.of("INFO everything", "COMMAND DOCS", "MODULE LIST", "SAVE", "FLUSHALL")) {
                 assertThat(ask(port, each).isError()).as(each).isFalse();
             }

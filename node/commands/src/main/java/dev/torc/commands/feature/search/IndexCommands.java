@@ -1,14 +1,12 @@
 package dev.torc.commands.feature.search;
 
-import dev.torc.protocol.reply.Errors;
-import java.util.Map;
-import java.util.List;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.search.index.SearchIndex;
 import dev.torc.search.schema.SchemaParser;
 import dev.torc.search.schema.SearchException;
 import dev.torc.store.notes.IndexDefinition;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** FT.CREATE and FT.DROPINDEX. */
