@@ -1,6 +1,5 @@
 package dev.torc.app;
 
-import dev.torc.app.warmup.Priorities;
 import com.sun.net.httpserver.HttpHandler;
 import dev.torc.app.console.ServerConsole;
 import dev.torc.app.logging.Logging;
@@ -8,6 +7,7 @@ import dev.torc.app.process.ReplicatedServer;
 import dev.torc.app.process.Signals;
 import dev.torc.app.process.SystemdNotice;
 import dev.torc.app.process.Version;
+import dev.torc.app.warmup.Priorities;
 import dev.torc.app.warmup.WarmUp;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;

@@ -36,8 +36,8 @@
  *
  * editors: read values, and change them in place
  *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
- *   shared  LargeCollections LargeCollectionWriter OpaqueView
- *   own     PackedValue RecordSpace
+ *   shared  LargeCollections LargeCollectionWriter
+ *   own     PackedValue RecordSpace OpaqueView
  *   uses    records index keyspace expiry maxmemory ssd tags changes sampling
  *
  * walks: visit many keys, for SCAN, copies, counts and prefetching

@@ -1,7 +1,5 @@
 package dev.torc.commands;
 
-import java.util.concurrent.locks.LockSupport;
-import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
@@ -11,6 +9,7 @@ import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.execution.Dispatcher;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.memory.Memory;
@@ -25,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;

@@ -1,11 +1,11 @@
 package dev.torc.commands;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.commands.call.environment.ServerProcess;
+import dev.torc.commands.call.environment.TaskPool;
 import java.util.List;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A process with constant figures, which remembers what it was asked to do. */

@@ -1,10 +1,10 @@
 package dev.torc.persistence;
 
-import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Persistence;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalEnd;

@@ -1,8 +1,7 @@
 package dev.torc.server;
 
-import org.slf4j.LoggerFactory;
-import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.commands.call.environment.ServerProcess;
+import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the JVM and the operating system know of this process, whether it is a server or a proxy. The facts come from

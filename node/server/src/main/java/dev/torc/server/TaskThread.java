@@ -22,10 +22,12 @@ public final class TaskThread implements TaskPool {
     TaskThread(String name, int threads, Runnable prepare, Logger log) {
         this.name = name;
         this.log = log;
-        this.executor = new ScheduledThreadPoolExecutor(threads, work -> Thread.ofPlatform().name(name).daemon().unstarted(() -> {
-            prepare.run();
-            work.run();
-        }));
+        this.executor = new ScheduledThreadPoolExecutor(
+                threads,
+                work -> Thread.ofPlatform().name(name).daemon().unstarted(() -> {
+                    prepare.run();
+                    work.run();
+                }));
         executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         executor.allowCoreThreadTimeOut(true);
     }

@@ -1,6 +1,5 @@
 package dev.torc.server;
 
-import dev.torc.commands.feature.search.StoredIndexes;
 import com.sun.net.httpserver.HttpHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
@@ -10,6 +9,7 @@ import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.scripting.RunningScripts;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;

@@ -1,6 +1,5 @@
 package dev.torc.backup;
 
-import dev.torc.store.notes.IndexDefinition;
 import dev.torc.copy.DatabaseKey;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Glob;
@@ -12,6 +11,7 @@ import dev.torc.store.Change;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.MarkNotes;
 import dev.torc.store.marks.Marks;
+import dev.torc.store.notes.IndexDefinition;
 import dev.torc.store.notes.Notes;
 import dev.torc.store.notes.SparedKeys;
 import dev.torc.store.notes.SparedNotes;
@@ -26,7 +26,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Gathers the {@link Notes} that a shard had at the end of its file: functions, rules, indexes, users and unfinished work. */
+/**
+ * Gathers the {@link Notes} that a shard had at the end of its file: functions, rules, indexes, users and unfinished
+ * work.
+ */
 final class ShardNotes implements RdbWalk.Visitor {
     /** A note in a dump: database, number and text. */
     private static final Pattern FIELD = Pattern.compile("(?s)([0-9]{1,9}) ([0-9]{1,18}) (.*)");

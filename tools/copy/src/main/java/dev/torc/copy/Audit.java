@@ -16,9 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Carries a source's functions, rules, indexes and users to a target, and counts the losses that no write shows: such things and
- * scripts that stay behind, and keys that the target has evicted. It also notices when moving slots or a failing target
- * spoil a copy. It asks both sides, so it works for every kind of source. Safe for use by several threads.
+ * Carries a source's functions, rules, indexes and users to a target, and counts the losses that no write shows: such
+ * things and scripts that stay behind, and keys that the target has evicted. It also notices when moving slots or a
+ * failing target spoil a copy. It asks both sides, so it works for every kind of source. Safe for use by several
+ * threads.
  *
  * <p>A sync takes functions only from here, and ignores those in snapshots, commands and feeds. So a cluster's library
  * is not loaded once for each shard.

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what a server has beside its keys to a target: libraries of functions, rules of the shield, search indexes, and users. One
- * thread uses it.
+ * Carries what a server has beside its keys to a target: libraries of functions, rules of the shield, search indexes,
+ * and users. One thread uses it.
  *
  * <p>Users are carried only with {@code --users}, because a copy of data must not open the target to new passwords
  * unasked.

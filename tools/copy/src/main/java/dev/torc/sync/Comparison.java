@@ -261,7 +261,9 @@ final class Comparison implements AutoCloseable {
             present.forEach(at -> wanted.forEach((name, words) -> {
                 List<String> there = at.get(name);
                 if (there == null || Definitions.isWhole(words) && Definitions.isWhole(there) && !words.equals(there)) {
-                    lines.put(name, "index " + name + (there == null ? ": missing at the target" : ": another definition"));
+                    lines.put(
+                            name,
+                            "index " + name + (there == null ? ": missing at the target" : ": another definition"));
                 }
             }));
             return List.copyOf(lines.values());

@@ -1,6 +1,5 @@
 package dev.torc.member.definitions;
 
-import dev.torc.store.notes.IndexDefinition;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
@@ -9,6 +8,7 @@ import dev.torc.commands.feature.shield.StoredRules;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.User;
 import dev.torc.store.Keyspace;
+import dev.torc.store.notes.IndexDefinition;
 import dev.torc.store.notes.Notes;
 import dev.torc.text.Plural;
 import java.util.LinkedHashMap;
@@ -22,8 +22,8 @@ import org.slf4j.Logger;
  * Definitions as {@link Notes} of a shard, which is where older versions keep them.
  *
  * <p>Once the managers have the definitions, a primary's notes only repeat some. Snapshots and backups find the
- * libraries, the shield's stored rules and the indexes there. An older version finds the default user, so that it does not let
- * everybody in. Not thread-safe.
+ * libraries, the shield's stored rules and the indexes there. An older version finds the default user, so that it does
+ * not let everybody in. Not thread-safe.
  */
 final class DefinitionNotes {
     private static final Subject DEFAULT_USER = new Subject(Kind.USER, User.DEFAULT);

@@ -1,9 +1,9 @@
 package dev.torc.member.definitions;
 
-import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.Users;

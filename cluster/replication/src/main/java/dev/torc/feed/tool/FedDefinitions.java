@@ -1,8 +1,8 @@
 package dev.torc.feed.tool;
 
-import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells a tool the server's functions, users, stored rules and indexes as notes: first all, then what changes. The journal
- * cannot do that, because it has neither a server's users nor a cluster's definitions. Not thread-safe.
+ * Tells a tool the server's functions, users, stored rules and indexes as notes: first all, then what changes. The
+ * journal cannot do that, because it has neither a server's users nor a cluster's definitions. Not thread-safe.
  */
 final class FedDefinitions {
     private final ServerState server;
@@ -36,7 +36,10 @@ final class FedDefinitions {
         this.withUsers = withUsers;
     }
 
-    /** Returns whether a change is a note of a function, a user, a rule or an index, which a tool gets only from this class. */
+    /**
+     * Returns whether a change is a note of a function, a user, a rule or an index, which a tool gets only from this
+     * class.
+     */
     static boolean isDefinition(Change change) {
         return change.effect() == Change.Effect.NOTE
                 && Notes.isShared(new String(change.valueToArray(), StandardCharsets.ISO_8859_1));
@@ -48,7 +51,10 @@ final class FedDefinitions {
         List<User> usersNow = withUsers ? Users.of(server).all() : List.of();
         List<ShieldRule> rulesNow = Shield.of(server).store().all();
         Map<String, String> indexesNow = StoredIndexes.of(server).all();
-        if (librariesNow.equals(libraries) && usersNow.equals(users) && rulesNow.equals(rules) && indexesNow.equals(indexes)) {
+        if (librariesNow.equals(libraries)
+                && usersNow.equals(users)
+                && rulesNow.equals(rules)
+                && indexesNow.equals(indexes)) {
             return;
         }
         libraries = librariesNow;

@@ -1,12 +1,12 @@
 package dev.torc.replication.replica;
 
-import dev.torc.store.notes.IndexDefinition;
 import dev.torc.settings.ShieldRule;
 import dev.torc.store.Change;
 import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.TagHash;
 import dev.torc.store.marks.MarkNotes;
+import dev.torc.store.notes.IndexDefinition;
 import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -115,7 +115,8 @@ final class ChangedKeys {
         IndexDefinition definition = IndexDefinition.of(text);
         return number == 0 || definition == null
                 ? List.of("FT.DROPINDEX", IndexDefinition.nameIn(text))
-                : Stream.concat(Stream.of("FT.CREATE"), definition.words().stream()).toList();
+                : Stream.concat(Stream.of("FT.CREATE"), definition.words().stream())
+                        .toList();
     }
 
     /** The journal has only the hashes of tags, and only REGION takes these. A family needs its whole hash. */

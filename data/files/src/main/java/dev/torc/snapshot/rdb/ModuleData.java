@@ -1,8 +1,8 @@
 package dev.torc.snapshot.rdb;
 
-import java.util.function.LongConsumer;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.OpaqueTypes;
+import java.util.function.LongConsumer;
 
 /** Reads what modules write into RDB files: numbers and strings, each after a code that names its form. */
 final class ModuleData {

@@ -634,7 +634,9 @@ public final class RdbReader extends RdbInput {
         return db;
     }
 
-    /** Returns the database's number of entries, after {@link Item#RESIZE_DB}, or that of {@link Item#SEARCH_INDEXES}. */
+    /**
+     * Returns the database's number of entries, after {@link Item#RESIZE_DB}, or that of {@link Item#SEARCH_INDEXES}.
+     */
     public long size() {
         return size;
     }

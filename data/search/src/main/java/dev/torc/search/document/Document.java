@@ -5,8 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of what one entry has in the fields of a schema. It needs no lock. Tags and words are split when they are asked
- * for. A field has several values if its path finds several, or an array. Each method takes fields of its own type.
+ * A copy of what one entry has in the fields of a schema. It needs no lock. Tags and words are split when they are
+ * asked for. A field has several values if its path finds several, or an array. Each method takes fields of its own
+ * type.
  */
 public interface Document {
     /** Returns whether the entry has a field, of any type. */

@@ -19,8 +19,8 @@ public final class ValueReader {
     }
 
     /**
-     * Returns a record's value, which is valid until the next call. Returns null for another type, and for an incomplete
-     * or damaged value.
+     * Returns a record's value, which is valid until the next call. Returns null for another type, and for an
+     * incomplete or damaged value.
      *
      * @param record of a partition that the caller has locked; not offloaded
      */

@@ -1,6 +1,4 @@
-/**
- * Reads the values of an index's fields from a hash or a JSON document.
- */
+/** Reads the values of an index's fields from a hash or a JSON document. */
 @NullMarked
 package dev.torc.search.document;
 

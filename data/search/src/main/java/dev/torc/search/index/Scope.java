@@ -11,4 +11,5 @@ import org.jspecify.annotations.Nullable;
  * @param keys accepts the keys that the user may read; null for all
  * @param slots accepts the hash slots that this shard has; null for all
  */
-public record Scope(@Nullable Predicate<String> keys, @Nullable IntPredicate slots, Deadline deadline) {}
+public record Scope(
+        @Nullable Predicate<String> keys, @Nullable IntPredicate slots, Deadline deadline) {}

@@ -2,9 +2,9 @@ package dev.torc.search.query;
 
 import dev.torc.search.document.Document;
 import dev.torc.search.document.Place;
-import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Field;
+import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.FieldType;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.text.Stemmer;
@@ -39,7 +39,8 @@ public final class Matcher {
                 yield tags.stream().anyMatch(own -> isSpelled(own, tag.tag(), tag.isPrefix()));
             }
             case Query.Range range ->
-                Arrays.stream(document.numbers(range.field())).anyMatch(own -> own >= range.min() && own <= range.max());
+                Arrays.stream(document.numbers(range.field()))
+                        .anyMatch(own -> own >= range.min() && own <= range.max());
             case Query.Circle circle ->
                 Arrays.stream(document.places(circle.field()))
                         .anyMatch(own -> Place.metresBetween(own, circle.centre()) <= circle.metres());

@@ -47,5 +47,10 @@ public sealed interface Query {
      *
      * @param alias the name under which results have the distance, or null
      */
-    record Near(Field field, float[] vector, double radius, double epsilon, @Nullable String alias) implements Query {}
+    record Near(
+            Field field,
+            float[] vector,
+            double radius,
+            double epsilon,
+            @Nullable String alias) implements Query {}
 }

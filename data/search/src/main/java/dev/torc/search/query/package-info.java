@@ -1,6 +1,4 @@
-/**
- * The query language of FT.SEARCH: its parser, and whether one document matches.
- */
+/** The query language of FT.SEARCH: its parser, and whether one document matches. */
 @NullMarked
 package dev.torc.search.query;
 

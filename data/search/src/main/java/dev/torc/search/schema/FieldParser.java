@@ -40,19 +40,18 @@ final class FieldParser {
         if (!words.hasNext()) {
             throw new SearchException("Field `" + Latin1.quoted(name) + "` does not have a type");
         }
-        FieldType type =
-                switch (words.keyword()) {
-                    case "TEXT" -> text();
-                    case "TAG" -> tag();
-                    case "NUMERIC" -> withFlags(new FieldType.Numeric(), OF_NUMBERS);
-                    case "GEO" -> withFlags(new FieldType.Geo(), OF_NUMBERS);
-                    case "VECTOR" -> withFlags(vector(), OF_VECTORS);
-                    case "GEOSHAPE" -> throw SearchException.unsupported("GEOSHAPE fields");
-                    default -> throw new SearchException("Invalid field type for field `" + Latin1.quoted(name) + "`");
-                };
+        FieldType type = switch (words.keyword()) {
+            case "TEXT" -> text();
+            case "TAG" -> tag();
+            case "NUMERIC" -> withFlags(new FieldType.Numeric(), OF_NUMBERS);
+            case "GEO" -> withFlags(new FieldType.Geo(), OF_NUMBERS);
+            case "VECTOR" -> withFlags(vector(), OF_VECTORS);
+            case "GEOSHAPE" -> throw SearchException.unsupported("GEOSHAPE fields");
+            default -> throw new SearchException("Invalid field type for field `" + Latin1.quoted(name) + "`");
+        };
         if (flags.contains(Flag.NOINDEX) && flags.contains(Flag.INDEXMISSING)) {
-            throw new SearchException("Field `" + Latin1.quoted(name)
-                    + "` cannot be defined with both `NOINDEX` and `INDEXMISSING`");
+            throw new SearchException(
+                    "Field `" + Latin1.quoted(name) + "` cannot be defined with both `NOINDEX` and `INDEXMISSING`");
         }
         if (source == Schema.Source.JSON && !path(identifier).isSingular() && type instanceof FieldType.Vector) {
             throw SearchException.unsupported("a JSONPath to several vectors");
@@ -147,9 +146,11 @@ final class FieldParser {
         }
         if (element == null || dimensions == 0 || metric == null) {
             throw new SearchException("Missing mandatory parameter: cannot create " + algorithm
-                    + " index without specifying " + (element == null ? "TYPE" : dimensions == 0 ? "DIM" : "DISTANCE_METRIC")
+                    + " index without specifying "
+                    + (element == null ? "TYPE" : dimensions == 0 ? "DIM" : "DISTANCE_METRIC")
                     + " argument");
         }
-        return new FieldType.Vector(algorithm, element, dimensions, metric, links, buildBreadth, searchBreadth, epsilon);
+        return new FieldType.Vector(
+                algorithm, element, dimensions, metric, links, buildBreadth, searchBreadth, epsilon);
     }
 }

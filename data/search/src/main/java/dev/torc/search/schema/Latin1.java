@@ -54,6 +54,8 @@ public final class Latin1 {
 
     /** Returns a client's word as an error may repeat it: short, and on one line. */
     public static String quoted(String word) {
-        return word.substring(0, Math.min(word.length(), QUOTED_MAX)).replace('\r', ' ').replace('\n', ' ');
+        return word.substring(0, Math.min(word.length(), QUOTED_MAX))
+                .replace('\r', ' ')
+                .replace('\n', ' ');
     }
 }

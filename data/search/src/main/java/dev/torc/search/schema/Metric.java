@@ -13,8 +13,8 @@ public enum Metric {
     private static final float SQUARES_MIN = 1e-30f;
 
     /**
-     * Returns the distance of two finite vectors of one length, which is never NaN. The loops keep several sums, because
-     * the compiler may not reorder the additions of one.
+     * Returns the distance of two finite vectors of one length, which is never NaN. The loops keep several sums,
+     * because the compiler may not reorder the additions of one.
      */
     public float distance(float[] a, float[] b) {
         return switch (this) {

@@ -1,8 +1,8 @@
 /**
  * What FT.CREATE defines, and what all parts of search share: its errors and its time limit.
  *
- * <p>In all of search, a {@code String} has one character for each byte (Latin-1). So keys and values keep any bytes, and
- * compare as Redis compares them.
+ * <p>In all of search, a {@code String} has one character for each byte (Latin-1). So keys and values keep any bytes,
+ * and compare as Redis compares them.
  */
 @NullMarked
 package dev.torc.search.schema;

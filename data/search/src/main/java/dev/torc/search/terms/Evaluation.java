@@ -97,16 +97,15 @@ final class Evaluation {
         if (known != null) {
             return known;
         }
-        long cost =
-                switch (query) {
-                    case Query.And(List<Query> parts) ->
-                        parts.stream().mapToLong(this::cost).sum();
-                    case Query.Or(List<Query> parts) ->
-                        parts.stream().mapToLong(this::cost).sum();
-                    case Query.Not(Query part) -> cost(part);
-                    case Query.Phrase _, Query.Near _ -> READING;
-                    default -> leavesOf(Span.of(query));
-                };
+        long cost = switch (query) {
+            case Query.And(List<Query> parts) ->
+                parts.stream().mapToLong(this::cost).sum();
+            case Query.Or(List<Query> parts) ->
+                parts.stream().mapToLong(this::cost).sum();
+            case Query.Not(Query part) -> cost(part);
+            case Query.Phrase _, Query.Near _ -> READING;
+            default -> leavesOf(Span.of(query));
+        };
         costs.put(query, cost);
         return cost;
     }

@@ -16,8 +16,8 @@ import org.roaringbitmap.RoaringBitmap;
  * Finds documents by their tags, words, numbers and places. All of these are terms in one sorted set, so a value, a
  * prefix and a range are each a scan of neighbouring postings.
  *
- * <p>It does not know which terms a document has. So a dead document's postings stay until a {@link Sweep} removes those
- * of many at once, and its number must not be used again before that.
+ * <p>It does not know which terms a document has. So a dead document's postings stay until a {@link Sweep} removes
+ * those of many at once, and its number must not be used again before that.
  *
  * <p>It takes no lock. Its owner has a read-write lock, and each method says which side it needs. Its memory is freed
  * with its heap.

@@ -1,6 +1,4 @@
-/**
- * Finds documents by tags, numbers, places and words: an inverted index outside the Java heap.
- */
+/** Finds documents by tags, numbers, places and words: an inverted index outside the Java heap. */
 @NullMarked
 package dev.torc.search.terms;
 

@@ -1,7 +1,7 @@
 package dev.torc.search.text;
 
-import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.Field;
+import dev.torc.search.schema.Field.Flag;
 import dev.torc.search.schema.FieldType;
 import dev.torc.search.schema.Latin1;
 import java.util.ArrayList;
@@ -32,8 +32,8 @@ public final class Tokenizer {
     }
 
     /**
-     * Returns a text's words in lower case, without stop words. White space and punctuation end a word, unless a backslash
-     * stands before them. Other control characters are dropped.
+     * Returns a text's words in lower case, without stop words. White space and punctuation end a word, unless a
+     * backslash stands before them. Other control characters are dropped.
      */
     public static List<String> words(String text, Set<String> stopWords) {
         List<String> words = new ArrayList<>();

@@ -1,6 +1,4 @@
-/**
- * Splits texts into words, and finds their stems.
- */
+/** Splits texts into words, and finds their stems. */
 @NullMarked
 package dev.torc.search.text;
 

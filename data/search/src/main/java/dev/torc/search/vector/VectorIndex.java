@@ -42,14 +42,19 @@ public interface VectorIndex {
 
     /** Returns the documents within a distance, in any order. Otherwise like {@link #nearest}. */
     List<Neighbour> within(
-            float[] vector, double radius, double epsilon, @Nullable RoaringBitmap among, Judge judge, Deadline deadline);
+            float[] vector,
+            double radius,
+            double epsilon,
+            @Nullable RoaringBitmap among,
+            Judge judge,
+            Deadline deadline);
 
     /**
      * Prepares a few milliseconds of upkeep: links new vectors, or unlinks and frees removed ones. Needs the read lock.
      * Several threads may do this at a time, and each gets other work.
      *
-     * @return the short rest, which must be run once under the write lock, whatever has changed meanwhile. Null if there
-     *     is nothing to do
+     * @return the short rest, which must be run once under the write lock, whatever has changed meanwhile. Null if
+     *     there is nothing to do
      */
     @Nullable Runnable prepareUpkeep();
 

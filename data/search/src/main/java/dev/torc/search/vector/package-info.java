@@ -1,6 +1,4 @@
-/**
- * Finds the vectors that are nearest to another one.
- */
+/** Finds the vectors that are nearest to another one. */
 @NullMarked
 package dev.torc.search.vector;
 

@@ -21,7 +21,8 @@ public record IndexDefinition(List<String> words) {
     /** Returns the words in one text. Each has its length and a colon before it, and a space behind it. */
     public String text() {
         StringBuilder text = new StringBuilder();
-        words.forEach(word -> text.append(word.length()).append(':').append(word).append(' '));
+        words.forEach(
+                word -> text.append(word.length()).append(':').append(word).append(' '));
         return text.toString();
     }
 

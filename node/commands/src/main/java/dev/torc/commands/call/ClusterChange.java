@@ -1,6 +1,5 @@
 package dev.torc.commands.call;
 
-import java.util.function.UnaryOperator;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Definitions;
@@ -11,6 +10,7 @@ import dev.torc.protocol.reply.Reply;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package dev.torc.commands.execution;
 
-import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Memory;

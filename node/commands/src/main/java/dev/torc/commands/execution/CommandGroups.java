@@ -1,6 +1,5 @@
 package dev.torc.commands.execution;
 
-import dev.torc.commands.feature.search.SearchGroup;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.data.bitmap.BitmapCommands;
 import dev.torc.commands.data.bloom.BloomCommands;
@@ -23,6 +22,7 @@ import dev.torc.commands.feature.memcached.MemcachedCommands;
 import dev.torc.commands.feature.pubsub.PubSubCommands;
 import dev.torc.commands.feature.region.RegionCommands;
 import dev.torc.commands.feature.scripting.ScriptingCommands;
+import dev.torc.commands.feature.search.SearchGroup;
 import dev.torc.commands.feature.server.ModuleCommands;
 import dev.torc.commands.feature.server.ServerCommands;
 import dev.torc.commands.feature.shield.ShieldCommands;

@@ -316,7 +316,17 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture data() {
-        return packages("search", "snapshot", "journal", "store", "values", "storage", "tier", "filelock", "text", "memory")
+        return packages(
+                        "search",
+                        "snapshot",
+                        "journal",
+                        "store",
+                        "values",
+                        "storage",
+                        "tier",
+                        "filelock",
+                        "text",
+                        "memory")
                 .whereLayer("search")
                 .mayOnlyAccessLayers("store", "values", "memory")
                 .whereLayer("text")
@@ -367,7 +377,15 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture search() {
-        return packages("search.request", "search.index", "search.terms", "search.vector", "search.query", "search.document", "search.text", "search.schema")
+        return packages(
+                        "search.request",
+                        "search.index",
+                        "search.terms",
+                        "search.vector",
+                        "search.query",
+                        "search.document",
+                        "search.text",
+                        "search.schema")
                 .whereLayer("search.request")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("search.index")

@@ -1,6 +1,5 @@
 package dev.torc.acceptance.clients;
 
-import dev.torc.commands.feature.search.StoredIndexes;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.ServerState;
@@ -13,6 +12,7 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.server.info.InfoCommand;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.stats.LoopStats;

@@ -41,7 +41,8 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
                     "COPY|RENAME",
                     STAYS,
                     "they belong to the server, and have no key"),
-            new Exemption("(function|user|shield|index).*|marks", "DUMP|ENTRY", LEFT_BEHIND, "the commands carry one key"),
+            new Exemption(
+                    "(function|user|shield|index).*|marks", "DUMP|ENTRY", LEFT_BEHIND, "the commands carry one key"),
             new Exemption("user.*", "reload", STAYS, "a single server's users are settings, and no data"),
             new Exemption(
                     "user.*",
@@ -49,7 +50,10 @@ record Exemption(String attributes, String paths, Outcome outcome, String reason
                     LEFT_BEHIND,
                     "a single server's users are settings, which only ACL SAVE and CONFIG REWRITE keep"),
             new Exemption(
-                    "(function|user|shield|index).*|marks", "regions", LEFT_BEHIND, "each region's cluster has its own"),
+                    "(function|user|shield|index).*|marks",
+                    "regions",
+                    LEFT_BEHIND,
+                    "each region's cluster has its own"),
             new Exemption(
                     "marks",
                     "sync|warm|.*backup|diverged writes",

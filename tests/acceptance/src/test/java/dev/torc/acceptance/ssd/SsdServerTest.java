@@ -116,7 +116,8 @@ class SsdServerTest {
         assertThat(server.expect("MEMORY", "USAGE", "filter").text()).hasSizeGreaterThanOrEqualTo(6);
         assertThat(replies.getLast().text().lines().filter(line -> line.startsWith("used_memory:")))
                 .singleElement()
-                .satisfies(line -> assertThat(Long.parseLong(line.split(":")[1])).isLessThan(MEMORY_BYTES * 11 / 10));
+                .satisfies(
+                        line -> assertThat(Long.parseLong(line.split(":")[1])).isLessThan(MEMORY_BYTES * 11 / 10));
     }
 
     /** One at a time, so that the drive's queue has room for each read. */

@@ -68,7 +68,10 @@ class RollingUpgradeTest {
                         .until(() -> !cluster.primary(0)
                                 .call("SHIELD", "ADD", "product:*")
                                 .isError());
-                assertThat(cluster.primary(0).call("FT.CREATE", "idx", "SCHEMA", "t", "TAG").text()).isEqualTo("OK");
+                assertThat(cluster.primary(0)
+                                .call("FT.CREATE", "idx", "SCHEMA", "t", "TAG")
+                                .text())
+                        .isEqualTo("OK");
                 goBack(cluster, release);
                 if (hasUsers) {
                     await("the older nodes change users, although the managers have a rule and an index")

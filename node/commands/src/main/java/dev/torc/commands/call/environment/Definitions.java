@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The users, the libraries of functions, the shield's rules and the search indexes of a cluster. The managers keep them under one version,
- * and each node follows it. Any thread.
+ * The users, the libraries of functions, the shield's rules and the search indexes of a cluster. The managers keep them
+ * under one version, and each node follows it. Any thread.
  */
 public interface Definitions {
     /** The text of a definition that does not exist. */

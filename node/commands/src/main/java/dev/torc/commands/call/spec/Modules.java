@@ -14,7 +14,8 @@ public final class Modules {
     /** The version of the modules of {@link RedisVersion#TEXT}, with two digits for each part. */
     public static final int VERSION = 8_08_00;
 
-    public static final List<BuiltIn> BUILT_IN = List.of(new BuiltIn("ReJSON", "json."), new BuiltIn("bf", "bf."), new BuiltIn("search", "ft."));
+    public static final List<BuiltIn> BUILT_IN =
+            List.of(new BuiltIn("ReJSON", "json."), new BuiltIn("bf", "bf."), new BuiltIn("search", "ft."));
 
     private static final Set<String> OF_VECTOR_SETS = Set.of(
             "vadd",

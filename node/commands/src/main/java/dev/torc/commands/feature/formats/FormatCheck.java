@@ -1,7 +1,5 @@
 package dev.torc.commands.feature.formats;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.CarriedTypes;
 import dev.torc.commands.call.CommandRegistry;
@@ -20,6 +18,8 @@ import dev.torc.store.types.ExpiringHashType;
 import dev.torc.store.types.StreamType;
 import dev.torc.store.types.ValueType;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

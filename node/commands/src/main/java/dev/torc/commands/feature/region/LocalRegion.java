@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.region;
 
-import dev.torc.store.hashing.Key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
@@ -12,6 +11,7 @@ import dev.torc.settings.RegionSettings;
 import dev.torc.settings.Setting;
 import dev.torc.store.Invalidations;
 import dev.torc.store.Keyspace;
+import dev.torc.store.hashing.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -179,7 +179,8 @@ public final class StoredIndexes {
     /** A dump that was merged into the data may have brought a second note with the same name. */
     private void removeNotes(String name) {
         for (Notes.Note note : server.keyspace().notes().of(Notes.INDEX)) {
-            if (IndexDefinition.nameIn(note.text().substring(Notes.INDEX.length())).equals(name)) {
+            if (IndexDefinition.nameIn(note.text().substring(Notes.INDEX.length()))
+                    .equals(name)) {
                 server.keyspace().note(note.db(), note.text(), 0);
             }
         }

@@ -1,13 +1,13 @@
 package dev.torc.commands.feature.server;
 
-import dev.torc.commands.call.ClusterChange;
-import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.protocol.reply.Errors;
 

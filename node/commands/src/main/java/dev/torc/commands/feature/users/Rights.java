@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.users;
 
-import java.util.stream.Stream;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -16,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Commands, keys, channels and databases that may be used together. A user has one such set, and perhaps more in

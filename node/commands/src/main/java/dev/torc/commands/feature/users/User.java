@@ -1,12 +1,11 @@
 package dev.torc.commands.feature.users;
 
-import dev.torc.protocol.text.Glob;
-import java.util.function.Predicate;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.protocol.text.Digests;
+import dev.torc.protocol.text.Glob;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

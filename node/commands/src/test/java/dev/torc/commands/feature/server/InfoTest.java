@@ -91,7 +91,8 @@ class InfoTest {
     @Test
     void namesJsonBloomFiltersAndSearchAsRedisNamesItsModules() {
         String rest = "$3 ver :80800 $4 path $0  $4 args *0 ";
-        String list = ("*3 *8 $4 name $6 ReJSON " + rest + "*8 $4 name $2 bf " + rest + "*8 $4 name $6 search " + rest).replace(" ", "\r\n");
+        String list = ("*3 *8 $4 name $6 ReJSON " + rest + "*8 $4 name $2 bf " + rest + "*8 $4 name $6 search " + rest)
+                .replace(" ", "\r\n");
 
         assertThat(commands.run("MODULE", "LIST")).isEqualTo(list);
         assertThat(commands.run("HELLO")).endsWith("modules\r\n" + list);

@@ -20,12 +20,24 @@ final class SearchSection {
                 search.indexes().all().stream().map(SearchIndex::figures).toList();
         out.section("Search");
         out.field("search_number_of_indexes", stored.all().size())
-                .field("search_indexes_building", all.stream().filter(each -> each.builtShare() < 1).count())
-                .field("search_documents", all.stream().mapToLong(Figures::documents).sum())
-                .field("search_used_memory_indexes", all.stream().mapToLong(Figures::bytes).sum())
-                .field("search_waiting_keys", all.stream().mapToLong(Figures::waitingKeys).sum())
-                .field("search_unlinked_vectors", all.stream().mapToLong(Figures::unlinkedVectors).sum())
-                .field("search_indexing_failures", all.stream().mapToLong(Figures::failures).sum())
+                .field(
+                        "search_indexes_building",
+                        all.stream().filter(each -> each.builtShare() < 1).count())
+                .field(
+                        "search_documents",
+                        all.stream().mapToLong(Figures::documents).sum())
+                .field(
+                        "search_used_memory_indexes",
+                        all.stream().mapToLong(Figures::bytes).sum())
+                .field(
+                        "search_waiting_keys",
+                        all.stream().mapToLong(Figures::waitingKeys).sum())
+                .field(
+                        "search_unlinked_vectors",
+                        all.stream().mapToLong(Figures::unlinkedVectors).sum())
+                .field(
+                        "search_indexing_failures",
+                        all.stream().mapToLong(Figures::failures).sum())
                 .field("search_waiting_queries", search.waitingSearches())
                 .field("search_rejected_queries", search.rejectedSearches());
     }
