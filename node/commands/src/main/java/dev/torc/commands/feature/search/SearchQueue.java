@@ -50,10 +50,10 @@ final class SearchQueue {
 
     private void startNext() {
         if (running < threads) {
-            lines.keySet().stream()
-                    .filter(user -> mayStart(lines.get(user)))
+            lines.entrySet().stream()
+                    .filter(each -> mayStart(each.getValue()))
                     .findFirst()
-                    .ifPresent(this::start);
+                    .ifPresent(each -> start(each.getKey(), each.getValue()));
         }
     }
 
@@ -61,8 +61,7 @@ final class SearchQueue {
         return !line.waiting.isEmpty() && line.running < threads - 1;
     }
 
-    private void start(String user) {
-        Line line = lines.remove(user);
+    private void start(String user, Line line) {
         lines.putLast(user, line);
         Runnable search = line.waiting.remove();
         waiting--;
