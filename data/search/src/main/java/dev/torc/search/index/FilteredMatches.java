@@ -61,7 +61,7 @@ final class FilteredMatches implements Matches {
 
     @Override
     public <T> @Nullable T read(Function<Value, T> reader) {
-        return search.read(current, reader::apply);
+        return search.read(current, reader);
     }
 
     @Override

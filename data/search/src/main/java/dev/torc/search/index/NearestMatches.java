@@ -67,7 +67,7 @@ final class NearestMatches implements Matches {
     }
 
     private float judge(int number) {
-        return given.contains(number) ? Float.NaN : Search.orNaN(search.read(number, measure::apply));
+        return given.contains(number) ? Float.NaN : Search.orNaN(search.read(number, measure));
     }
 
     @Override

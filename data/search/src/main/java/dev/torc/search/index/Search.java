@@ -209,7 +209,7 @@ final class Search {
     /**
      * Reads a document's entry. Returns null if the search may not find it, it has ended, or it fails the filter now.
      */
-    <T> @Nullable T read(int number, Function<Value, @Nullable T> reader) {
+    <T> @Nullable T read(int number, Function<Value, ? extends @Nullable T> reader) {
         return isInScope(number)
                 ? lookUp(number, value -> !mayDiffer(number) || passesAgain(number, value) ? reader.apply(value) : null)
                 : null;
