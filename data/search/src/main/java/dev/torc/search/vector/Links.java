@@ -12,6 +12,7 @@ import dev.torc.store.CountedHeap;
  *   list:           int degree | int neighbour ...
  * </pre>
  */
+@SuppressWarnings("NonAtomicVolatileUpdate") // only the holder of the write lock writes
 final class Links {
     private static final int UPPER = 0;
     private static final int TICKET = UPPER;

@@ -7,6 +7,7 @@ import dev.torc.store.CountedHeap;
  * Maps the number of a document to the number of its node. Documents may be few and scattered, so a directory points to
  * small leaves, and an empty leaf is freed. A leaf holds each node's number plus one, and then how many it has.
  */
+@SuppressWarnings("NonAtomicVolatileUpdate") // only the holder of the write lock writes
 final class NodeNumbers {
     static final int NONE = -1;
 

@@ -9,6 +9,7 @@ import java.util.Arrays;
  * An array of equal rows outside the Java heap. It lies in pages, so it grows and shrinks without a pause. A single
  * page is only as large as its rows need. A row's address is valid until the capacity changes.
  */
+@SuppressWarnings("NonAtomicVolatileUpdate") // only the holder of the write lock writes
 final class Rows {
     private static final int PAGE_BYTES_MAX = 64 << 10;
 

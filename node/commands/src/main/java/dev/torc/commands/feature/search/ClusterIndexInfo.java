@@ -142,7 +142,9 @@ final class ClusterIndexInfo implements ClusterSearch.Job<Figures> {
         if (length < 0) {
             return null;
         }
-        String text = new String(from.array(), from.position(), length, StandardCharsets.ISO_8859_1);
+        String text = StandardCharsets.ISO_8859_1
+                .decode(from.slice(from.position(), length))
+                .toString();
         from.position(from.position() + length);
         return text;
     }

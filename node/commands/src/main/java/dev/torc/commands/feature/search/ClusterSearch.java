@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -138,7 +137,7 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
     /** Counts keys as used, each on its shard's primary. Does not wait for other nodes. */
     static void touch(ServerState server, List<String> keys) {
         ClusterView view = Objects.requireNonNull(server.cluster()).view();
-        Map<ClusterView.Shard, List<String>> byShard = new IdentityHashMap<>();
+        IdentityHashMap<ClusterView.Shard, List<String>> byShard = new IdentityHashMap<>();
         for (String key : keys) {
             ClusterView.Shard owner = view.owner(Slots.of(key.getBytes(StandardCharsets.ISO_8859_1)));
             if (owner != null) {
