@@ -216,7 +216,7 @@ public final class Memory {
     }
 
     /** Copies {@code count} floats into an array. */
-    public static void copy(long from, float[] to, int offset, int count) {
+    public static void getFloats(long from, float[] to, int offset, int count) {
         if (CheckedMode.ON) {
             Poison.refuseRange(from, (long) count * Float.BYTES);
         }
@@ -229,7 +229,7 @@ public final class Memory {
     }
 
     /** Fills a whole array from an address. */
-    public static void copy(long from, int[] to) {
+    public static void getInts(long from, int[] to) {
         long length = (long) to.length * Integer.BYTES;
         if (CheckedMode.ON) {
             Poison.refuseRange(from, length);

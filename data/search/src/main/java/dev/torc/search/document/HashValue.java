@@ -119,7 +119,7 @@ final class HashValue implements ValueReader.Reusable {
         long address = hash().value(entry);
         Element element = type.element();
         if (element == Element.FLOAT32) {
-            Memory.copy(address, into, 0, type.dimensions());
+            Memory.getFloats(address, into, 0, type.dimensions());
         } else {
             for (int i = 0; i < type.dimensions(); i++) {
                 into[i] = number(element, address + (long) i * element.bytes());

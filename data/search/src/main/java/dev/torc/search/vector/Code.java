@@ -133,7 +133,7 @@ final class Code {
         error = getFloat(code + ERROR);
         sum = Memory.getInt(code + SUM);
         squares = Memory.getInt(code + SQUARES);
-        Memory.copy(code + LEVELS, words);
+        Memory.getInts(code + LEVELS, words);
         for (int i = 0; i < words.length; i++) {
             int swapped = Integer.rotateLeft(words[i], 16);
             evenLevels[i] = swapped & EVEN_BYTES;
@@ -178,7 +178,7 @@ final class Code {
 
     /** Returns the sum of the products of this code's levels and those of a stored one. */
     private int product(long code) {
-        Memory.copy(code + LEVELS, words);
+        Memory.getInts(code + LEVELS, words);
         return product(evenLevels, oddLevels, words);
     }
 

@@ -188,7 +188,7 @@ final class Cursor {
         }
         long address = value.address(at, end - at);
         if (packedTag == Format.FLOAT) {
-            Memory.copy(address, into, index, left);
+            Memory.getFloats(address, into, index, left);
         } else {
             for (int i = 0; i < left; i++) {
                 into[index + i] = (float) Double.longBitsToDouble(Memory.getLong(address + (long) i * Double.BYTES));
