@@ -112,6 +112,9 @@ final class ReadGate {
         if (follows && command.group().equals("pubsub")) {
             return null; // shard channels have slots, but no data
         }
+        if (command.isWrite() && isInShard() && !isNamedPrimary()) {
+            return Errors.READ_ONLY.text(); // as when it is current, so the client looks for the primary
+        }
         if (!allowsOldValues.isOn() || target != null && !follows) {
             return Errors.CLUSTER_DOWN.text();
         }

@@ -68,6 +68,7 @@ class OldValuesTest {
             assertThat(ask(replica, "GET", "k")).startsWith("MOVED ");
             assertForgetsAll(cache);
             assertThat(ask(replica, "SCAN", "0")).startsWith("CLUSTERDOWN ");
+            assertThat(ask(replica, "SHIELD", "REMOVE", "p:*")).startsWith("READONLY ");
             assertThat(ask(replica, "SSUBSCRIBE", "news")).doesNotContain("CLUSTERDOWN");
             assertThat(ask(replica, "EVAL_RO", "return redis.call('GET', 'k')", "0"))
                     .startsWith("CLUSTERDOWN ");
