@@ -22,6 +22,4 @@ public record QueryOptions(
         @Nullable List<Field> inFields,
         int slop,
         boolean isInOrder,
-        @Nullable String language) {
-    public static final QueryOptions DEFAULT = new QueryOptions(Map.of(), 2, false, false, null, -1, false, null);
-}
+        @Nullable String language) {}
