@@ -22,7 +22,7 @@ final class MemcachedSession extends Session {
 
     @Override
     public boolean hasOneRequest() {
-        return isAllInput(parser.consumed()) && !context.memcached().isOnSeveralKeys();
+        return input.isAll(parser.consumed()) && !context.memcached().isOnSeveralKeys();
     }
 
     @Override
@@ -33,7 +33,7 @@ final class MemcachedSession extends Session {
         int done = 0;
         int ran = 0;
         moreToRun = false;
-        needed = 0;
+        input.needed = 0;
         runner.begin(client, arrivedNs, nowMs);
         while (done < length) {
             boolean known = client.authenticated() || !context.server.requiresPassword();
@@ -41,7 +41,7 @@ final class MemcachedSession extends Session {
             MemcachedParser.Outcome outcome = parser.parse(runner.request(), address + done, length - done, itemMax);
             if (outcome == MemcachedParser.Outcome.INCOMPLETE) {
                 done += parser.consumed();
-                needed = parser.needed();
+                input.needed = parser.needed();
                 break;
             }
             if (outcome == MemcachedParser.Outcome.HOSTILE) {

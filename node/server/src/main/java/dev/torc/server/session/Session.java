@@ -7,13 +7,11 @@ import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.users.Users;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Push;
 import dev.torc.protocol.reply.Reply;
-import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
@@ -31,9 +29,8 @@ import org.jspecify.annotations.Nullable;
  * One client's connection: turns the bytes that come into commands and their replies into bytes that go. Knows no
  * transport.
  *
- * <p><b>Input.</b> Bytes are read into the loop's buffer and parsed where they lie. Only what is left over, a request
- * half in or requests beyond the turn's budget, moves into a buffer of the session's own, and further bytes are then
- * read behind it. A large value is read into memory that the store can keep ({@link IncomingValue}).
+ * <p><b>Input.</b> Bytes are read into the loop's buffer and parsed where they lie. {@link Input} keeps what is left
+ * over.
  *
  * <p><b>Turns.</b> In one turn a session runs at most {@value #TURN_COMMANDS} commands, fewer if their replies are
  * large; with more at hand it asks for another turn, after its neighbours'.
@@ -52,46 +49,15 @@ class Session implements ConnectionHandler, ClientConnection {
 
     private static final int PENDING_BYTES_WHEN_TIGHT = 64 << 10;
 
-    private static final int OWN_BUFFER_MIN = 4 << 10;
-
-    /** How many times the bytes that have come a buffer may hold: an announced length is believed only that far. */
-    private static final int TRUST = 16;
-
-    /** Room behind a large argument for the options that may follow it. */
-    private static final int OPTION_BYTES = 256;
-
     final LoopContext context;
     private final Connection connection;
     final Client client;
     final Output output;
     private final PushWriter pushes;
-    private final PartialRequest partial = new PartialRequest();
-
-    /** The session's own input buffer; 0 if there is none, and the loop's buffer is used. */
-    private long own;
-
-    private int ownCapacity;
-
-    /** Bytes in the own buffer that are not executed. */
-    private int waiting;
-
-    /** The large value of the first request in the own buffer, or null. */
-    private @Nullable IncomingValue value;
+    final Input input;
 
     /** What is to be sent before the {@link #output}, or null if there is nothing. */
     private @Nullable LentBytes lent;
-
-    /** Where in its request {@link #value} belongs. */
-    private int valuePosition;
-
-    /** Bytes of the current read while it is being executed. */
-    private int executing;
-
-    /** Bytes of the incomplete request that are already parsed. */
-    private int understood;
-
-    /** Bytes from the buffer's start that the parser needs to continue. */
-    long needed;
 
     /** When the loop woke up for the last read. */
     long arrivedNs;
@@ -111,9 +77,6 @@ class Session implements ConnectionHandler, ClientConnection {
     /** How many turns' replies wait until this replica's primary has counted their misses. */
     private int turnsForPrimary;
 
-    /** Whether the last request that a read left over was longer than an ordinary read, and fits a large one. */
-    private boolean sendsLargeValues;
-
     boolean moreToRun;
     boolean broken;
     private long softLimitSinceMs;
@@ -126,6 +89,7 @@ class Session implements ConnectionHandler, ClientConnection {
     Session(LoopContext context, Connection connection) {
         this.context = context;
         this.connection = connection;
+        this.input = new Input(this, context);
         this.output = new Output(context.memory);
         this.client = new Client(context.server.clients().nextId(), this, context.nowMs());
         this.pushes = new PushWriter(this, connection);
@@ -145,79 +109,12 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long readAddress() {
-        if (own == 0) {
-            return context.readBuffer.address();
-        }
-        return value != null && !value.isComplete() ? value.readAddress() : own + waiting;
+        return input.readAddress();
     }
 
     @Override
     public int readCapacity() {
-        if (own == 0) {
-            return sendsLargeValues ? LoopContext.LARGE_READ_BYTES : LoopContext.READ_BYTES;
-        }
-        if (waiting == ownCapacity && !setValueApart(own, waiting)) {
-            growOwn();
-        }
-        return value != null && !value.isComplete() ? value.readCapacity() : ownCapacity - waiting;
-    }
-
-    /**
-     * Returns the size of a buffer for a request of which so many bytes have come. The sizes are counted down from what
-     * the request needs, so that the last step is the largest and few bytes are copied.
-     */
-    private long roomFor(int bytes) {
-        int trust = context.budget.isTight() ? 2 : TRUST;
-        long room = needed + OPTION_BYTES;
-        while (room > (long) trust * bytes) {
-            room = Math.ceilDiv(room, trust);
-        }
-        return room;
-    }
-
-    /**
-     * Moves an incomplete request to a new own buffer, and its large value to a chunk of its own. Returns false if it
-     * has no such value, or too little of it has come to believe its length.
-     */
-    private boolean setValueApart(long request, int bytes) {
-        if (value != null || moreToRun || !IncomingValue.isArriving(partial, bytes) || roomFor(bytes) < needed) {
-            return false;
-        }
-        long rest = context.memory.acquire(IncomingValue.REQUEST_BYTES);
-        if (rest == 0) {
-            return false;
-        }
-        IncomingValue apart = IncomingValue.begin(context.memory, partial, request, bytes);
-        if (apart == null) {
-            context.memory.release(rest);
-            return false;
-        }
-        Memory.copy(request, rest, partial.position());
-        partial.leaveOut(rest);
-        releaseOwn();
-        own = rest;
-        ownCapacity = context.memory.capacity(rest);
-        value = apart;
-        valuePosition = partial.position();
-        understood = valuePosition;
-        waiting = valuePosition;
-        needed = valuePosition + 2L; // the line end behind the value
-        return true;
-    }
-
-    private void growOwn() {
-        // The parser knows only the next argument's end. Without a least step, a long MSET would be copied for each.
-        long wanted = Math.max(roomFor(waiting), ownCapacity + Math.max(ownCapacity / 4L, OWN_BUFFER_MIN));
-        long wider = wanted > Integer.MAX_VALUE - 64 ? 0 : context.memory.acquire((int) wanted);
-        if (wider == 0) {
-            breakOff("there is no room for its request, " + wanted + " bytes of it");
-            waiting = 0; // room for the transport, which will not read again
-            return;
-        }
-        Memory.copy(own, wider, waiting);
-        context.memory.release(own);
-        own = wider;
-        ownCapacity = context.memory.capacity(wider);
+        return input.readCapacity();
     }
 
     @Override
@@ -229,30 +126,27 @@ class Session implements ConnectionHandler, ClientConnection {
         client.traffic().received(bytes);
         arrivedNs = context.loop.turnStartNs();
         client.active(context.nowMs());
-        if (own == 0) {
-            executing = bytes;
-            int done = run(context.readBuffer.address(), bytes);
-            executing = 0;
-            understood = partial.position();
-            keep(context.readBuffer.address() + done, bytes - done);
+        if (input.isEmpty()) {
+            input.beginRead(bytes);
+            input.endRead(run(context.readBuffer.address(), bytes));
         } else {
-            waiting += value != null && !value.isComplete() ? value.received(bytes, own + waiting) : bytes;
-            long unread = argumentBytes();
+            input.received(bytes);
+            long unread = input.argumentBytes();
             if (unread > context.network.queryBufferLimit.longValue()) {
                 breakOffAtLimit(
                         Activity.Event.QUERY_BUFFER_LIMIT,
                         "its request buffer exceeds client-query-buffer-limit, " + unread + " bytes");
             } else if (client.onNextRequest() instanceof Runnable endOfWait) {
                 endOfWait.run();
-            } else if (waiting >= needed && !client.postponed()) {
-                runOwn();
+            } else if (input.isEnough() && !client.postponed()) {
+                runWaiting();
             }
         }
     }
 
     /** Whether nothing of its client is under way, so that others may answer what comes. */
     boolean isIdle() {
-        return own == 0 && !moreToRun && !holdsReplies() && !broken && !client.isStopped() && outputBytes() == 0;
+        return input.isEmpty() && !moreToRun && !holdsReplies() && !broken && !client.isStopped() && outputBytes() == 0;
     }
 
     @Override
@@ -265,17 +159,6 @@ class Session implements ConnectionHandler, ClientConnection {
         connection.loop().takeBack();
     }
 
-    /** Returns the bytes of the incomplete argument, which is what Redis calls its query buffer. */
-    private long argumentBytes() {
-        return Math.min(waiting, needed) - partial.position() + unparsedValueBytes();
-    }
-
-    /** Returns the bytes of {@link #value} unless the parser has passed it. Any thread may call it. */
-    private int unparsedValueBytes() {
-        IncomingValue apart = value;
-        return apart != null && understood <= valuePosition ? apart.receivedBytes() : 0;
-    }
-
     @Override
     public boolean wantsTurn() {
         boolean stopped = client.isStopped() && !client.isUnblocked();
@@ -285,57 +168,12 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public void turn() {
         if (moreToRun) {
-            runOwn();
+            runWaiting();
         }
     }
 
-    private void runOwn() {
-        int done = run(own, waiting);
-        waiting -= done;
-        understood = partial.position();
-        if (waiting == 0) {
-            releaseOwn();
-        } else if (done > 0) {
-            releaseValue();
-            Memory.copy(own + done, own, waiting);
-        }
-    }
-
-    /** Moves incomplete requests from the loop's buffer to the session's own. */
-    private void keep(long from, int length) {
-        if (length == 0 || broken || client.closeAfterReply()) {
-            return;
-        }
-        sendsLargeValues = !moreToRun && needed > LoopContext.READ_BYTES && needed <= LoopContext.LARGE_READ_BYTES;
-        if (setValueApart(from, length)) {
-            return;
-        }
-        long capacity = Math.max(length, roomFor(length));
-        own = context.memory.acquire((int) Math.max(capacity, OWN_BUFFER_MIN));
-        if (own == 0) {
-            breakOff("network memory is used up");
-            return;
-        }
-        ownCapacity = context.memory.capacity(own);
-        Memory.copy(from, own, length);
-        waiting = length;
-    }
-
-    private void releaseOwn() {
-        if (own != 0) {
-            context.memory.release(own);
-            own = 0;
-            ownCapacity = 0;
-            waiting = 0;
-            releaseValue();
-        }
-    }
-
-    private void releaseValue() {
-        if (value != null) {
-            value.close();
-            value = null;
-        }
+    private void runWaiting() {
+        input.drop(run(input.address(), input.waiting()));
     }
 
     /** Runs complete requests within the turn's budget. Returns the bytes that are done with. */
@@ -431,8 +269,8 @@ class Session implements ConnectionHandler, ClientConnection {
     }
 
     /**
-     * Runs complete requests within the turn's budget. Returns the bytes that are done with, and sets {@link #needed}
-     * and {@link #moreToRun}.
+     * Runs complete requests within the turn's budget. Returns the bytes that are done with, and sets
+     * {@link Input#needed} and {@link #moreToRun}.
      */
     int execute(long address, int length) {
         Requests requests = context.requests;
@@ -447,12 +285,12 @@ class Session implements ConnectionHandler, ClientConnection {
             RequestParser.Outcome outcome = context.parser.parse(
                     address + done,
                     length - done,
-                    partial,
+                    input.partial,
                     known ? limits : limits.unauthenticated(),
                     known ? Batch.COMMANDS_MAX : 1);
             int n = requests.commands();
-            if (value != null && done == 0 && n > 0) {
-                value.putInto(requests);
+            if (done == 0 && n > 0) {
+                input.putValueInto(requests);
             }
             int executed = n == 0 ? 0 : context.batch.run(client, requests, nowMs, arrivedNs);
             checkOutputLimit();
@@ -461,7 +299,7 @@ class Session implements ConnectionHandler, ClientConnection {
             }
             if (executed < n) {
                 // Closing, or postponed: the rest stays as it came.
-                partial.clear();
+                input.partial.clear();
                 moreToRun = !client.closeAfterReply();
                 return client.closeAfterReply() ? length : done + (executed == 0 ? 0 : requests.end(executed - 1));
             }
@@ -473,17 +311,17 @@ class Session implements ConnectionHandler, ClientConnection {
                 return length;
             }
             if (outcome == RequestParser.Outcome.INCOMPLETE) {
-                needed = requests.needed();
+                input.needed = requests.needed();
                 return done;
             }
             boolean turnIsOver = ran >= TURN_COMMANDS || output.pendingBytes() - pendingBefore >= TURN_REPLY_BYTES;
             if (turnIsOver && done < length) {
-                needed = 0;
+                input.needed = 0;
                 moreToRun = true;
                 return done;
             }
         }
-        needed = 0;
+        input.needed = 0;
         return done;
     }
 
@@ -658,7 +496,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public void closed() {
         broken = true;
-        releaseOwn();
+        input.release();
         context.dispatcher.forget(client);
         output.close();
         if (lent != null) {
@@ -725,23 +563,17 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public long queryBytes() {
-        return Math.max(0, (long) waiting + executing - understood + unparsedValueBytes());
+        return input.unparsedBytes();
     }
 
     @Override
     public boolean hasOneRequest() {
-        return context.requests.commands() == 1 && isAllInput(context.requests.consumed());
-    }
-
-    /** Whether so many bytes are all that this turn has to execute. */
-    boolean isAllInput(int bytes) {
-        return bytes == waiting + executing;
+        return context.requests.commands() == 1 && input.isAll(context.requests.consumed());
     }
 
     @Override
     public long queryCapacity() {
-        IncomingValue apart = value;
-        return ownCapacity + (apart == null ? 0 : apart.capacity());
+        return input.capacity();
     }
 
     @Override
