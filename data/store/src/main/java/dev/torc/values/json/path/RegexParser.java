@@ -274,7 +274,10 @@ final class RegexParser {
             case "ascii" -> "\\p{ASCII}";
             case "word" -> "[0-9A-Za-z_]";
             case "punct" -> "[!-/:-@\\[-`{-~]";
-            default -> "[\\p{" + name + "}&&\\p{ASCII}]";
+            case "alnum", "alpha", "blank", "cntrl", "digit", "graph", "lower", "print", "space", "upper", "xdigit" ->
+                "[\\p{" + name + "}&&\\p{ASCII}]";
+            // Any other text could end the class early, and give the JDK a pattern that backtracks.
+            default -> throw new IllegalArgumentException("unknown name of a class");
         };
     }
 
