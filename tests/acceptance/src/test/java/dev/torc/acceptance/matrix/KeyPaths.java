@@ -14,6 +14,7 @@ final class KeyPaths {
     static Arrival dump(Play play) throws IOException {
         Server source = play.fill(play.server());
         Server target = play.server();
+        Searches.createIndexes(target);
         eachKey(play, source, row -> {
             List<RespReply> replies = call(play, source, row, "PEXPIRETIME $; DUMP $");
             if (replies.getLast().kind() == '$') {
@@ -29,6 +30,7 @@ final class KeyPaths {
     static Arrival entry(Play play) throws IOException {
         Server source = play.fill(play.server());
         Server target = play.usedServer();
+        Searches.createIndexes(target);
         eachKey(play, source, row -> {
             List<RespReply> pieces =
                     call(play, source, row, "ENTRY GET $").getFirst().items();

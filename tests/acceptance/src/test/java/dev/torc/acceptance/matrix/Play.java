@@ -87,6 +87,7 @@ final class Play {
 
     Server fill(Server source, Predicate<Row> rows) {
         sources.add(source);
+        Searches.createIndexes(source);
         check(
                 "before the path",
                 source,
@@ -174,6 +175,7 @@ final class Play {
         at.writer().awaitPatterns("");
         at.awaitReader();
         useSsd(at.reader());
+        checkSearches("after the path", at.reader());
         check("when the missed writes are repeated", at.writer(), compareArrived(at.reader()));
         at.writer().awaitPatterns("");
         Story.awaitShortTimes();
@@ -182,12 +184,19 @@ final class Play {
         at.awaitReader();
         check("after later writes", at.reader(), story.lastLooks);
         useSsd(at.reader());
+        checkSearches("after later writes", at.reader());
         check("invalidating after the path", at.writer(), story.proofs);
         at.awaitReader();
         check("after its tag was invalidated", at.reader(), story.provedLooks);
+        checkSearches("after tags were invalidated", at.reader());
         at.writer().evict();
         at.awaitReader();
         check("after all that is not spared was evicted", at.reader(), story.evictedLooks);
+        checkSearches("after the eviction", at.reader());
+    }
+
+    private void checkSearches(String when, Server server) {
+        Searches.differences(server).forEach(what -> failures.add("search | " + this + " | " + when + ": " + what));
     }
 
     /** Compares what the path has brought. Returns the writes that it has rightly missed. */

@@ -71,6 +71,7 @@ final class ToolPaths {
         String all = "regions eu=1 us=2\nregion-replicate *\nregion-homes * eu";
         Server eu = play.server(all, "region eu");
         Server us = play.server(all, "region us");
+        Searches.createIndexes(us);
         String relay = "relay --kafka " + broker.address() + " --kafka-config '" + config + "' --partitions 2 --quiet";
         List<Tool> relays = List.of(
                 play.keep(new Tool(relay + " --region eu --cluster " + eu.address())),
