@@ -3,6 +3,7 @@ package dev.torc.slots;
 import static dev.torc.slots.TwoShards.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.feature.search.SearchState;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
@@ -15,7 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -256,6 +261,45 @@ class SearchOfAllShardsTest {
         assertThat(items.stream().filter(RespReply::isAggregate))
                 .hasSize(KEYS.size())
                 .allMatch(fields -> fields.get("text").text().equals(text));
+    }
+
+    @Test
+    void partsThatAreTooLargeTogetherGiveAnErrorAndTheirMemoryBack() {
+        String text = "x".repeat(1_700_000);
+        KEYS.forEach(key -> owner(key).expect("HSET", key, "text", text));
+
+        assertThat(near.call(words("FT.SEARCH i * RETURN 1 text LIMIT 0 40")).text())
+                .contains("do not fit into this node's memory");
+        assertThat(near.expect(words("FT.SEARCH i * RETURN 1 text LIMIT 0 12")).items())
+                .hasSize(1 + 2 * 12);
+    }
+
+    @Test
+    void aNodeRefusesASearchWhileTenThousandWaitForShards() {
+        AtomicInteger answered = new AtomicInteger();
+        Queue<String> errors = new ConcurrentLinkedQueue<>();
+        AllShards.Gatherer counter = new AllShards.Gatherer() {
+            @Override
+            public CompletionStage<?> answered(List<byte[]> replies) {
+                return CompletableFuture.completedFuture(answered.incrementAndGet());
+            }
+
+            @Override
+            public void failed(String error) {
+                errors.add(error);
+            }
+        };
+        AllShards all = shards.server(0).state().replication().allShards();
+        far.expect("CLIENT", "PAUSE", "600000", "WRITE"); // a script may write, so it waits
+        for (int i = 0; i < 10_000; i++) {
+            all.gather(0, List.of("EVAL", "return 'part'", "0"), 60_000, counter);
+        }
+        assertThat(near.call(words(ALL)).text()).isEqualTo("TRYAGAIN 10000 searches of this node wait for shards");
+
+        far.expect("CLIENT", "UNPAUSE");
+        awaitTrue(() -> answered.get() + errors.size() == 10_000);
+        assertThat(errors).isEmpty();
+        assertEachOnce(near);
     }
 
     @Test

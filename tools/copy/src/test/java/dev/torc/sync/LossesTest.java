@@ -8,13 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.copy.Audit;
+import dev.torc.copy.Definitions;
 import dev.torc.copy.Losses;
+import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -367,5 +371,37 @@ class LossesTest {
                 .contains("1 rule of the shield", "p:* (ERR unknown command");
         assertThat(run(source, target, "check")).startsWith("0 ");
         assertThat(ask(target, "INFO", "shield")).contains("shield_rules:2");
+    }
+
+    @Test
+    void anIndexThatRedisRefusesIsCounted() throws IOException {
+        int source = lab.port("torc");
+        int target = lab.port("redis7");
+        ask(source, "FT.CREATE", "idx", "SCHEMA", "n", "NUMERIC");
+        ask(source, "HSET", "doc", "n", "1");
+
+        assertThat(run(source, target, "--once"))
+                .startsWith("1 ")
+                .contains("1 search index", "idx (ERR unknown command", "--accept-loss indexes");
+        assertThat(ask(target, "HGET", "doc", "n")).isEqualTo("1");
+    }
+
+    /** Redis lists only the names of its indexes. */
+    @Test
+    void anIndexOfRedisCountsUntilTheTargetHasOneWithItsNameWhichThenStays() throws IOException {
+        int target = lab.port("torc");
+        Losses losses = new Losses();
+        Map<String, List<String>> ofRedis = Map.of("idx", List.of("idx"));
+        try (ClusterClient client = new ClusterClient(SyncLab.side(target), Duration.ofMinutes(1))) {
+            Definitions definitions = new Definitions(client, losses);
+            definitions.carryIndexes(ofRedis, true, true);
+            assertThat(losses.lines()).singleElement().asString().contains("idx (create it again at the target");
+
+            ask(target, "FT.CREATE", "idx", "SCHEMA", "n", "NUMERIC");
+            definitions.carryIndexes(ofRedis, true, true);
+            assertThat(losses.lines()).isEmpty();
+            definitions.carryIndexes(Map.of(), true, true);
+        }
+        assertThat(ask(target, "INFO", "search")).contains("search_number_of_indexes:1");
     }
 }

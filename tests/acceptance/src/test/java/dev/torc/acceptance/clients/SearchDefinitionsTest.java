@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.acceptance.TestedTorc;
+import dev.torc.acceptance.ssd.SsdValues;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
@@ -94,6 +95,31 @@ class SearchDefinitionsTest {
             assertThat(ask(primary.port(), "FT.DROPINDEX idx DD").text()).isEqualTo("OK");
             await().atMost(PATIENCE).until(() -> documents(replica.port()).contains("no such index"));
             assertThat(ask(replica.port(), "DBSIZE").text()).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void ddDeletesTheDocumentsOnTheSsdAndNoStrings() throws IOException {
+        String ssd = "ssd-dir " + Files.createDirectory(home.resolve("ssd"));
+        try (LocalServer server = new LocalServer(home, ssd, "ssd-size 64mb", "maxmemory-policy allkeys-lru");
+                RespConnection client = connect(server.port())) {
+            for (int i = 0; i < 20; i++) {
+                client.expect("JSON.SET", "doc:" + i, "$", "{\"n\":1,\"text\":\"" + SsdValues.value(i) + "\"}");
+                client.expect("SET", "doc:string:" + i, SsdValues.value(i));
+            }
+            client.expect("FT.CREATE idx ON JSON PREFIX 1 doc: SCHEMA $.n AS n NUMERIC".split(" "));
+            client.expect("CLIENT", "PAUSE", "600000", "WRITE"); // a server that is short of memory then evicts nothing
+            client.expect("CONFIG", "SET", "maxmemory", "1");
+            SsdValues.await("all values on the SSD", () -> SsdValues.figure(client, "ssd_keys") == 40);
+            client.expect("CONFIG", "SET", "maxmemory", "0");
+            client.expect("CLIENT", "UNPAUSE");
+
+            client.expect("FT.DROPINDEX", "idx", "DD");
+
+            assertThat(client.expect("KEYS", "*").items())
+                    .hasSize(20)
+                    .allMatch(key -> key.text().startsWith("doc:string:"));
+            assertThat(SsdValues.figure(client, "ssd_keys")).isEqualTo(20);
         }
     }
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Large
 class RollingUpgradeTest {
     private static final List<String> MOVED = List.of("text", "list", "hash", "leased", "stream", "fields");
+    private static final String[] CREATE_INDEX = {"FT.CREATE", "idx", "SCHEMA", "t", "TAG"};
     private static final int WRITES_MAX = 20_000;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -68,10 +69,7 @@ class RollingUpgradeTest {
                         .until(() -> !cluster.primary(0)
                                 .call("SHIELD", "ADD", "product:*")
                                 .isError());
-                assertThat(cluster.primary(0)
-                                .call("FT.CREATE", "idx", "SCHEMA", "t", "TAG")
-                                .text())
-                        .isEqualTo("OK");
+                assertThat(cluster.primary(0).call(CREATE_INDEX).text()).isEqualTo("OK");
                 goBack(cluster, release);
                 if (hasUsers) {
                     await("the older nodes change users, although the managers have a rule and an index")
@@ -146,6 +144,7 @@ class RollingUpgradeTest {
             assertThat(proxy.call("INVALIDATE", "TAG", "unused").text()).isEqualTo("OK");
         }
         assertThat(cluster.primary(0).call("SHIELD", "ADD", "product:*").text()).startsWith("OLDNODE ");
+        assertThat(cluster.primary(0).call(CREATE_INDEX).text()).startsWith("OLDNODE ");
         cluster.awaitEqualSizes();
 
         cluster.move(MOVED, 1);
@@ -185,6 +184,12 @@ class RollingUpgradeTest {
             cluster.failOver(shard);
             cluster.replica(shard).dropJournal();
             cluster.restartReplica(shard, release);
+            if (shard == 0) {
+                assertThat(cluster.primary(1).call("FT.SEARCH", "idx", "*").text())
+                        .as("a search that meets an older primary")
+                        .startsWith("CLUSTERDOWN ")
+                        .contains(cluster.primary(0).address());
+            }
         }
         cluster.manager.launch(release);
         cluster.awaitComplete();

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.FakeProcess;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.memory.Guards;
 import dev.torc.memory.NativeBuffer;
@@ -36,6 +37,22 @@ class ReplicateModeTest {
             eu.tell(us, key);
             us.tell(eu, key);
         }
+    }
+
+    @Test
+    void droppingAnIndexDeletesItsEntriesEverywhereButNotThoseOfAnotherHome() {
+        eu.run("hset eu:doc n 1");
+        eu.run("hset doc n 2");
+        exchange("eu:doc", "doc");
+        us.commands.server().process(new FakeProcess());
+        us.run("ft.create idx schema n numeric");
+        us.commands.advance(10);
+
+        assertThat(us.commands.runToEnd(us.commands.client(), "ft.dropindex", "idx", "dd"))
+                .isEqualTo("+OK\r\n");
+        exchange("eu:doc", "doc");
+
+        assertThat(Stream.of(eu, us).map(region -> region.run("keys *"))).containsOnly("*1\r\n$6\r\neu:doc\r\n");
     }
 
     @Test
