@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The total learns of what it frees and brings only with the partition's next step.
  *   <li>It evicts a few small entries at once, which makes room for the next commands too. The more partitions there
- *       are, the less of each stays in the processor's caches. So only the first victim has to wait for that.
+ *       are, the less of each stays in the processor's caches. So only the first victim has to wait for that. Small
+ *       partitions need a {@linkplain #freedStep larger step} for this.
  *   <li>It mostly evicts from its own key's partition. Victims must come from all partitions in proportion to their
  *       bytes, so a partition is drawn by size. But if that is about as full as the command's own, the own one takes
  *       its place: as many commands do the reverse. The more their sizes differ, the more often the draw stands, and
@@ -35,6 +36,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyspaceMemory {
     private static final long PUBLISH_STEP_MAX = 256 << 10;
+
+    /** A step that holds three rows of small victims. */
+    private static final long STEP_FOR_ROWS = 8 << 10;
+
+    /** The processor's caches hold so many partitions. */
+    private static final int FEW_PARTITIONS = 16;
+
+    /** How many times larger the step for freed bytes may be. The total then exceeds the data by 4 % at most. */
+    private static final int FREED_STEPS_MAX = 16;
 
     /**
      * Entries that a command evicts at most beyond what it needs itself, after the limit was lowered: about a
@@ -76,6 +86,7 @@ public final class KeyspaceMemory {
     private volatile @Nullable KeyFilter spared;
     private volatile EvictionPolicy evictionPolicy = EvictionPolicy.NOEVICTION;
     private volatile long publishStep = PUBLISH_STEP_MAX;
+    private volatile long freedStep = PUBLISH_STEP_MAX;
 
     /** Until then no value is looked for that can be offloaded, if nothing may be deleted. */
     private volatile long nothingToMoveUntilMs;
@@ -98,7 +109,7 @@ public final class KeyspaceMemory {
 
     // ---- figures
 
-    /** Bytes that count as data, exact to 0.25 % of maxmemory. */
+    /** Bytes that count as data: at most 0.25 % of maxmemory too few, and a {@link #freedStep} a partition too many. */
     public long usedBytes() {
         return used.get();
     }
@@ -132,6 +143,20 @@ public final class KeyspaceMemory {
     /** A partition or a {@link CountedHeap} adds what has changed to the total once it is at least so much. */
     long publishStep() {
         return publishStep;
+    }
+
+    /**
+     * A partition subtracts what it has freed from the total once it is at least so much. With many small partitions
+     * that is more than {@link #publishStep}, so that victims can go in rows. It can only make the total too high.
+     */
+    long freedStep() {
+        return freedStep;
+    }
+
+    private synchronized void updateFreedStep() {
+        int steps = evictionPolicy.evicts() ? Math.clamp(partitions.length / FEW_PARTITIONS, 1, FREED_STEPS_MAX) : 1;
+        long step = publishStep;
+        freedStep = Math.clamp(STEP_FOR_ROWS, step, steps * step);
     }
 
     /** Adds a locked partition's change to the total. */
@@ -191,6 +216,7 @@ public final class KeyspaceMemory {
         publishStep = bytes == 0
                 ? PUBLISH_STEP_MAX
                 : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * (partitions.length + 1)));
+        updateFreedStep();
         maxmemory = bytes;
         heaps.forEach(CountedHeap::publishNow);
         keyspace.forEachPartition(partition -> partition.memory().publishNow());
@@ -214,6 +240,8 @@ public final class KeyspaceMemory {
             }
         });
         evictionPolicy = policy;
+        updateFreedStep();
+        keyspace.forEachPartition(partition -> partition.memory().publish());
         keyspace.curve().policy(policy, samples, lfuLogFactor, lfuDecayMinutes);
     }
 
@@ -385,7 +413,7 @@ public final class KeyspaceMemory {
                 boolean isRoutine = entries == 1 && bytesOfOne > 0 && keyspace.mayDelete();
                 if (isRoutine) {
                     if (own != null && keyspace.ssd() == null) {
-                        freed += partition.victims.evictFurther(bytesOfOne, publishStep / 3, nowMs);
+                        freed += partition.victims.evictFurther(bytesOfOne, freedStep / 3, nowMs);
                     }
                     partition.memory().publish();
                 } else {

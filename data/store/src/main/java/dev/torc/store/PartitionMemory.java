@@ -77,8 +77,7 @@ public final class PartitionMemory {
             cut.holdNodes(nodes.heldBytes());
         }
         long delta = usedBytes() - publishedBytes;
-        long step = total.publishStep();
-        if (delta >= step || delta <= -step) {
+        if (delta >= total.publishStep() || delta <= -total.freedStep()) {
             publishNow();
         }
     }

@@ -18,6 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MaxmemoryTest {
     private static final long NOW_MS = 1_700_000_000_000L;
@@ -119,11 +121,12 @@ class MaxmemoryTest {
     }
 
     /** Each visit of a partition costs cache misses, the more the more partitions there are. */
-    @Test
-    void oneCommandMakesRoomForSeveral() {
+    @ParameterizedTest
+    @CsvSource({"16, 400", "256, 25"})
+    void oneCommandMakesRoomForSeveral(int partitions, int unusedOneIn) {
         SplittableRandom random = new SplittableRandom(1);
         long limit = 16 << 20;
-        try (StoreFixture store = new StoreFixture(1)) {
+        try (StoreFixture store = new StoreFixture(1, 16, 4L << 30, partitions)) {
             evictAllkeys(store.keyspace, limit);
             names("old:", 0, 140_000).forEach(name -> setAsACommand(store, name, NOW_MS, random));
             int evicting = 0;
@@ -134,7 +137,14 @@ class MaxmemoryTest {
             }
 
             assertThat(evicting).isBetween(5_000 / VictimSearch.IN_A_ROW_MAX, 5_000 / 5);
-            assertThat(store.keyspace.memory().usedBytesNow()).isBetween(limit - limit / 400, limit + limit / 400);
+            assertThat(store.keyspace.memory().usedBytesNow())
+                    .isBetween(limit - limit / unusedOneIn, limit + limit / 400);
+
+            store.keyspace.memory().evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, NOW_MS);
+            assertThat(store.keyspace.memory().usedBytes()
+                            - store.keyspace.memory().usedBytesNow())
+                    .as("the total's error when it can refuse writes")
+                    .isLessThan(limit / 400);
         }
     }
 

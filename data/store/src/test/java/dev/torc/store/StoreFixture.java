@@ -34,9 +34,13 @@ final class StoreFixture implements AutoCloseable {
     }
 
     StoreFixture(long seed, int databases, long limitBytes) {
+        this(seed, databases, limitBytes, 16);
+    }
+
+    StoreFixture(long seed, int databases, long limitBytes, int partitions) {
         this.pages = new PageHeap(limitBytes);
         SplittableRandom random = new SplittableRandom(seed);
-        this.keyspace = new Keyspace(16, databases, pages, random::nextLong, 1_700_000_000_000L);
+        this.keyspace = new Keyspace(partitions, databases, pages, random::nextLong, 1_700_000_000_000L);
         this.editor = new CollectionEditor(keyspace);
     }
 
