@@ -39,6 +39,10 @@ public final class Keyspace {
     /** The number that changes and files give to the {@link #hidden} database. */
     public static final int HIDDEN = 0xFFFF;
 
+    /** Loads what the getters of two features return. The JIT compiler inlines no method with an unloaded type. */
+    @SuppressWarnings("UnusedVariable")
+    private static final List<Class<?>> LOADED = List.of(SecondaryIndexes.class, SsdTier.class);
+
     private final int databases;
     private final int partitionBits;
     private final PageHeap pages;

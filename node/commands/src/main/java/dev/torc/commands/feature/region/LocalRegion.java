@@ -89,9 +89,10 @@ public final class LocalRegion {
     /** Whether {@link WriteStamps} must run a command that writes: it may touch a replicated key or one with a home. */
     public boolean needsStamps(Call call) {
         RegionConfig now = config;
-        if (now.replicated().isEmpty() && now.homes().isEmpty()) {
-            return false;
-        }
+        return !(now.replicated().isEmpty() && now.homes().isEmpty()) && mayTouchRegionalKey(call, now);
+    }
+
+    private static boolean mayTouchRegionalKey(Call call, RegionConfig now) {
         KeyPositions keys = call.keys();
         for (int i = 0; i < keys.count(); i++) {
             long key = call.address(keys.position(i));

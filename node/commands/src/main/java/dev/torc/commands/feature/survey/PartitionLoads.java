@@ -122,9 +122,12 @@ final class PartitionLoads {
     void stored(int db, Key key, int length, long nowMs) {
         long id = id(db, key.hash());
         boolean isSampled = sample.admits(key.hash(), nowMs);
-        if (!isSampled && (nowMs - otherMissMs > FollowedKey.LOAD_MS_MAX || takeRecent(id))) {
-            return;
+        if (isSampled || nowMs - otherMissMs <= FollowedKey.LOAD_MS_MAX && !takeRecent(id)) {
+            endLoad(id, key, length, isSampled, nowMs);
         }
+    }
+
+    private void endLoad(long id, Key key, int length, boolean isSampled, long nowMs) {
         FollowedKey known = isSampled ? sampled.find(id) : contended.find(id);
         Ending ending = known == null ? Ending.NONE : known.end(nowMs);
         if (known != null && ending != Ending.NONE) {
