@@ -6,6 +6,7 @@ import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -133,10 +134,15 @@ class BenchReportTest {
 
         assertThat(reported).isNotEmpty();
         assertThat(further).isNotEmpty();
+        Map<String, String> helps = new HashMap<>();
         for (String command : Stream.concat(reported.stream(), further.stream()).toList()) {
             // Quoted words are values, such as options for torc replay.
             List<String> words = List.of(command.replaceAll("'[^']*'", "").split(" "));
-            String help = Commands.run(Commands.ROOT.resolve(words.getFirst()).toString(), "--help");
+            String script = words.getFirst();
+            if (!helps.containsKey(script)) {
+                helps.put(script, Commands.run(Commands.ROOT.resolve(script).toString(), "--help"));
+            }
+            String help = helps.get(script);
             assertThat(words).filteredOn(word -> word.startsWith("--")).allMatch(help::contains, "in " + help);
         }
     }
