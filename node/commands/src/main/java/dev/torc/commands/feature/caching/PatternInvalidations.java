@@ -329,7 +329,9 @@ public final class PatternInvalidations implements WaitingPatterns {
         if (walk.cursor == 0 && !walk.isInStamps) {
             walk.isIncomplete = false;
         }
-        slice(walk, nowMs);
+        if (!slice(walk, nowMs)) {
+            return false;
+        }
         if (walk.cursor == 0) {
             walk.isInStamps = !walk.isInStamps && walk.note.db() == 0 && keyspace.size(keyspace.hidden()) > 0;
             if (!walk.isInStamps) {
@@ -339,7 +341,8 @@ public final class PatternInvalidations implements WaitingPatterns {
         return true;
     }
 
-    private void slice(PatternWalk walk, long nowMs) {
+    /** Returns false if a hold has stopped the slice. The cursor then stays. */
+    private boolean slice(PatternWalk walk, long nowMs) {
         List<byte[]> found = new ArrayList<>();
         int db = walk.isInStamps ? keyspace.hidden() : walk.note.db();
         long cursor = keyspace.walks().scan(db, walk.cursor, KEYS_AT_ONCE, nowMs, record -> {
@@ -349,23 +352,33 @@ public final class PatternInvalidations implements WaitingPatterns {
                 found.add(Memory.toArray(key, Record.keyLength(layout)));
             }
         });
-        long deleted = walk.deleted;
         Key key = new Key();
         for (byte[] name : found) {
-            deleted += deleteIfOutdated(walk, key, name, nowMs) ? 1 : 0;
+            if (!deleteIfOutdated(walk, key, name, nowMs)) {
+                return false;
+            }
         }
-        walk.deleted = deleted;
         walk.cursor = cursor;
+        return true;
     }
 
+    /** Returns false if a hold forbids to delete. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread walks
     private boolean deleteIfOutdated(PatternWalk walk, Key key, byte[] name, long nowMs) {
         try (NativeBuffer copy = NativeBuffer.copyOf(name)) {
             key.set(copy.address(), name.length, keyspace.hasher());
             Partition partition = keyspace.partitionOf(key);
             partition.lock();
             try {
+                // A hold may have begun during the wait for the lock.
+                if (!keyspace.mayDelete()) {
+                    return false;
+                }
                 // If the pattern has come again, its next walk knows which keys were written since.
-                return isWaiting(walk) && walk.outdates(key) && delete(walk, partition, key, nowMs);
+                if (isWaiting(walk) && walk.outdates(key) && delete(walk, partition, key, nowMs)) {
+                    walk.deleted++;
+                }
+                return true;
             } finally {
                 partition.unlock();
             }

@@ -177,6 +177,21 @@ class OutdatedKeysTest {
     }
 
     @Test
+    void aPauseThatBeginsWithinASliceStopsTheWalkUntilItsEnd() {
+        PatternInvalidations.of(commands.server()).deletion((partition, db, key, _, _) -> {
+            commands.keyspace().hold(Keyspace.Hold.PAUSE, true);
+            return partition.delete(db, key);
+        });
+
+        walk();
+        assertThat(run("dbsize")).isEqualTo(":2");
+
+        run("client unpause");
+        walk();
+        assertThat(run("dbsize")).isEqualTo(":1");
+    }
+
+    @Test
     void whileTheJournalIsFullAReadMissesAndAWriteIsRefused() {
         commands.keyspace().hold(Keyspace.Hold.JOURNAL, true);
 
