@@ -35,12 +35,33 @@ class PauseTest {
             pause.start(Reason.FAILOVER, commands.nowMs() + 1000, true, commands.nowMs());
             pause.start(Reason.COMMAND, commands.nowMs() + 10, false, commands.nowMs());
             assertThat(commands.run(commands.newClient(), "GET", "k")).isEmpty();
-            assertThat(pause.releaseIfOver(commands.nowMs())).isFalse();
+            pause.releaseIfOver(commands.nowMs());
+            assertThat(pause.waiting()).isOne();
 
             commands.advance(11);
-            assertThat(pause.releaseIfOver(commands.nowMs())).isTrue();
+            pause.releaseIfOver(commands.nowMs());
             assertThat(pause.waiting()).isZero();
             assertThat(pause.isOn(commands.nowMs())).isTrue();
+        }
+    }
+
+    @Test
+    void noKeyExpiresInAClientsPauseThatOutlastsAFailovers() {
+        try (CommandFixture commands = new CommandFixture()) {
+            Pause pause = commands.server().pause();
+            commands.run("SET", "k", "v", "PX", "5");
+            commands.run("CLIENT", "PAUSE", "1000", "WRITE");
+            pause.start(Reason.FAILOVER, commands.nowMs() + 10, true, commands.nowMs());
+
+            commands.advance(11);
+            pause.releaseIfOver(commands.nowMs());
+            assertThat(commands.run("GET", "k")).isEqualTo("$-1\r\n");
+            assertThat(commands.keyspace().size()).isOne();
+
+            commands.advance(1000);
+            pause.releaseIfOver(commands.nowMs());
+            assertThat(commands.run("GET", "k")).isEqualTo("$-1\r\n");
+            assertThat(commands.keyspace().size()).isZero();
         }
     }
 }

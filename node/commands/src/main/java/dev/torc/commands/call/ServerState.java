@@ -56,7 +56,7 @@ public final class ServerState {
     private final Logger log;
     private final Clients clients;
     private final MailBudget mail = new MailBudget();
-    private final Pause pause = new Pause();
+    private final Pause pause;
     private final WaitingClients waitingForRoom = new WaitingClients();
     private final LongSupplier random;
     private final States<ServerState> states = new States<>(this);
@@ -74,6 +74,7 @@ public final class ServerState {
         this.settings = settings;
         this.world = world;
         this.log = log;
+        this.pause = new Pause(keyspace);
         this.random = world::random;
         this.clients = new Clients(new Shortages(log, world::wallMs));
         mail.whenFull(() -> clients.shortages().count(Shortage.REJECTED_MESSAGES));

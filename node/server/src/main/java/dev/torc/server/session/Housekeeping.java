@@ -122,9 +122,7 @@ final class Housekeeping implements LoopTask {
     /** Does a slice of all work but copying. Returns the time from its start to the next slice's. */
     private long tidy(long nowNs) {
         long nowMs = context.nowMs();
-        if (context.server.pause().releaseIfOver(nowMs)) {
-            keyspace.hold(Keyspace.Hold.PAUSE, false);
-        }
+        context.server.pause().releaseIfOver(nowMs);
         if (first == 0) {
             loops.sample(nowNs);
         }

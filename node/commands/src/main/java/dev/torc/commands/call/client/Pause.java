@@ -1,12 +1,13 @@
 package dev.torc.commands.call.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.store.Keyspace;
 
 /** Makes commands wait for a time. Thread-safe. */
 public final class Pause {
     /** The cause of a pause. Ending one does not end the other. */
     public enum Reason {
-        /** CLIENT PAUSE. */
+        /** CLIENT PAUSE. It also stops expiry and eviction. */
         COMMAND,
         /**
          * This server or another one is about to become primary. Commands without keys go on, because some are needed
@@ -32,9 +33,14 @@ public final class Pause {
         }
     }
 
+    private final Keyspace keyspace;
     private final WaitingClients waiting = new WaitingClients();
     private volatile Span byCommand = Span.NONE;
     private volatile Span byFailover = Span.NONE;
+
+    public Pause(Keyspace keyspace) {
+        this.keyspace = keyspace;
+    }
 
     /**
      * Pauses until a time. A current pause can only get longer and stricter, as in Redis.
@@ -67,6 +73,7 @@ public final class Pause {
 
     private void set(Reason reason, Span to) {
         if (reason == Reason.COMMAND) {
+            keyspace.hold(Keyspace.Hold.PAUSE, to.untilMs != 0);
             byCommand = to;
         } else {
             byFailover = to;
@@ -94,17 +101,20 @@ public final class Pause {
         return byCommand.holds(writes, nowMs) || byFailover.holds(writes, nowMs) && spec.concernsKeys();
     }
 
-    /** Lets the waiting clients continue if a pause has just ended. Called regularly; returns whether one has ended. */
-    public boolean releaseIfOver(long nowMs) {
+    /** Lets the waiting clients continue if a pause has just ended. Called regularly. */
+    public void releaseIfOver(long nowMs) {
         if (!byCommand.isOver(nowMs) && !byFailover.isOver(nowMs)) {
-            return false;
+            return;
         }
         synchronized (this) {
-            byCommand = byCommand.isOver(nowMs) ? Span.NONE : byCommand;
-            byFailover = byFailover.isOver(nowMs) ? Span.NONE : byFailover;
+            if (byCommand.isOver(nowMs)) {
+                set(Reason.COMMAND, Span.NONE);
+            }
+            if (byFailover.isOver(nowMs)) {
+                set(Reason.FAILOVER, Span.NONE);
+            }
         }
         waiting.release();
-        return true;
     }
 
     /** Forgets a client that has disconnected. */

@@ -9,7 +9,6 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.Keyspace;
 
 final class ClientCommand {
     private ClientCommand() {}
@@ -53,13 +52,11 @@ final class ClientCommand {
         }
         long milliseconds = Options.integerTimeoutMs(call, 2);
         call.server().pause().start(Pause.Reason.COMMAND, call.nowMs() + milliseconds, writesOnly, call.nowMs());
-        call.keyspace().hold(Keyspace.Hold.PAUSE, true);
         call.reply().ok();
     }
 
     private static void unpause(Call call) {
         call.server().pause().end(Pause.Reason.COMMAND);
-        call.keyspace().hold(Keyspace.Hold.PAUSE, false);
         call.reply().ok();
     }
 
