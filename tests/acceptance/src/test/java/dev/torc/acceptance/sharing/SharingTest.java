@@ -35,7 +35,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Large
 class SharingTest {
-    /** In so many rounds of 100, any two commands may meet at any place: a table grows, a partition takes a page. */
+    /**
+     * In so many rounds of 100, any two commands may meet at any place: a table grows, or a partition takes a page or
+     * adds a step to the total of memory.
+     */
     private static final int BY_CHANCE = 15;
 
     /**
@@ -56,8 +59,6 @@ class SharingTest {
             100 TAG          Invalidations.last
             # A table of tags gets its first row, or grows by 44 %. Those of dead tags begin anew with each sweep.
             100 TAG.*TAG     CountedHeap Heap Pool Bins Chunk SlabClass UsedTags.size
-            # These tables add a step to the total. It is 2 KB in this small cache, and 256 KB in a large one.
-             40 full.*TAG    KeyspaceMemory.used
             # A load lease, once in a slice of housekeeping.
             100 FETCH        OldestLease
             # Sampled keys: about one in 100 here, and 1,000 a second for the survey of loads.

@@ -15,6 +15,12 @@ import org.awaitility.Awaitility;
 final class Side {
     private static final String VALUE = "v".repeat(100);
 
+    /**
+     * The cache's size sets the steps in which partitions add to the total of memory. These values make a step 8 KB.
+     * Smaller steps come so often that they look like sharing. In a large cache a step is 256 KB.
+     */
+    private static final String FILLING_VALUE = "v".repeat(500);
+
     /** A value that takes pages of its own. */
     private static final String LARGE_VALUE = "v".repeat(70_000);
 
@@ -82,7 +88,7 @@ final class Side {
     /** Sets new keys in all partitions. */
     void fill(int keys) throws IOException {
         for (int i = 1; i <= keys; i++) {
-            client.send("SET", "fill:" + keys + ":" + i, VALUE);
+            client.send("SET", "fill:" + keys + ":" + i, FILLING_VALUE);
             if (i % PIPELINE == 0) {
                 client.call("PING");
             }
