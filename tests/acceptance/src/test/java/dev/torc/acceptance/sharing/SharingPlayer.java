@@ -67,6 +67,12 @@ final class SharingPlayer extends Probe {
 
     private static final int WARM_UP_ROUNDS = 400;
 
+    /**
+     * The servers' time of day. An event loop adds up to 50 ms to it and then falls back, which must never cross into
+     * another second. So it is a multiple of both 1,000 and 1,024, which some samplers take for a second.
+     */
+    private static final long STANDING_MS = System.currentTimeMillis() / 128_000 * 128_000;
+
     private final TorcServer server;
     private final Side even;
     private final Side odd;
@@ -178,7 +184,7 @@ final class SharingPlayer extends Probe {
         TorcServer server = new TorcServer(settings, CommandGroups.all(), new ReplicatedServer() {
             @Override
             public ServerState.World world() {
-                return new StandingDay(System.currentTimeMillis());
+                return new StandingDay(STANDING_MS);
             }
         });
         server.start();
