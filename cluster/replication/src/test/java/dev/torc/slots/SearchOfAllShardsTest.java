@@ -213,6 +213,25 @@ class SearchOfAllShardsTest {
         }
     }
 
+    @Test
+    void noEventLoopParsesAQueryOfAClientOrOfAnotherNode() {
+        SearchState search = SearchState.of(shards.server(0).state());
+        int definition = search.indexes().all().getFirst().schema().words().hashCode();
+        for (String malformed : List.of("FT.SEARCH i (", "TORC SEARCH default " + definition + " 30000 SEARCH i (")) {
+            CompletableFuture<Void> free = occupyWorkers(0);
+            try {
+                int waiting = search.waitingSearches();
+                near.send(malformed + "\r\n");
+                awaitTrue(() -> search.waitingSearches() > waiting);
+                assertThat(near.hasInput()).isFalse();
+            } finally {
+                free.complete(null);
+            }
+            assertThat(near.read().text()).contains("Syntax error");
+            awaitTrue(() -> search.waitingSearches() == 0);
+        }
+    }
+
     private static long clientsAt(RespConnection at, String field) {
         return at.expect("CLIENT", "LIST")
                 .text()

@@ -46,10 +46,6 @@ final class Arguments {
 
     /** @param all the arguments from the query on */
     Arguments(Schema schema, List<String> all) {
-        if (all.size() > Request.ARGUMENTS_MAX) {
-            throw new SearchException(
-                    "ERR too many arguments for a search (expected: at most " + Request.ARGUMENTS_MAX + ")");
-        }
         this.schema = schema;
         this.all = all;
         this.words = new Words(all);
@@ -65,7 +61,7 @@ final class Arguments {
             case "VERBATIM" -> isVerbatim = true;
             case "NOSTOPWORDS" -> keepsStopWords = true;
             case "INFIELDS" -> readInFields();
-            case "INKEYS" -> inKeys = new HashSet<>(words.counted(option, Request.ARGUMENTS_MAX));
+            case "INKEYS" -> inKeys = new HashSet<>(words.counted(option, RawRequest.ARGUMENTS_MAX));
             case "SLOP" -> slop = (int) words.integer(option, -1, Integer.MAX_VALUE);
             case "INORDER" -> isInOrder = true;
             case "LANGUAGE" -> language = Languages.parse(words.next(option));
@@ -94,7 +90,7 @@ final class Arguments {
     }
 
     private void readParams() {
-        List<String> pairs = words.counted("PARAMS", Request.ARGUMENTS_MAX);
+        List<String> pairs = words.counted("PARAMS", RawRequest.ARGUMENTS_MAX);
         if (params != null) {
             throw new SearchException("Multiple PARAMS are not allowed. Parameters can be defined only once");
         } else if (pairs.isEmpty() || pairs.size() % 2 != 0) {
@@ -167,10 +163,5 @@ final class Arguments {
 
     long timeoutMs() {
         return timeoutMs;
-    }
-
-    /** Returns about how many bytes of the heap the arguments take, as they came and parsed. */
-    long bytes() {
-        return 2 * Cells.bytes(all);
     }
 }

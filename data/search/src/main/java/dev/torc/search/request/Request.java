@@ -6,7 +6,6 @@ import dev.torc.search.query.Selection;
 import dev.torc.search.request.Result.Hit;
 import dev.torc.search.request.Step.Grouping;
 import dev.torc.search.request.Step.Page;
-import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +14,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One FT.SEARCH or FT.AGGREGATE. Each shard {@linkplain #run runs} it, and one node {@linkplain #merge merges} the
+ * One parsed {@link RawRequest}. Each shard {@linkplain #run runs} it, and one node {@linkplain #merge merges} the
  * parts and {@linkplain #finish finishes} it. Its arguments, parts and result count against a {@link ResultBudget}
  * until it is closed. Any thread. Each method may throw {@link SearchException}.
  */
 public final class Request implements AutoCloseable {
-    /** The most arguments from the query on. An event loop parses them. */
-    public static final int ARGUMENTS_MAX = 20_000;
-
     /** A sort key has all digits of its number. */
     private static final int SORT_KEY_DIGITS = 17;
 
@@ -31,25 +27,11 @@ public final class Request implements AutoCloseable {
     private final long timeoutMs;
     private final ResultBudget.Share share;
 
-    private Request(Plan plan, Result.Shape shape, Arguments arguments, ResultBudget budget) {
+    Request(Plan plan, Result.Shape shape, long timeoutMs, ResultBudget.Share share) {
         this.plan = plan;
         this.shape = shape;
-        this.timeoutMs = arguments.timeoutMs();
-        this.share = budget.new Share();
-        share.add(arguments.bytes());
-    }
-
-    /** Parses the arguments of FT.SEARCH from the query on. */
-    public static Request search(Schema schema, List<String> words, ResultBudget budget) {
-        Arguments arguments = new Arguments(schema, words);
-        SearchParser parser = new SearchParser(arguments);
-        return new Request(parser.parse(), parser.shape(), arguments, budget);
-    }
-
-    /** Parses the arguments of FT.AGGREGATE from the query on. */
-    public static Request aggregate(Schema schema, List<String> words, ResultBudget budget) {
-        Arguments arguments = new Arguments(schema, words);
-        return new Request(new AggregateParser(arguments).parse(), Result.Shape.AGGREGATE, arguments, budget);
+        this.timeoutMs = timeoutMs;
+        this.share = share;
     }
 
     /** Returns the argument of TIMEOUT, or -1. */
@@ -59,7 +41,7 @@ public final class Request implements AutoCloseable {
 
     /** Finds this server's part. It counts as no use of any entry. */
     public Part run(SearchIndex index, Scope scope) {
-        share.add(0); // the client may have left while the request waited
+        share.add(0); // the client may have left while the request was parsed
         return index.search(
                 plan.selection(),
                 narrowed(scope),

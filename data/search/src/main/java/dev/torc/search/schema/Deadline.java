@@ -15,9 +15,14 @@ public final class Deadline {
 
     /** Begins the time now. */
     public Deadline(LongSupplier nanoTime, long limitMs) {
+        this(nanoTime, limitMs, 0);
+    }
+
+    /** @param spentNs how much of the time has passed already */
+    public Deadline(LongSupplier nanoTime, long limitMs, long spentNs) {
         this.nanoTime = nanoTime;
         this.limitMs = limitMs;
-        this.endNs = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(limitMs);
+        this.endNs = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(limitMs) - spentNs;
     }
 
     /** Returns a limit that is never reached. */

@@ -154,7 +154,8 @@ class RequestTest {
     private Request request(String query, String text) {
         List<String> words = new ArrayList<>(List.of((text + " PARAMS 2 q x DIALECT 2").split(" ")));
         boolean isSearch = words.set(0, query).equals("search");
-        return isSearch ? Request.search(SCHEMA, words, budget) : Request.aggregate(SCHEMA, words, budget);
+        RawRequest raw = new RawRequest(words, budget);
+        return isSearch ? raw.parseSearch(SCHEMA) : raw.parseAggregate(SCHEMA);
     }
 
     /** Returns entries with many ties and missing fields. */

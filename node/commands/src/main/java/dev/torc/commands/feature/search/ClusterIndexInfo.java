@@ -3,7 +3,7 @@ package dev.torc.commands.feature.search;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.LateAnswer;
-import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.feature.search.ClusterSearch.Origin;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
 import dev.torc.search.index.SearchIndex.Figures;
@@ -12,6 +12,7 @@ import dev.torc.search.schema.SearchException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +47,12 @@ final class ClusterIndexInfo implements ClusterSearch.Job<Figures> {
     }
 
     private static void start(Call call, LateAnswer<Outcome> late) {
-        ClusterView began = Objects.requireNonNull(call.server().cluster()).view();
         SearchState state = SearchState.of(call.server());
         SearchIndex index = state.require(call, call.text(1));
+        Origin origin = Origin.of(call, index.schema(), ShardSearch.Question.INFO, List.of());
         Scope scope = state.scope(state.user(call.client()), state.deadline(-1));
         ClusterIndexInfo job = new ClusterIndexInfo(call.server(), index, scope, late);
-        ClusterSearch.start(call, began, index.schema(), scope.deadline(), ShardSearch.Question.INFO, job);
+        origin.workers().execute(() -> ClusterSearch.run(origin, scope.deadline(), job));
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.torc.commands.feature.search;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.feature.search.ShardSearch.Question;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Schema;
@@ -42,39 +44,55 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
         void fail(Throwable problem);
     }
 
-    private final ServerState server;
-    private final int loop;
-    private final Executor workers;
-    private final long limitMs;
-    private final List<String> words;
+    /**
+     * What a search keeps of its client's call.
+     *
+     * @param began the topology from before the job's scope was made
+     * @param arguments those behind the index's name, which the shards get
+     */
+    record Origin(
+            ServerState server,
+            int loop,
+            String user,
+            ClusterView began,
+            Schema schema,
+            Question question,
+            List<String> arguments) {
+        /** @throws SearchException inside MULTI */
+        static Origin of(Call call, Schema schema, Question question, List<String> arguments) {
+            if (!call.mayWait()) {
+                throw new SearchException(Errors.NOT_INSIDE_MULTI.text());
+            }
+            Client client = call.client();
+            ClusterView began = Objects.requireNonNull(call.server().cluster()).view();
+            return new Origin(
+                    call.server(), client.connection().loopNumber(), client.user(), began, schema, question, arguments);
+        }
+
+        /** Returns the user's workers. They throw {@link SearchException} if too many searches wait. */
+        Executor workers() {
+            return SearchState.of(server).workers(user);
+        }
+    }
+
+    private final Origin origin;
+    private final Deadline deadline;
     private final Job<P> job;
 
-    private ClusterSearch(Call call, Schema schema, Deadline deadline, ShardSearch.Question question, Job<P> job) {
-        this.server = call.server();
-        this.loop = call.client().connection().loopNumber();
-        this.workers = SearchState.of(server).workers(call.client().user());
-        this.limitMs = Math.max(1, Math.ceilDiv(deadline.leftNs(), 1_000_000));
-        this.words = ShardSearch.command(call, schema, limitMs, question);
+    private ClusterSearch(Origin origin, Deadline deadline, Job<P> job) {
+        this.origin = origin;
+        this.deadline = deadline;
         this.job = job;
     }
 
-    /**
-     * Begins a job for the call's command, whose arguments the shards get.
-     *
-     * @param began the topology from before the job's scope was made
-     * @throws SearchException inside MULTI, or if too many searches wait
-     */
-    static <P> void start(
-            Call call, ClusterView began, Schema schema, Deadline deadline, ShardSearch.Question question, Job<P> job) {
-        if (!call.mayWait()) {
-            throw new SearchException(Errors.NOT_INSIDE_MULTI.text());
-        }
-        ClusterSearch<P> search = new ClusterSearch<>(call, schema, deadline, question, job);
-        if (hasAllSlots(began) && ShardSearch.obstacle(call.server(), began) == null) {
-            search.workers.execute(() -> search.guarded(() -> search.searchAlone(began)));
-        } else {
-            search.askShards();
-        }
+    /** Begins a job, on a worker. If this server is the only shard, it also ends the job there. */
+    static <P> void run(Origin origin, Deadline deadline, Job<P> job) {
+        ClusterSearch<P> search = new ClusterSearch<>(origin, deadline, job);
+        search.guarded(hasAllSlots(origin.began) && search.canVouch() ? search::searchAlone : search::askShards);
+    }
+
+    private boolean canVouch() {
+        return ShardSearch.obstacle(origin.server, origin.began) == null;
     }
 
     private static boolean hasAllSlots(ClusterView view) {
@@ -84,9 +102,9 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
                         .equals(List.of(new ClusterView.SlotRange(0, Slots.COUNT - 1)));
     }
 
-    private void searchAlone(ClusterView began) {
+    private void searchAlone() {
         P own = job.own();
-        if (ShardSearch.obstacle(server, began) == null) {
+        if (canVouch()) {
             job.finish(own);
         } else {
             askShards();
@@ -94,14 +112,18 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
     }
 
     private void askShards() {
-        server.replication().allShards().gather(loop, words, limitMs, this);
+        long limitMs = Math.max(1, Math.ceilDiv(deadline.leftNs(), 1_000_000));
+        origin.server
+                .replication()
+                .allShards()
+                .gather(origin.loop, ShardSearch.command(origin, limitMs), limitMs, this);
     }
 
     @Override
     public CompletionStage<?> answered(List<byte[]> replies) {
         CompletableFuture<?> merged = new CompletableFuture<>();
         try {
-            workers.execute(() -> {
+            origin.workers().execute(() -> {
                 guarded(() -> job.finish(merge(replies)));
                 merged.complete(null);
             });

@@ -4,9 +4,8 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.LateAnswer;
-import dev.torc.commands.call.environment.Cluster;
-import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.feature.search.ClusterSearch.Origin;
 import dev.torc.commands.feature.search.ShardSearch.Question;
 import dev.torc.commands.feature.users.User;
 import dev.torc.memory.MemoryExhaustedException;
@@ -14,6 +13,7 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
 import dev.torc.search.request.Part;
+import dev.torc.search.request.RawRequest;
 import dev.torc.search.request.Request;
 import dev.torc.search.request.Result;
 import dev.torc.search.request.ResultBudget;
@@ -21,11 +21,12 @@ import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * FT.SEARCH and FT.AGGREGATE. The event loop parses a request, and a worker runs it while the client is postponed. Then
- * the command comes again, passes all checks once more, and gets the result.
+ * FT.SEARCH and FT.AGGREGATE. The event loop only copies a request. A worker parses and runs it while the client is
+ * postponed. Then the command comes again, passes all checks once more, and gets the result.
  */
 final class SearchCommands {
     private static final int INDEX = 1;
@@ -33,8 +34,14 @@ final class SearchCommands {
 
     private static final StateKey<ServerState, ResultBudget> BUDGET = new StateKey<>(_ -> new ResultBudget());
 
-    /** How a request has ended: with a result, or else with an error. */
-    private record Outcome(Request request, @Nullable Result result, String error, long elapsedNs) {}
+    /** How a search has ended. */
+    private sealed interface Outcome {
+        long elapsedNs();
+    }
+
+    private record Found(Request request, Result result, long elapsedNs) implements Outcome {}
+
+    private record Failed(String error, long elapsedNs) implements Outcome {}
 
     private SearchCommands() {}
 
@@ -52,49 +59,57 @@ final class SearchCommands {
 
     private static void run(Call call, Question question) {
         if (!call.mayWait() && call.server().cluster() == null) {
-            reply(call, prepare(call, question).run(), 0); // the command's own time has the search's
+            reply(call, accept(call, question).run(), 0); // the command's own time has the search's
             return;
         }
         Outcome outcome = LateAnswer.ask(call.client(), question, late -> start(call, question, late));
         if (outcome != null) {
-            reply(call, outcome, outcome.elapsedNs);
+            reply(call, outcome, outcome.elapsedNs());
         }
     }
 
     private static void start(Call call, Question question, LateAnswer<Outcome> late) {
-        Cluster cluster = call.server().cluster();
-        ClusterView began = cluster == null ? null : cluster.view();
-        Search search = prepare(call, question);
-        late.whenDropped(search.request::close);
-        if (began == null) {
-            SearchState.of(call.server()).workers(call.client().user()).execute(() -> late.answer(search.run()));
+        Search search = accept(call, question);
+        late.whenDropped(search.raw::close);
+        Executor workers = SearchState.of(call.server()).workers(call.client().user());
+        if (call.server().cluster() == null) {
+            workers.execute(() -> late.answer(search.run()));
         } else {
-            ClusterJob job = new ClusterJob(search, late);
-            ClusterSearch.start(call, began, search.index.schema(), search.scope.deadline(), question, job);
+            Origin origin = Origin.of(call, search.index.schema(), question, search.raw.words());
+            workers.execute(() -> searchCluster(search, origin, late));
         }
     }
 
-    private static Search prepare(Call call, Question question) {
+    private static void searchCluster(Search search, Origin origin, LateAnswer<Outcome> late) {
+        try {
+            Parsed parsed = search.parse();
+            ClusterSearch.run(origin, parsed.scope.deadline(), new ClusterJob(search, parsed, late));
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            late.answer(search.failed(e));
+        }
+    }
+
+    private static Search accept(Call call, Question question) {
         ServerState server = call.server();
         long startNs = server.nanoTime();
         SearchState state = SearchState.of(server);
         SearchIndex index = state.require(call, call.text(INDEX));
         Client client = call.client();
         User user = state.user(client);
-        Request request = parse(call, question, index.schema(), QUERY);
-        Scope scope = state.scope(user, state.deadline(request.timeoutMs()));
-        return new Search(server, index, request, scope, !client.noTouch(), startNs);
+        return new Search(server, question, index, user, copy(call, QUERY), !client.noTouch(), startNs);
     }
 
     /** @param query where the query stands among the call's arguments */
-    static Request parse(Call call, Question question, Schema schema, int query) {
+    static RawRequest copy(Call call, int query) {
         List<String> words = new ArrayList<>();
-        for (int i = query; i < call.count() && words.size() <= Request.ARGUMENTS_MAX; i++) {
+        for (int i = query; i < call.count() && words.size() <= RawRequest.ARGUMENTS_MAX; i++) {
             words.add(call.text(i));
         }
-        return question == Question.SEARCH
-                ? Request.search(schema, words, budget(call.server()))
-                : Request.aggregate(schema, words, budget(call.server()));
+        return new RawRequest(words, budget(call.server()));
+    }
+
+    static Request parse(RawRequest raw, Question question, Schema schema) {
+        return question == Question.SEARCH ? raw.parseSearch(schema) : raw.parseAggregate(schema);
     }
 
     /** Returns the client's error for what a search has thrown. Logs what is not expected. */
@@ -109,53 +124,71 @@ final class SearchCommands {
         };
     }
 
-    /** A client's search, from its parsed request to its outcome. */
+    private record Parsed(Request request, Scope scope) {}
+
+    /** A client's search, from its arguments to its outcome. A null user may read all keys. */
     private record Search(
-            ServerState server, SearchIndex index, Request request, Scope scope, boolean touches, long startNs) {
+            ServerState server,
+            Question question,
+            SearchIndex index,
+            @Nullable User user,
+            RawRequest raw,
+            boolean touches,
+            long startNs) {
         /** Searches this server alone. Never throws, because a client waits for the outcome. */
         Outcome run() {
             try {
-                return finish(request.run(index, scope));
+                Parsed parsed = parse();
+                return finish(parsed.request, parsed.request.run(index, parsed.scope));
             } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
                 return failed(e);
             }
         }
 
-        Outcome finish(Part all) {
+        /** The wait for a worker counts towards the time limit. Parsing does not: a new JVM needs long for it. */
+        Parsed parse() {
+            long waitedNs = server.nanoTime() - startNs;
+            Request request = SearchCommands.parse(raw, question, index.schema());
+            SearchState state = SearchState.of(server);
+            return new Parsed(request, state.scope(user, state.deadline(request.timeoutMs(), waitedNs)));
+        }
+
+        Outcome finish(Request request, Part all) {
             Result result = request.finish(all);
             if (touches && server.cluster() == null) {
                 SearchState.of(server).indexes().touch(result.usedKeys());
             } else if (touches) {
                 ClusterSearch.touch(server, result.usedKeys());
             }
-            return new Outcome(request, result, "", server.nanoTime() - startNs);
+            return new Found(request, result, server.nanoTime() - startNs);
         }
 
         Outcome failed(Throwable problem) {
-            request.close();
-            return new Outcome(request, null, errorOf(server, problem), server.nanoTime() - startNs);
+            raw.close();
+            return new Failed(errorOf(server, problem), server.nanoTime() - startNs);
         }
     }
 
-    private record ClusterJob(Search search, LateAnswer<Outcome> late) implements ClusterSearch.Job<Part> {
+    private record ClusterJob(Search search, Parsed parsed, LateAnswer<Outcome> late)
+            implements ClusterSearch.Job<Part> {
         @Override
         public Part own() {
-            return search.request.run(search.index, search.scope);
+            return parsed.request.run(search.index, parsed.scope);
         }
 
         @Override
         public Part decode(byte[] part) {
-            return search.request.decode(part);
+            return parsed.request.decode(part);
         }
 
         @Override
         public Part merge(Part one, Part other) {
-            return search.request.merge(one, other);
+            return parsed.request.merge(one, other);
         }
 
         @Override
         public void finish(Part all) {
-            late.answer(search.finish(all));
+            late.answer(search.finish(parsed.request, all));
         }
 
         @Override
@@ -166,10 +199,9 @@ final class SearchCommands {
 
     private static void reply(Call call, Outcome outcome, long elsewhereNs) {
         call.searched(elsewhereNs);
-        if (outcome.result == null) {
-            call.reply().error(outcome.error);
-        } else {
-            ResultReply.write(call, outcome.result, outcome.request);
+        switch (outcome) {
+            case Found found -> ResultReply.write(call, found.result, found.request);
+            case Failed failed -> call.reply().error(failed.error);
         }
     }
 }

@@ -112,9 +112,15 @@ public final class SearchState {
      * @param timeoutMs -1 for that of the setting; 0 for the longest one
      */
     public Deadline deadline(long timeoutMs) {
+        return deadline(timeoutMs, 0);
+    }
+
+    /** Like {@link #deadline(long)}, for a search that has waited for some of its time. */
+    Deadline deadline(long timeoutMs, long waitedNs) {
         long wanted = timeoutMs < 0 ? server.settings().search.timeoutMs.longValue() : timeoutMs;
         long limitMs = wanted == 0 ? SearchSettings.TIMEOUT_MS_MAX : Math.min(wanted, SearchSettings.TIMEOUT_MS_MAX);
-        return new Deadline(() -> server.nanoTime() + skippedNs, limitMs);
+        long spentNs = waitedNs + skippedNs; // no time is left once the server has ended
+        return new Deadline(() -> server.nanoTime() + skippedNs, limitMs, spentNs);
     }
 
     /** Returns the user whose rights limit what a client finds, or null if nothing limits that. */

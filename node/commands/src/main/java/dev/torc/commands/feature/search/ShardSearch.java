@@ -7,10 +7,12 @@ import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.feature.search.ClusterSearch.Origin;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
+import dev.torc.search.request.RawRequest;
 import dev.torc.search.request.Request;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
@@ -61,15 +63,12 @@ final class ShardSearch {
     private ShardSearch() {}
 
     /** Returns TORC SEARCH for a client's FT command. */
-    static List<String> command(Call call, Schema schema, long limitMs, Question question) {
-        List<String> words = new ArrayList<>(List.of(
-                "TORC", "SEARCH", call.client().user(), fingerprint(schema), Long.toString(limitMs), question.name()));
-        words.addAll(words(call, 1));
+    static List<String> command(Origin origin, long limitMs) {
+        Schema schema = origin.schema();
+        List<String> words = new ArrayList<>(List.of("TORC", "SEARCH", origin.user(), fingerprint(schema)));
+        words.addAll(List.of(Long.toString(limitMs), origin.question().name(), schema.name()));
+        words.addAll(origin.arguments());
         return words;
-    }
-
-    private static List<String> words(Call call, int from) {
-        return IntStream.range(from, call.count()).mapToObj(call::text).toList();
     }
 
     /** Java specifies the hash codes of lists and strings, so all nodes get the same. */
@@ -153,9 +152,12 @@ final class ShardSearch {
             part = () -> ClusterIndexInfo.encode(IndexInfo.figures(index, scope));
             closing = () -> {};
         } else {
-            Request request = SearchCommands.parse(call, question, index.schema(), INDEX + 1);
-            part = () -> request.encode(request.run(index, scope));
-            closing = request::close;
+            RawRequest raw = SearchCommands.copy(call, INDEX + 1);
+            part = () -> {
+                Request request = SearchCommands.parse(raw, question, index.schema());
+                return request.encode(request.run(index, scope));
+            };
+            closing = raw::close;
         }
         late.whenDropped(closing);
         state.workers(call.text(USER)).execute(() -> {
@@ -187,7 +189,9 @@ final class ShardSearch {
 
     static void used(Call call) {
         var _ = requireMember(call, "torc|used");
-        SearchState.of(call.server()).indexes().touch(words(call, 2));
+        List<String> keys =
+                IntStream.range(2, call.count()).mapToObj(call::text).toList();
+        SearchState.of(call.server()).indexes().touch(keys);
         call.reply().ok();
     }
 }

@@ -13,6 +13,8 @@ import dev.torc.search.request.ResultBudget;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -74,12 +76,30 @@ class SearchCommandsTest {
 
     /** Begins a search, and waits until its worker has resumed the client. */
     private void findWithoutReply(Client by, String command) {
+        begin(by, command);
+        awaitResumed(by);
+    }
+
+    private void begin(Client by, String command) {
         assertThat(commands.run(by, words(command))).isEmpty();
         assertThat(by.postponed()).isTrue();
+    }
+
+    private static void awaitResumed(Client by) {
         while (!((FakeConnection) by.connection()).takeResumed()) {
             LockSupport.parkNanos(20_000);
         }
         by.postponed(false);
+    }
+
+    /** Lets all searches wait until the result is completed. */
+    private CompletableFuture<Void> occupyWorkers() {
+        CompletableFuture<Void> free = new CompletableFuture<>();
+        SearchState search = SearchState.of(commands.server());
+        for (int i = 0; search.waitingSearches() == 0; i++) {
+            search.workers("user" + i).execute(free::join);
+        }
+        return free;
     }
 
     @Test
@@ -313,6 +333,49 @@ class SearchCommandsTest {
         run(KEYS);
         run("HGET h:1 n");
         assertThat(waits).hasValue(1);
+    }
+
+    @Test
+    void theEventLoopParsesNoQuery() {
+        for (String malformed : List.of("FT.SEARCH h (", "FT.AGGREGATE h (")) {
+            Client other = commands.newClient();
+            findWithoutReply(other, malformed);
+            assertThat(commands.run(other, words(malformed))).contains("Syntax error");
+        }
+    }
+
+    @Test
+    void argumentsCountWhileTheyWaitForAWorker() {
+        Client other = commands.newClient();
+        CompletableFuture<Void> free = occupyWorkers();
+        try {
+            begin(other, "FT.SEARCH h " + "a".repeat(100_000));
+            assertThat(budget.usedBytes()).isGreaterThan(100_000);
+            commands.disconnect(other);
+            assertThat(budget.usedBytes()).isZero();
+        } finally {
+            free.complete(null);
+        }
+    }
+
+    @Test
+    void theWaitForAWorkerCountsTowardsTheTimeLimit() {
+        for (int i = 5; i < 1_000; i++) {
+            run("HSET h:" + i + " n 1");
+        }
+        String search = KEYS + " LIMIT 0 1 TIMEOUT 50";
+        expect(search, "*2 :999 h:1");
+
+        Client other = commands.newClient();
+        CompletableFuture<Void> free = occupyWorkers();
+        try {
+            begin(other, search);
+            commands.advance(51);
+        } finally {
+            free.complete(null);
+        }
+        awaitResumed(other);
+        assertThat(run(other, search)).startsWith("-Timeout limit was reached: 50 ms");
     }
 
     @Test
