@@ -40,6 +40,7 @@ final class Contents {
     private final TermIndex terms;
     private final List<Field> vectorFields = new ArrayList<>();
     private final List<VectorIndex> vectorIndexes = new ArrayList<>();
+    private final long graphs;
     private RoaringBitmap dead = new RoaringBitmap();
     private RoaringBitmap swept = new RoaringBitmap();
     private volatile TermIndex.@Nullable Sweep sweep;
@@ -57,6 +58,9 @@ final class Contents {
                 vectorIndexes.add(VectorIndexes.create(type, heap, host.random().getAsLong()));
             }
         }
+        this.graphs = vectorFields.stream()
+                .filter(field -> ((FieldType.Vector) field.type()).algorithm() == FieldType.Algorithm.HNSW)
+                .count();
         this.documents = new DocumentTable(host.keyspace(), heap, 1 + vectorFields.size());
     }
 
@@ -87,6 +91,11 @@ final class Contents {
      */
     long bytesPerDocument() {
         return heap.usedBytes() / Math.max(1_000, size());
+    }
+
+    /** Returns the number of fields whose vectors must be linked. */
+    long graphs() {
+        return graphs;
     }
 
     long unlinkedVectors() {

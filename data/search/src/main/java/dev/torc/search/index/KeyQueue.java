@@ -165,6 +165,7 @@ final class KeyQueue {
         if (used > 0) {
             Memory.copy(buffer + head, next, used);
         }
+        report(); // the pace must know of the keys that take the memory
         replaceBuffer(next, (int) size);
         head = 0;
         tail = used;

@@ -56,8 +56,10 @@ final class LiveIndex implements SearchIndex {
             generation.catchUp(scope.deadline());
             if (generation.lockToRead(scope.deadline())) {
                 try {
+                    scope.deadline().observe(generation.pace().new Hold());
                     return reader.apply(new Search(generation, selection, scope).matches());
                 } finally {
+                    scope.deadline().observe(null);
                     generation.unlockRead();
                 }
             }

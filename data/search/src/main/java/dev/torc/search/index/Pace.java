@@ -1,14 +1,22 @@
 package dev.torc.search.index;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
  * Decides when others must wait for a generation. Writers wait while a search would need too long to catch up. Eviction
  * waits while the index still holds memory for many evicted entries. Any thread.
+ *
+ * <p>Nothing is indexed during a long search. Writers must not wait for its end, because reads wait behind them on a
+ * proxy's connections. So such a search excuses more and more keys from the limit. Writers go on at half of the index's
+ * speed, during the search and until these keys are indexed.
  */
 final class Pace {
     /** The time in which the waiting keys should be read and split. */
     private static final int BACKLOG_MS = 25;
+
+    private static final long BACKLOG_NS = TimeUnit.MILLISECONDS.toNanos(BACKLOG_MS);
 
     private static final int KEYS_MIN = 64;
     private static final int KEYS_MAX = 8_192;
@@ -38,6 +46,9 @@ final class Pace {
     private final AtomicLong waitingKeys = new AtomicLong();
     private final AtomicLong queueBytes = new AtomicLong();
 
+    /** The waiting keys that do not count towards {@link #keysMax}. */
+    private final AtomicLong excusedKeys = new AtomicLong();
+
     /** Entries that were evicted while memory was far over its limit, and whose numbers are not swept yet. */
     private final AtomicLong evicted = new AtomicLong();
 
@@ -48,6 +59,7 @@ final class Pace {
     private volatile boolean isShrinking;
     private long measuredKeys;
     private long measuredMs;
+    private long excusedAtNs;
     private long unlinkedMax = Long.MAX_VALUE;
     private boolean isBuilt;
     private boolean hasEnded;
@@ -77,7 +89,35 @@ final class Pace {
 
     /** Counts keys that have come into a queue, or have left it. */
     void queued(int moreKeys) {
-        if (waitingKeys.addAndGet(moreKeys) > keysMax && !isBehind) {
+        if (moreKeys < 0 && excusedKeys.get() > 0) {
+            excusedKeys.updateAndGet(count -> Math.max(0, count + Math.floorDiv(moreKeys, 2)));
+        }
+        if (waitingKeys.addAndGet(moreKeys) - excusedKeys.get() > keysMax && !isBehind) {
+            review();
+        }
+    }
+
+    /** One search's hold of the read lock. The search tells it the time, in nanoseconds, again and again. */
+    final class Hold implements LongConsumer {
+        private boolean hasBegun;
+        private long sinceNs;
+
+        @Override
+        public void accept(long nowNs) {
+            if (!hasBegun) {
+                hasBegun = true;
+                sinceNs = nowNs;
+            } else if (nowNs - sinceNs >= BACKLOG_NS) {
+                sinceNs = nowNs;
+                excuse(nowNs);
+            }
+        }
+    }
+
+    private synchronized void excuse(long nowNs) {
+        if (Math.abs(nowNs - excusedAtNs) >= BACKLOG_NS) { // searches that run side by side count once
+            excusedAtNs = nowNs;
+            excusedKeys.addAndGet(keysMax / 2);
             review();
         }
     }
@@ -142,8 +182,12 @@ final class Pace {
         if (isBuilt) {
             unlinkedMax = Math.max(UNLINKED_MAX, Math.min(unlinkedMax, unlinked + UNLINKED_SLACK));
         }
-        boolean isLate = waitingKeys.get() > (isBehind ? keysMax / 2 : keysMax)
-                || queueBytes.get() > queueBytesMax() / 2
+        long waiting = waitingKeys.get();
+        // An excused key may bring a vector for each graph.
+        long room = contents.graphs() == 0 ? waiting : (unlinkedMax - unlinked) / contents.graphs();
+        long excused = excusedKeys.accumulateAndGet(Math.max(0, Math.min(waiting, room)), Math::min);
+        boolean isLate = waiting - excused > (isBehind ? keysMax / 2 : keysMax)
+                || queueBytes.get() > queueBytesMax() / 2 && excused == 0
                 || unlinked > unlinkedMax;
         if (isBehind != (isLate && !hasEnded)) {
             isBehind = !isBehind;

@@ -5,6 +5,6 @@ public interface Upkeep {
     /** Runs a task after a delay. Never waits, so the caller may hold a partition's lock. */
     void after(long delayNs, Runnable task);
 
-    /** Returns how many tasks can run at a time. */
+    /** Returns how many tasks of one index may run at a time. */
     int threads();
 }

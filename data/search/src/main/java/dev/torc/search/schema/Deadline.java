@@ -1,7 +1,9 @@
 package dev.torc.search.schema;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The time limit of one search. Every loop whose length depends on the data spends from it. One thread at a time. */
 public final class Deadline {
@@ -12,6 +14,7 @@ public final class Deadline {
     private final long limitMs;
     private final long endNs;
     private long steps;
+    private @Nullable LongConsumer observer;
 
     /** Begins the time now. */
     public Deadline(LongSupplier nanoTime, long limitMs) {
@@ -50,9 +53,18 @@ public final class Deadline {
 
     /** Throws {@link #over} if the time is over. */
     public void check() {
-        if (leftNs() < 0) {
+        long nowNs = nanoTime.getAsLong();
+        if (endNs - nowNs < 0) {
             throw over();
         }
+        if (observer != null) {
+            observer.accept(nowNs);
+        }
+    }
+
+    /** Sets who is told the time at each {@link #check}. It must not wait, because a partition may be locked. */
+    public void observe(@Nullable LongConsumer next) {
+        observer = next;
     }
 
     /** Returns the error of a search that has taken too long. It begins like Redis's. */

@@ -30,6 +30,8 @@ class IndexesTest {
 
     private final ManualUpkeep upkeep = new ManualUpkeep();
     private final IndexedStore store = new IndexedStore(1, upkeep, 64 << 20);
+    private long nanoTime;
+    private int written;
 
     @AfterEach
     void close() {
@@ -252,6 +254,81 @@ class IndexesTest {
         upkeep.settle();
         assertThat(hook().areBehind()).isFalse();
         assertThat(releases).hasValue(1);
+    }
+
+    /** Writes keys while writers need not wait, up to a number. Returns how many it has written. */
+    private int writeUntilDelayed(int most) {
+        int count = 0;
+        while (count < most && !hook().areBehind()) {
+            store.hash("doc:new:" + written++ % 8_000, "colour", "blue", "v", blob(count++));
+        }
+        return count;
+    }
+
+    /** Runs a search that holds the lock for so many milliseconds, and runs a task in each. */
+    private void searchFor(int ms, Runnable task) {
+        Deadline deadline = new Deadline(() -> nanoTime, ms);
+        store.index("i").search(store.parse("i", "*"), new Scope(null, null, deadline), matches -> {
+            for (int i = 0; i < ms; i++) {
+                nanoTime += 1_000_000;
+                deadline.check();
+                task.run();
+            }
+            return matches.skipRest();
+        });
+    }
+
+    @Test
+    void aLongSearchStopsNoWriterThatIsSlowerThanHalfTheIndex() {
+        fillAndIndex(1);
+        searchFor(1_000, () -> assertThat(writeUntilDelayed(8)).isEqualTo(8));
+        assertThat(store.count("i", "@colour:{blue}")).isEqualTo(8_000);
+    }
+
+    @Test
+    void aFastWriterIsSlowedDuringALongSearchAndAfterIt() {
+        fillAndIndex(1);
+        searchFor(3_000, () -> writeUntilDelayed(100_000));
+        assertThat(written).as("half of a new index's 512 keys, every 25 ms").isBetween(30_000, 32_000);
+
+        while (hook().areBehind()) {
+            upkeep.run(1);
+        }
+        assertThat(waitingKeys()).as("when the writer goes on").isGreaterThan(20_000);
+
+        for (int slice = 0; slice < 300; slice++) {
+            upkeep.run(1);
+            writeUntilDelayed(100_000);
+        }
+        assertThat(waitingKeys())
+                .as("the usual limit, and those not yet counted")
+                .isLessThan(8_192 + 4_096);
+    }
+
+    private long waitingKeys() {
+        return store.index("i").figures().waitingKeys();
+    }
+
+    @Test
+    void aQueueThatALongSearchFillsStopsNoWriterAndLosesNoKey() {
+        store.limit(32 << 20, EvictionPolicy.NOEVICTION);
+        fillAndIndex(1);
+        String name = "doc:" + "x".repeat(5_000);
+        searchFor(1_000, () -> {
+            assertThat(hook().areBehind()).isFalse();
+            store.hash(name + written++, "colour", "blue", "v", blob(0));
+            assertThat(store.index("i").figures().bytes()).isLessThan(3 << 20);
+        });
+        assertThat(store.count("i", "@colour:{blue}")).isEqualTo(1_000);
+    }
+
+    @Test
+    void aLongSearchExcusesNoMoreVectorsThanMayWaitToBeLinked() {
+        String graph = " VECTOR HNSW 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2";
+        store.define("i PREFIX 1 doc: SCHEMA v" + graph + " w" + graph);
+        upkeep.settle();
+        searchFor(10_000, () -> writeUntilDelayed(100));
+        assertThat(written).isBetween(50_000, 51_000);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.proxy.ProxyServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,8 +26,8 @@ class SearchBesideTrafficTest {
     @TempDir
     Path home;
 
-    private static RespConnection connect(LocalServer server) throws IOException {
-        return new RespConnection("127.0.0.1", server.port(), (int) PATIENCE.toMillis());
+    private static RespConnection connect(int port) throws IOException {
+        return new RespConnection("127.0.0.1", port, (int) PATIENCE.toMillis());
     }
 
     private static void write(RespConnection client, int documents, String text) {
@@ -51,8 +52,10 @@ class SearchBesideTrafficTest {
         String text = (String.join(" gap ", words) + " gap ").repeat(20);
         String phrases = words.stream().map(word -> "\"w0 " + word + "\"").collect(Collectors.joining("|"));
         try (LocalServer server = new LocalServer(home, PATIENT);
-                RespConnection client = connect(server);
-                RespConnection searcher = connect(server)) {
+                ProxyServer proxy = TestProxies.asking(server.port(), 0, false);
+                RespConnection client = connect(server.port());
+                RespConnection behindProxy = connect(proxy.port());
+                RespConnection searcher = connect(server.port())) {
             client.expect("FT.CREATE", "i", "PREFIX", "1", "doc:", "SCHEMA", "text", "TEXT", "NOSTEM");
             write(client, 3_000, text);
             assertThat(count(client, "w1", 0)).isEqualTo("3000");
@@ -70,6 +73,10 @@ class SearchBesideTrafficTest {
             client.expect("SET", "plain", "value");
             assertThat(client.call("GET", "plain").text()).isEqualTo("value");
             assertThat(client.call("HGET", "doc:0", "text").text()).isEqualTo("new");
+
+            // A write that waits for the index would hold up all clients that share its connection to the server.
+            write(behindProxy, 2_000, "newer");
+            assertThat(behindProxy.call("GET", "plain").text()).isEqualTo("value");
             assertThat(searcher.hasInput()).isFalse();
         }
     }
@@ -77,15 +84,15 @@ class SearchBesideTrafficTest {
     @Test
     void aRestartedServerAndItsNewReplicaGiveNoShortListWhileTheyBuild(@TempDir Path other) throws IOException {
         try (LocalServer server = new LocalServer(home, PATIENT);
-                RespConnection client = connect(server)) {
+                RespConnection client = connect(server.port())) {
             client.expect("FT.CREATE", "i", "PREFIX", "1", "doc:", "SCHEMA", "text", "TEXT");
             write(client, DOCUMENTS, "cats and dogs");
             client.expect("SAVE");
         }
         try (LocalServer primary = new LocalServer(home, PATIENT);
                 LocalServer replica = new LocalServer(other, PATIENT);
-                RespConnection ofPrimary = connect(primary);
-                RespConnection ofReplica = connect(replica)) {
+                RespConnection ofPrimary = connect(primary.port());
+                RespConnection ofReplica = connect(replica.port())) {
             ofReplica.expect("REPLICAOF", "127.0.0.1", String.valueOf(primary.port()));
             for (RespConnection client : List.of(ofPrimary, ofReplica)) {
                 String first = await().atMost(PATIENCE)

@@ -48,7 +48,8 @@ public final class SearchState {
         int cores = server.process().cores();
         int threads = 2 * cores + 1; // a search may sleep until its index is built
         this.workers = server.process().newPool("torc-search", threads, false);
-        this.upkeep = server.process().newPool("torc-index", cores, true);
+        // An index has a task for each core, and a long search may stall them all. The last thread serves the others.
+        this.upkeep = server.process().newPool("torc-index", cores + 1, true);
         this.queue = new SearchQueue(workers, threads);
         this.indexes = new Indexes(server.keyspace(), new PooledUpkeep(upkeep, cores), server::wallMs, server.random());
     }
