@@ -256,13 +256,13 @@ class IndexesTest {
         assertThat(releases).hasValue(1);
     }
 
-    /** Writes keys while writers need not wait, up to a number. Returns how many it has written. */
-    private int writeUntilDelayed(int most) {
-        int count = 0;
-        while (count < most && !hook().areBehind()) {
-            store.hash("doc:new:" + written++ % 8_000, "colour", "blue", "v", blob(count++));
-        }
-        return count;
+    /** Reports changes of one key until writers must wait. */
+    private void writeUntilDelayed() {
+        store.locked("doc:0", (partition, key) -> {
+            for (; !hook().areBehind(); written++) {
+                hook().changed(partition, key.address(), key.length(), false);
+            }
+        });
     }
 
     /** Runs a search that holds the lock for so many milliseconds, and runs a task in each. */
@@ -281,28 +281,31 @@ class IndexesTest {
     @Test
     void aLongSearchStopsNoWriterThatIsSlowerThanHalfTheIndex() {
         fillAndIndex(1);
-        searchFor(1_000, () -> assertThat(writeUntilDelayed(8)).isEqualTo(8));
-        assertThat(store.count("i", "@colour:{blue}")).isEqualTo(8_000);
+        searchFor(500, () -> {
+            for (int i = 0; i < 8; i++) {
+                assertThat(hook().areBehind()).isFalse();
+                store.hash("doc:new:" + written++, "colour", "blue", "v", blob(i));
+            }
+        });
+        assertThat(store.count("i", "@colour:{blue}")).isEqualTo(4_000);
     }
 
     @Test
     void aFastWriterIsSlowedDuringALongSearchAndAfterIt() {
         fillAndIndex(1);
-        searchFor(3_000, () -> writeUntilDelayed(100_000));
-        assertThat(written).as("half of a new index's 512 keys, every 25 ms").isBetween(30_000, 32_000);
+        searchFor(1_000, this::writeUntilDelayed);
+        assertThat(written).as("half of a new index's 512 keys, every 25 ms").isBetween(10_000, 11_000);
 
         while (hook().areBehind()) {
             upkeep.run(1);
         }
-        assertThat(waitingKeys()).as("when the writer goes on").isGreaterThan(20_000);
+        assertThat(waitingKeys()).as("when the writer goes on").isGreaterThan(9_000);
 
-        for (int slice = 0; slice < 300; slice++) {
+        for (int slice = 0; slice < 800; slice++) {
             upkeep.run(1);
-            writeUntilDelayed(100_000);
+            writeUntilDelayed();
         }
-        assertThat(waitingKeys())
-                .as("the usual limit, and those not yet counted")
-                .isLessThan(8_192 + 4_096);
+        assertThat(waitingKeys()).as("the usual limit has grown to 8,192").isLessThan(9_000);
     }
 
     private long waitingKeys() {
@@ -327,7 +330,7 @@ class IndexesTest {
         String graph = " VECTOR HNSW 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2";
         store.define("i PREFIX 1 doc: SCHEMA v" + graph + " w" + graph);
         upkeep.settle();
-        searchFor(10_000, () -> writeUntilDelayed(100));
+        searchFor(6_000, this::writeUntilDelayed);
         assertThat(written).isBetween(50_000, 51_000);
     }
 
