@@ -48,6 +48,9 @@ final class LockContender implements WriteLog, LongWait, AutoCloseable {
 
     private static final long NAP_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    /** The thread that runs the commands. */
+    private final Thread loop = Thread.currentThread();
+
     private final ServerState server;
     private final Keyspace keyspace;
     private final ExecutorService other = Executors.newSingleThreadExecutor();
@@ -135,6 +138,10 @@ final class LockContender implements WriteLog, LongWait, AutoCloseable {
 
     @Override
     public boolean begins() {
+        // The thread of a search index locks partitions too. It may wait, and so may the loop while it holds none.
+        if (!Thread.currentThread().equals(loop) || !inGroup) {
+            return false;
+        }
         faults.add("it locks a partition while it holds others (expected: the trait locks_partitions)");
         releasePartitions();
         return true;
@@ -151,7 +158,6 @@ final class LockContender implements WriteLog, LongWait, AutoCloseable {
     // ---- settings
 
     private void holdSettings() {
-        Thread loop = Thread.currentThread();
         CompletableFuture<Thread> holder = new CompletableFuture<>();
         CompletableFuture<Boolean> over = new CompletableFuture<>();
         CompletableFuture<?> released = CompletableFuture.runAsync(
@@ -160,7 +166,7 @@ final class LockContender implements WriteLog, LongWait, AutoCloseable {
                         holder.complete(Thread.currentThread());
                         do {
                             LockSupport.parkNanos(NAP_NS);
-                        } while (!over.isDone() && !blocks(loop));
+                        } while (!over.isDone() && !blocksLoop());
                     }
                 },
                 other);
@@ -172,8 +178,8 @@ final class LockContender implements WriteLog, LongWait, AutoCloseable {
         };
     }
 
-    /** Returns whether a thread waits for a monitor of the calling one, and notes that as a fault. */
-    private boolean blocks(Thread loop) {
+    /** Returns whether the loop waits for a monitor of the calling thread, and notes that as a fault. */
+    private boolean blocksLoop() {
         ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(loop.threadId());
         boolean blocks = info.getLockOwnerId() == Thread.currentThread().threadId();
         if (blocks) {
