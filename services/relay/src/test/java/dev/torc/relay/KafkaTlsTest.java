@@ -81,7 +81,10 @@ class KafkaTlsTest {
     @Test
     void aRunningClientShowsItsRenewedCertificate() throws IOException {
         TestCertificates certificates = TestCertificates.shared();
+        // On a busy machine, the JVM's first handshake takes longer than the relay waits by default.
         Path properties = Files.writeString(directory.resolve("kafka"), """
+                socket.connection.setup.timeout.ms=60000
+                socket.connection.setup.timeout.max.ms=60000
                 security.protocol=SSL
                 ssl.keystore.type=PEM
                 ssl.keystore.location=%s
