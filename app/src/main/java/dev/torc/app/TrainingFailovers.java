@@ -115,7 +115,14 @@ final class TrainingFailovers {
 
     private record Server(TorcServer torc, RespClient client) implements AutoCloseable {
         boolean follows() throws IOException {
-            return client.call("INFO", "replication").text().contains("master_link_status:up");
+            try {
+                return client.call("INFO", "replication").text().contains("master_link_status:up");
+            } catch (ErrorReplyException e) {
+                if (e.code().equals("LOADING")) { // a new node refuses commands until it has heard from the manager
+                    return false;
+                }
+                throw e;
+            }
         }
 
         boolean takesWrite() throws IOException {
