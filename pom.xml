@@ -15,13 +15,13 @@
   <modules>
     <module>tests/peers</module>
     <module>tests/kafka</module>
-    <module>data/memory</module>
-    <module>data/store</module>
-    <module>data/files</module>
-    <module>data/search</module>
+    <module>storage/memory</module>
+    <module>storage/store</module>
+    <module>storage/files</module>
+    <module>storage/search</module>
     <module>wire/protocol</module>
     <module>wire/transport</module>
-    <module>script</module>
+    <module>lua</module>
     <module>node/settings</module>
     <module>node/commands</module>
     <module>node/server</module>

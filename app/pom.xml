@@ -69,7 +69,7 @@
   </build>
 
   <profiles>
-    <!-- Lists the libraries in lib/ with their licences, for build/licences and a release. -->
+    <!-- Lists the libraries in lib/ with their licences, for scripts/licences and a release. -->
     <profile>
       <id>sbom</id>
       <build>

@@ -37,7 +37,7 @@ jobs:
           - module: cluster/topology
             test: SimulationTest
             options: -Dtorc.seeds=100000 -Dtorc.first-seed=${{ github.run_number }}00000
-          - module: data/files
+          - module: storage/files
             test: SnapshotConcurrencyTest
             options: -Dtorc.rounds=50
           - module: node/commands
@@ -94,7 +94,7 @@ jobs:
           java-version: 25
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
-      - run: build/install-programs # ./torc test finds them by itself
+      - run: scripts/install-programs # ./torc test finds them by itself
       - if: matrix.postgresql
         run: |
           micromamba create -y -q -p "$RUNNER_TEMP/postgresql" -c conda-forge postgresql=${{ matrix.postgresql }}

@@ -1,4 +1,4 @@
-# Attaches the files of build/release to a draft release. CONTRIBUTING.md says how they are published.
+# Attaches the files of scripts/release to a draft release. CONTRIBUTING.md says how they are published.
 name: Release
 on:
   push:
@@ -20,7 +20,7 @@ jobs:
           distribution: temurin
           java-version: 25
       - uses: azure/setup-helm@v4
-      - run: build/release --tag "$GITHUB_REF_NAME"
+      - run: scripts/release --tag "$GITHUB_REF_NAME"
       - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "Torc ${GITHUB_REF_NAME#v}" app/target/release/*
         env:
           GH_TOKEN: ${{ github.token }}

@@ -46,7 +46,7 @@ def load(folder, count):
 
 def sentences():
     if not WORDNET.exists():
-        raise SystemExit(f"{WORDNET} is missing. `build/install-programs` installs Debian's wordnet-base.")
+        raise SystemExit(f"{WORDNET} is missing. `scripts/install-programs` installs Debian's wordnet-base.")
     found = set()
     for part in ("noun", "verb", "adj", "adv"):
         for line in (WORDNET / f"data.{part}").read_text().splitlines():

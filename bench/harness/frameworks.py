@@ -55,7 +55,7 @@ def application(words, cache_port, cores):
         try:
             port = process.stdout.readline().strip()
             if not port.isdigit():
-                raise SystemExit(f"{words[-1]} did not start. `build/install-programs` installs what it needs.\n{port}")
+                raise SystemExit(f"{words[-1]} did not start. `scripts/install-programs` installs what it needs.\n{port}")
             yield int(port)
         finally:
             process.terminate()

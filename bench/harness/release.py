@@ -25,7 +25,7 @@ class Release(Kind):
 
 
 def _launcher(commit, variable):
-    built = subprocess.run(["build/build-commit", commit], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
+    built = subprocess.run(["scripts/build-commit", commit], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
     if built.returncode != 0:
         sys.exit(f"{commit} could not be built (expected: a build, or {variable}='…/torc server')")
     return built.stdout.strip()

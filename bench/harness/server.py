@@ -72,7 +72,7 @@ class Kind:
 
 
 def _installed(folder, program):
-    """The newer program that `build/install-programs` installs, or else the one on the PATH."""
+    """The newer program that `scripts/install-programs` installs, or else the one on the PATH."""
     newer = ROOT / ".torc" / folder / "bin" / program
     return shlex.quote(str(newer)) if newer.exists() else program
 

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <!-- Java's libraries that search by meaning. They need Jedis 7, and Torc's other tests have Jedis 8. So this is no
-       module of the build: build/install-programs copies the jars into .torc/ai-libraries. AiLibrariesTest compiles the
+       module of the build: scripts/install-programs copies the jars into .torc/ai-libraries. AiLibrariesTest compiles the
        programs in src/ against them, and runs each as a process. -->
   <groupId>dev.torc</groupId>
   <artifactId>torc-ai-libraries</artifactId>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <!-- Kafka Connect with Debezium's connectors, which RealDebeziumTest runs as a process of its own. This is no module of
-       the build, so that no other run downloads them: build/install-programs copies the jars into .torc/debezium. -->
+       the build, so that no other run downloads them: scripts/install-programs copies the jars into .torc/debezium. -->
   <groupId>dev.torc</groupId>
   <artifactId>torc-debezium</artifactId>
   <version>${revision}</version>

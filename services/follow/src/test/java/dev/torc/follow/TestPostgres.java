@@ -43,7 +43,7 @@ public final class TestPostgres {
     private static Path newer() {
         Path server = Path.of(Objects.requireNonNullElse(System.getenv("TORC_NEWER_POSTGRES"), ""));
         Programs.require(
-                Files.isRegularFile(server), "TORC_NEWER_POSTGRES names no PostgreSQL 18 (build/install-programs)");
+                Files.isRegularFile(server), "TORC_NEWER_POSTGRES names no PostgreSQL 18 (scripts/install-programs)");
         return Objects.requireNonNull(server.toAbsolutePath().getParent());
     }
 

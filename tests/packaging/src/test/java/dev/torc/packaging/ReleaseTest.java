@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The version and what stops a release. {@code .ci/run} makes the files of one, and tries them. */
 class ReleaseTest {
-    private static final String RELEASE = Commands.ROOT.resolve("build/release").toString();
+    private static final String RELEASE = Commands.ROOT.resolve("scripts/release").toString();
     private static final Pattern DEPENDENCY =
             Pattern.compile("<artifactId>torc-[a-z-]+</artifactId>\\s*<version>(.*?)</version>");
 
@@ -70,7 +70,7 @@ class ReleaseTest {
         Path bill = Files.writeString(folder.resolve("bom.json"), """
                 {"components": [{"group": "org", "name": "lib", "version": "1", "licenses": [%s]}]}
                 """.formatted(licence == null ? "" : licence));
-        String script = Commands.ROOT.resolve("build/licences").toString();
+        String script = Commands.ROOT.resolve("scripts/licences").toString();
 
         assertThat(Commands.fail(List.of(script, "--bill=" + bill, "--jars=" + jars)))
                 .contains(message);

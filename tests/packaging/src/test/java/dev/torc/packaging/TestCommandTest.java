@@ -26,7 +26,7 @@ class TestCommandTest {
     @BeforeEach
     void copyScripts(@TempDir Path folder) throws IOException {
         home = folder.toRealPath();
-        for (String script : List.of("torc", "build/build.sh", "build/test.sh", "build/programs.sh")) {
+        for (String script : List.of("torc", "scripts/build.sh", "scripts/test.sh", "scripts/programs.sh")) {
             write(script, Files.readString(Commands.ROOT.resolve(script)));
         }
         write("mvnw", """
@@ -71,22 +71,22 @@ class TestCommandTest {
 
     @Test
     void aTestIsFoundByItsName() throws Exception {
-        for (String module : List.of("data/store", "script")) {
+        for (String module : List.of("storage/store", "lua")) {
             write(module + "/pom.xml", "");
         }
-        write("data/store/src/test/java/dev/torc/store/ModelTest.java", "");
-        write("script/src/test/java/dev/torc/script/ModelTest.java", "");
+        write("storage/store/src/test/java/dev/torc/store/ModelTest.java", "");
+        write("lua/src/test/java/dev/torc/script/ModelTest.java", "");
         report("<testcase name=\"a\" classname=\"dev.torc.store.ModelTest\"/>");
 
         assertThat(run("CI=", "ModelTest#a*", "-Dtorc.seed=7"))
-                .anyMatch(line -> line.matches(".* -pl data/store,script -am -Dtest=ModelTest#a\\* .* -Dtorc.seed=7"));
-        assertThat(run("CI=", "dev.torc.script.ModelTest")).anyMatch(line -> line.contains(" -pl script -am "));
+                .anyMatch(line -> line.matches(".* -pl lua,storage/store -am -Dtest=ModelTest#a\\* .* -Dtorc.seed=7"));
+        assertThat(run("CI=", "dev.torc.script.ModelTest")).anyMatch(line -> line.contains(" -pl lua -am "));
     }
 
     @Test
     void aNameThatMatchesNothingIsNoSuccess() throws Exception {
-        write("script/pom.xml", "");
-        write("script/src/test/java/ModelTest.java", "");
+        write("lua/pom.xml", "");
+        write("lua/src/test/java/ModelTest.java", "");
 
         assertThatThrownBy(() -> run("CI=", "MotelTest")).hasMessageContaining("no test is named MotelTest");
         assertThatThrownBy(() -> run("CI=", "ModelTest#b")).hasMessageContaining("no test matches ModelTest#b");
@@ -138,7 +138,7 @@ class TestCommandTest {
 
     /** Writes a report that counts as one of the next run. */
     private void report(String xml) throws IOException {
-        Path report = write("script/target/surefire-reports/TEST-all.xml", xml);
+        Path report = write("lua/target/surefire-reports/TEST-all.xml", xml);
         Files.setLastModifiedTime(report, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
     }
 

@@ -50,7 +50,7 @@ final class KafkaConnect implements AutoCloseable {
     }
 
     static void require() {
-        Programs.require(Files.isDirectory(JARS), "Debezium is not installed (build/install-programs)");
+        Programs.require(Files.isDirectory(JARS), "Debezium is not installed (scripts/install-programs)");
     }
 
     /** Returns the errors in its log. */

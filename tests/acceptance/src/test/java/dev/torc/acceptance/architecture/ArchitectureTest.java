@@ -72,7 +72,7 @@ class ArchitectureTest {
 
     @Test
     void arrowsBetweenPackagesOfAFolderRunDownward() {
-        data().check(main);
+        storage().check(main);
         wire().check(main);
         node().check(main);
         cluster().check(main);
@@ -277,11 +277,11 @@ class ArchitectureTest {
                 .definedBy("dev.torc.client..")
                 .layer("node")
                 .definedBy("dev.torc.server..", "dev.torc.persistence..", "dev.torc.commands..", "dev.torc.settings..")
-                .layer("script")
+                .layer("lua")
                 .definedBy("dev.torc.script..")
                 .layer("wire")
                 .definedBy("dev.torc.transport..", "dev.torc.protocol..")
-                .layer("data")
+                .layer("storage")
                 .definedBy(
                         "dev.torc.search..",
                         "dev.torc.snapshot..",
@@ -307,15 +307,15 @@ class ArchitectureTest {
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("node")
                 .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster")
-                .whereLayer("script")
+                .whereLayer("lua")
                 .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster", "node")
                 .whereLayer("wire")
                 .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster", "node")
-                .whereLayer("data")
+                .whereLayer("storage")
                 .mayOnlyBeAccessedByLayers("app", "services", "tools", "cluster", "node", "wire");
     }
 
-    private static LayeredArchitecture data() {
+    private static LayeredArchitecture storage() {
         return packages(
                         "search",
                         "snapshot",

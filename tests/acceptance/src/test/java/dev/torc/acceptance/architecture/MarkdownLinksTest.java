@@ -36,7 +36,7 @@ class MarkdownLinksTest {
     /** Lays out the folder of the archive and the image, and the Debian package. No jar is needed for that. */
     private static final String PACK = """
             home=$1 work=$2 runtime=$2/runtime flags=$1/app/src/main/jvm
-            . "$home/build/package.sh"
+            . "$home/scripts/package.sh"
             mkdir -p "$runtime/lib" "$stage/deb"
             : >"$runtime/torc.jar"
             copy_torc "$stage/bundle"

@@ -40,7 +40,7 @@ class RoomsTest {
     private record Room(String name, List<String> shared, List<String> own, List<String> uses) {}
 
     @ParameterizedTest
-    @CsvSource({"data/store, dev/torc/store", "services/proxy, dev/torc/proxy/client"})
+    @CsvSource({"storage/store, dev/torc/store", "services/proxy, dev/torc/proxy/client"})
     void theTableOfRoomsIsTrue(String module, String packagePath) throws IOException {
         Path root = Project.ROOT.resolve(module);
         Path table = root.resolve("src/main/java/" + packagePath + "/package-info.java");

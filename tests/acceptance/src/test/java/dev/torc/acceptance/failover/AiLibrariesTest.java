@@ -164,7 +164,7 @@ class AiLibrariesTest {
 
     /** Returns the folder with the classes of the Java programs, and compiles them at the first call. */
     private static Path compiled() throws IOException, InterruptedException {
-        Programs.require(Files.isDirectory(JARS), "Spring AI and others are not installed (build/install-programs)");
+        Programs.require(Files.isDirectory(JARS), "Spring AI and others are not installed (scripts/install-programs)");
         Path classes = home.resolve("classes");
         if (Files.notExists(classes.resolve("dev"))) {
             List<String> javac = new ArrayList<>(List.of(tool("javac"), "-J-XX:TieredStopAtLevel=1", "-proc:none"));

@@ -63,12 +63,12 @@ enum Build {
             return TestedTorc.command(List.of("-Xmx128m"));
         }
         Process build = new ProcessBuilder(
-                        Project.ROOT.resolve("build/build-commit").toString(), "--untrained", commit)
+                        Project.ROOT.resolve("scripts/build-commit").toString(), "--untrained", commit)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String launcher = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         assertThat(build.waitFor())
-                .as("exit code of build/build-commit %s", commit)
+                .as("exit code of scripts/build-commit %s", commit)
                 .isZero();
         return List.of(launcher);
     }

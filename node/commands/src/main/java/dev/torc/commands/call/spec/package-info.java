@@ -5,7 +5,7 @@
  * and its like follow from the specs.
  *
  * <p>There is one file a group beside these classes' resources ({@code string.specs}, {@code generic.specs} …).
- * {@code build/command-specs} takes the facts in it from a redis-server. The words are ours, and the tool leaves them
+ * {@code scripts/command-specs} takes the facts in it from a redis-server. The words are ours, and the tool leaves them
  * alone: {@code traits}, {@code databases}, {@code event}, {@code summary}, {@code complexity}, {@code history}, and
  * what replaces a deprecated command. A file opens with {@code group NAME}. Then each command is a block of lines,
  * indented by two spaces a level and closed by an empty line:

@@ -1,4 +1,4 @@
-# Lets tests find the programs that build/install-programs has put below .torc/. What the caller has set comes first.
+# Lets tests find the programs that scripts/install-programs has put below .torc/. What the caller has set comes first.
 # shellcheck shell=sh disable=SC2154 # $home is the project's folder
 
 export PATH="$PATH:$home/.torc/programs/bin:$home/.torc/programs-kubernetes/bin"

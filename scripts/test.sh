@@ -1,5 +1,5 @@
-# The part of ./torc that runs tests; build/build.sh reads it.
-# shellcheck shell=sh disable=SC2154 # variables are set in ./torc and build/build.sh
+# The part of ./torc that runs tests; scripts/build.sh reads it.
+# shellcheck shell=sh disable=SC2154 # variables are set in ./torc and scripts/build.sh
 
 # ---- what a run has found --------------------------------------------------------------------------------------------
 
@@ -42,7 +42,7 @@ print_verdict() {
         say "$verdict Left out: the large tests (other programs, clusters, stress, upgrades, packages)" \
             "and Error Prone's warnings. './torc test --all' has them."
     elif reports | grep -q '<skipped .*type="'; then
-        say "$verdict Some were skipped, see above. build/install-programs installs most of what tests need."
+        say "$verdict Some were skipped, see above. scripts/install-programs installs most of what tests need."
     else
         say "$verdict"
     fi
@@ -136,7 +136,7 @@ run_tests() {
     find_maven
     # The JVM's second compiler would take a core from the tests.
     export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m}"
-    [ "$size" = quick ] || . "$home/build/programs.sh"
+    [ "$size" = quick ] || . "$home/scripts/programs.sh"
     : >"$work/tested"
     cd "$home" || exit
     case $size in

@@ -18,12 +18,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Writes the container image from the folders that build/package.sh has prepared. */
+/** Writes the container image from the folders that scripts/package.sh has prepared. */
 final class WriteImage {
     /** The chart's user and group. Kubernetes can check only of a number that it is not root. */
     private static final String USER = "10001:10001";
 
-    /** The time of all files. It must be the one that the start-up cache saw, see build/package.sh. */
+    /** The time of all files. It must be the one that the start-up cache saw, see scripts/package.sh. */
     private static final Instant TIME = Instant.parse("2026-01-01T00:00:00Z");
 
     private static final AbsoluteUnixPath HOME = AbsoluteUnixPath.get("/opt/torc");

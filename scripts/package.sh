@@ -1,8 +1,8 @@
-# `./torc package`: the archive, the Debian package and the container image. build/build.sh reads this file.
+# `./torc package`: the archive, the Debian package and the container image. scripts/build.sh reads this file.
 #
 # All three hold the same folder: launcher, jars, docs and a start-up cache. Package and image add a Java of their own,
 # so their cache always fits.
-# shellcheck shell=sh disable=SC2154 # variables are set in ./torc and build/build.sh
+# shellcheck shell=sh disable=SC2154 # variables are set in ./torc and scripts/build.sh
 
 stage=$work/package
 target=$home/app/target
@@ -98,7 +98,7 @@ lay_out_deb() {
         sed 's|/opt/torc/torc|/usr/bin/torc|; /^# Where Java is/d; /JAVA_HOME/d' "usr/lib/torc/$unit" \
             >"usr/lib/systemd/system/$unit"
     done
-    install -m 640 usr/lib/torc/torc.conf "$home"/build/debian/*.options etc/torc
+    install -m 640 usr/lib/torc/torc.conf "$home"/scripts/debian/*.options etc/torc
     mv usr/lib/torc/docs usr/lib/torc/THIRD-PARTY.md usr/share/doc/torc
     mv usr/lib/torc/LICENSE usr/share/doc/torc/copyright
     rm usr/lib/torc/*.service usr/lib/torc/torc.conf usr/lib/torc/README.md
@@ -110,8 +110,8 @@ write_deb() {
     lay_out_deb
     glibc=$(find usr/lib/torc/runtime/java -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -V | tail -n 1)
     sed "s/@VERSION@/$deb_version/; s/@ARCHITECTURE@/$architecture/; s/@GLIBC@/${glibc#GLIBC_}/
-        s/@KILOBYTES@/$(du -sk usr | cut -f 1)/" "$home/build/debian/control" >DEBIAN/control
-    install -m 755 "$home/build/debian/postinst" "$home/build/debian/prerm" "$home/build/debian/postrm" DEBIAN
+        s/@KILOBYTES@/$(du -sk usr | cut -f 1)/" "$home/scripts/debian/control" >DEBIAN/control
+    install -m 755 "$home/scripts/debian/postinst" "$home/scripts/debian/prerm" "$home/scripts/debian/postrm" DEBIAN
     printf '/%s\n' etc/torc/* >DEBIAN/conffiles
     find usr -type f -exec md5sum {} + >DEBIAN/md5sums
     dpkg-deb --root-owner-group -Zgzip -z3 --build . "$1"
@@ -169,11 +169,11 @@ write_image() {
         copy_system
     fi
     cd "$home" || return
-    MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1}" "$maven" -B -q -f build/image dependency:build-classpath \
+    MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1}" "$maven" -B -q -f scripts/image dependency:build-classpath \
         -Dmdep.outputFile="$stage/jib.classpath"
     cd "$caller" || return # a base in a file may have a relative path
     exec "$jdk/bin/java" "@$flags/common.options" -cp "$(cat "$stage/jib.classpath")" \
-        "$home/build/image/WriteImage.java" "$stage" "$base" "${image_name:-torc:$torc_version}" "$torc_version" "$1"
+        "$home/scripts/image/WriteImage.java" "$stage" "$base" "${image_name:-torc:$torc_version}" "$torc_version" "$1"
 }
 
 # ---- the command -----------------------------------------------------------------------------------------------------

@@ -188,7 +188,7 @@ build_command() {
     case ${1-} in
         test)
             shift
-            . "$home/build/test.sh"
+            . "$home/scripts/test.sh"
             run_tests "$@"
             exit
             ;;
@@ -199,7 +199,7 @@ build_command() {
             ;;
         package)
             shift
-            . "$home/build/package.sh"
+            . "$home/scripts/package.sh"
             package "$@"
             exit 0
             ;;
