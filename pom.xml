@@ -14,6 +14,7 @@
 
   <modules>
     <module>tests/peers</module>
+    <module>tests/runner</module>
     <module>tests/kafka</module>
     <module>storage/memory</module>
     <module>storage/store</module>
@@ -55,21 +56,13 @@
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
     <nullaway.version>0.13.8</nullaway.version>
-    <!-- Flags that every JVM running Torc's code needs (their reasons are in app/src/main/jvm): foreign memory and
-         calls, no Unsafe warnings from libraries, TLS. -->
-    <torc.jvm.flags>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Djdk.tls.rejectClientInitiatedRenegotiation=true -Djdk.tls.maxHandshakeMessageSize=16384</torc.jvm.flags>
-    <!-- JVMs that run a module's test classes side by side: 2 where tests mostly wait, for servers, disks and
-         time-outs, and where later modules wait for this one. -->
+    <!-- How many JVMs may run a module's test classes side by side. Raise it where the tests take minutes. -->
     <torc.test.jvms>1</torc.test.jvms>
-    <!-- The same for the quick run, which lacks processor time: a second JVM compiles all code again. -->
-    <torc.quick.jvms>1</torc.quick.jvms>
+    <!-- Makes all tests of a module large, for suites that cannot be marked @Large. -->
+    <torc.test.large>false</torc.test.large>
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
          modules of a request's path take 4: their tests compute much, and some count allocations. -->
     <torc.test.compiler>1</torc.test.compiler>
-    <!-- The quick run leaves out Error Prone's warnings, which take half of its time. It has a folder of its own, since
-         Maven takes classes for checked whatever the options were. -->
-    <torc.analysis.options/>
-    <torc.analysis.folder>analysis</torc.analysis.folder>
     <torc.format.phase>none</torc.format.phase> <!-- only the profile "analysis" checks the format -->
   </properties>
 
@@ -136,6 +129,7 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -160,15 +154,10 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${torc.test.jvms}</forkCount>
-            <!-- The limits of the compiler are those of a server, so that tests which count allocations see its code. -->
-            <argLine>${torc.jvm.flags} -XX:TieredStopAtLevel=${torc.test.compiler} -XX:InlineSmallCode=600 -XX:FreqInlineSize=100 -XX:PerMethodTrapLimit=0 -Xmx1g -XX:-UsePerfData -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/tests/jvm.options" -XX:TieredStopAtLevel=${torc.test.compiler}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Servers that tests start inherit the checked mode, and leave the cores to the tests. -->
             <environmentVariables><TORC_CHECKED>true</TORC_CHECKED><TORC_REHEARSAL>no</TORC_REHEARSAL></environmentVariables>
-            <systemPropertyVariables>
-              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-              <junit.jupiter.extensions.autodetection.include>dev.torc.*</junit.jupiter.extensions.autodetection.include>
-            </systemPropertyVariables>
           </configuration>
         </plugin>
       </plugins>
@@ -240,13 +229,12 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- `./mvnw -Panalysis compile` runs Spotless, Error Prone and NullAway. They take ten times as long as the
-         compiler, so `./torc test` runs them beside the tests, in a folder of their own. -->
+    <!-- Spotless, Error Prone and NullAway, for `./torc lint`. Its own output directory lets it run beside tests. -->
     <profile>
       <id>analysis</id>
       <properties><torc.format.phase>validate</torc.format.phase></properties>
       <build>
-        <directory>${project.basedir}/target/${torc.analysis.folder}</directory>
+        <directory>${project.basedir}/target/analysis</directory>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -255,31 +243,13 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${torc.analysis.options} -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:.*/(src/test|generated-test-sources)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:.*/(src/test|generated-test-sources)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
                   <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
                 </annotationProcessorPaths>
               </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
-      <id>quick</id>
-      <activation><property><name>torc.quick</name></property></activation>
-      <properties>
-        <torc.analysis.options>-XepDisableAllWarnings</torc.analysis.options>
-        <torc.analysis.folder>analysis-quick</torc.analysis.folder>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration><forkCount>${torc.quick.jvms}</forkCount></configuration>
             </plugin>
           </plugins>
         </pluginManagement>

@@ -4,6 +4,8 @@
 # shellcheck shell=sh disable=SC2154 # variables are set in ./torc
 
 work=$home/.torc # logs and the lock of a build
+maven_log=$work/build.log
+locked=
 
 # ---- building --------------------------------------------------------------------------------------------------------
 
@@ -68,11 +70,13 @@ lock() {
         sleep 1
     done
     echo $$ >"$work/lock/pid"
+    locked=yes
     trap 'unlock; exit 130' INT TERM HUP
 }
 
 unlock() {
-    rm -rf "$work/lock"
+    [ -z "$locked" ] || rm -rf "$work/lock"
+    locked=
 }
 
 # Sets $maven: the wrapper's, or where that cannot be downloaded the PATH's from 3.8 on.
@@ -98,13 +102,22 @@ find_maven() {
         "newer is on the PATH${version:+ (found $version)}."
 }
 
-# Without the static checks, which take ten times as long as the compiler; `./torc test` has them. One short run gains
-# nothing from the JVM's slower compiler.
-compile() {
-    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1}"
-    # Maven would leave the jars of earlier versions there.
-    rm -rf "$home/app/target/unchecked/lib" "$home/app/target/unchecked/torc-app.jar"
-    cd "$home" && exec "$maven" -B -ntp -T1C -pl app -am -Dtorc.unchecked -Dmaven.test.skip=true package
+# Runs Maven with its output in $maven_log, and exits if it fails: run_maven WHAT ARGUMENT...
+run_maven() {
+    activity=$1
+    shift
+    : >"$maven_log"
+    with_progress "$activity" "$maven_log" exec_maven "$@" && return
+    grep -E '^\[ERROR\]|^\[WARNING\] /|^  (symbol|location|required|found):|^Unable to' "$maven_log" |
+        sed '/-> \[Help 1\]/q' | head -n 60 >&2
+    unlock
+    die 70 "the build failed; all of its output is in $maven_log"
+}
+
+# A build is too short to gain from the JVM's optimizing compiler.
+exec_maven() {
+    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m}"
+    cd "$home" && exec "$maven" -B -ntp -T1C "$@"
 }
 
 # Builds the jars, unless another launcher did so while this one waited for the lock.
@@ -117,29 +130,24 @@ build() {
     if stale; then
         find_maven
         : >"$work/stamp"
-        : >"$work/build.log"
-        if ! with_progress "building (a minute or two the first time)" "$work/build.log" compile; then
-            sed '/Failed to execute goal/q' "$work/build.log" | grep -E '^\[ERROR\]|^\[WARNING\] /|^  (symbol|location|required|found):' |
-                head -n 40 >&2
-            unlock
-            die 70 "the build failed; all of its output is in $work/build.log"
-        fi
-        install_jars || {
-            unlock
-            die 73 "cannot write to $runtime"
-        }
+        # Maven would leave the jars of earlier versions there.
+        rm -rf "$home/app/target/unchecked/lib" "$home/app/target/unchecked/torc-app.jar"
+        run_maven "building (a minute or two the first time)" -pl app -am -Dtorc.unchecked -Dmaven.test.skip=true package
+        install_jars "$home/app/target/unchecked"
     fi
     unlock
     trap - INT TERM HUP
 }
 
 # The jars that run are a copy: Maven writes its own in place, and a JVM whose jar changes fails at the next class.
+# Takes Maven's output directory.
 install_jars() {
     rm -rf "$runtime.new" "$runtime.old"
-    mkdir -p "$runtime.new" && cp "$home/app/target/unchecked/torc-app.jar" "$runtime.new/torc.jar" &&
-        cp -R "$home/app/target/unchecked/lib" "$runtime.new/lib" && mv "$work/stamp" "$runtime.new/stamp" || return 1
-    [ ! -d "$runtime" ] || mv "$runtime" "$runtime.old"
-    mv "$runtime.new" "$runtime" && rm -rf "$runtime.old"
+    mkdir -p "$runtime.new" && cp "$1/torc-app.jar" "$runtime.new/torc.jar" && cp -R "$1/lib" "$runtime.new/lib" &&
+        mv "$work/stamp" "$runtime.new/stamp" && { [ ! -d "$runtime" ] || mv "$runtime" "$runtime.old"; } &&
+        mv "$runtime.new" "$runtime" && rm -rf "$runtime.old" && return
+    unlock
+    die 73 "cannot write to $runtime"
 }
 
 # Whether the start-up cache was made, or at least tried, by the JDK found this time: it fits no other.
@@ -190,6 +198,12 @@ build_command() {
             shift
             . "$home/scripts/test.sh"
             run_tests "$@"
+            exit
+            ;;
+        lint)
+            shift
+            . "$home/scripts/lint.sh"
+            run_lint "$@"
             exit
             ;;
         train)

@@ -1,162 +1,171 @@
-# The part of ./torc that runs tests; scripts/build.sh reads it.
+# The part of ./torc that runs tests; scripts/build.sh reads it. Maven compiles, and tests/runner runs the classes.
 # shellcheck shell=sh disable=SC2154 # variables are set in ./torc and scripts/build.sh
 
-# ---- what a run has found --------------------------------------------------------------------------------------------
+# The quick run does not even build these modules: all their tests are large, and they need many libraries.
+ONLY_LARGE='!tests/interleavings,!tests/spring,!client/spring-boot-versions/3.5,!client/spring-boot-versions/4.0'
+ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2,!client/jcache'
+ONLY_LARGE="$ONLY_LARGE"',!examples/answers,!examples/shop'
 
-# Prints Surefire's reports of this run.
-reports() {
-    find "$home" -maxdepth 6 -path '*/target/surefire-reports/TEST-*.xml' ! -path "$work/*" -newer "$work/tested" \
-        -exec cat {} + 2>/dev/null
-}
+# With its version, because the modules whose parent is Spring Boot would each fetch another one.
+DEPENDENCY_PLUGIN=org.apache.maven.plugins:maven-dependency-plugin:3.11.0
+JACOCO_VERSION=0.8.16
 
-print_slowest() {
-    say "the slowest classes, in seconds:"
-    reports | sed -n 's/^<testsuite .* name="\([^"]*\)" time="\([0-9]*\)[^"]*".*/\2 \1/p' | sort -rn |
-        awk 'NR <= 20 { printf "%6d  %s\n", $1, $2 }' >&2
-}
+# ---- the command line ------------------------------------------------------------------------------------------------
 
-# Names the tests that were skipped because something is missing on the machine, one reason a line.
-print_skipped() {
-    reports | awk '
-        BEGIN { RS = "<" }
-        /^testcase / { match($0, / classname="[^"]*"/); class = substr($0, RSTART + 12, RLENGTH - 13); sub(/.*\./, "", class) }
-        # The first line of the stack trace has the reason. A class that is skipped as a whole has no other message.
-        isSkipped && sub(/^!\[CDATA\[[^ ]*: (Assumption failed: )?/, "") {
-            reason = substr($0, 1, index($0 "\n", "\n") - 1)
-            if (!seen[reason, class]++) classes[reason] = classes[reason] " " class
-        }
-        { isSkipped = /^skipped .*type="/ }
-        END { for (reason in classes) print "torc: skipped, since " reason ":" classes[reason] }' | sort >&2
-}
-
-# Prints the last line of a run that has passed.
-print_verdict() {
-    count=$(reports | awk 'BEGIN { RS = "<" } /^testcase / { n++ } /^skipped/ { n-- } END { print n + 0 }')
-    seconds=$(($(date +%s) - began))
-    case $count in
-        1) verdict="1 test" ;;
-        *) verdict="$count tests" ;;
-    esac
-    verdict="$verdict passed in $((seconds / 60)) min $((seconds % 60)) s."
-    if [ "$size" = quick ]; then
-        say "$verdict Left out: the large tests (other programs, clusters, stress, upgrades, packages)" \
-            "and Error Prone's warnings. './torc test --all' has them."
-    elif reports | grep -q '<skipped .*type="'; then
-        say "$verdict Some were skipped, see above. scripts/install-programs installs most of what tests need."
-    else
-        say "$verdict"
-    fi
-}
-
-# ---- tests by name ---------------------------------------------------------------------------------------------------
-
-# Prints the modules that have a class. Its name may have a package before it, and a method after a '#'.
+# Prints the modules that contain a class. Its name may have a package before it, and a method after a '#'.
 modules_of() {
     file=$(printf %s "${1%%#*}" | tr . /).java
-    (cd "$home" && find . \( -name target -o -name '.?*' -o -path '*/src/main' -o -path ./examples/frameworks \) -prune \
-        -o -path "*/$file" -print) | while read -r found; do
+    find . \( -name target -o -name '.?*' -o -path '*/src/main' -o -path ./examples/frameworks \) -prune \
+        -o -path "*/$file" -print | while read -r found; do
         folder=${found%/*}
-        until [ -f "$home/$folder/pom.xml" ]; do
-            case $folder in
-                ./client/spring-boot-versions) break ;; # its modules share one folder of tests
-            esac
+        # The modules in spring-boot-versions share one directory of tests.
+        until [ -f "$folder/pom.xml" ] || [ "$folder" = ./client/spring-boot-versions ]; do
             folder=${folder%/*}
         done
-        (cd "$home" && find "$folder" -maxdepth 2 -name target -prune -o -name pom.xml -print) | sed 's|^\./||; s|/pom.xml$||'
+        find "$folder" -maxdepth 2 -name target -prune -o -name pom.xml -print | sed 's|^\./||; s|/pom.xml$||'
     done
 }
 
-# Adds a class or a method to $names, and its module to $modules. Maven gets both as lists with commas.
-add_name() {
-    found=$(modules_of "$1" | sort -u | paste -s -d , -)
-    [ -n "$found" ] || die 2 "no test is named ${1%%#*} (expected: the name of a class, such as KeyspaceModelTest)"
-    names=${names:+$names,}$1
-    modules=${modules:+$modules,}$found
+# Prints a word quoted for eval, because sh has no arrays.
+quoted() {
+    printf " '%s'" "$(printf %s "$1" | sed "s/'/'\\\\''/g")"
+}
+
+# Selects the modules, classes or methods in a comma-separated list.
+select_tests() {
+    rest=$1,
+    while [ -n "$rest" ]; do
+        name=${rest%%,*} rest=${rest#*,}
+        if [ -f "$name/pom.xml" ]; then
+            modules=${modules:+$modules,}${name%/}
+        else
+            found=$(modules_of "$name" | sort -u | paste -s -d , -)
+            [ -n "$found" ] ||
+                die 2 "no test is named ${name%%#*} (expected: a class such as GlobTest, or a module such as node/server)"
+            class_modules=${class_modules:+$class_modules,}$found
+            runner_args=$runner_args$(quoted "--name=$name")
+        fi
+    done
+}
+
+parse_test_arguments() {
+    size='' modules='' class_modules='' coverage='' record='' maven_args='' runner_args=''
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --quick | --large | --all) size=${1#--} ;;
+            -Dtorc.slow=true | -Dtorc.releases=true) size=all ;; # older names of --all
+            --coverage) coverage=yes ;;
+            --record) record=$1 ;;
+            --jobs=[1-9] | --jobs=[1-9][0-9]) runner_args="$runner_args $1" ;;
+            --jobs*) die 2 "$1 (expected: a number from 1 to 99, as in --jobs=4)" ;;
+            -pl | -am | '') ;; # Maven's way to name modules
+            -Dtest=*) select_tests "${1#*=}" ;;
+            -D*) maven_args=$maven_args$(quoted "$1") runner_args=$runner_args$(quoted "$1") ;;
+            -s | --settings | -P | -T)
+                [ $# -gt 1 ] || die 2 "$1 needs a value"
+                maven_args="$maven_args $1$(quoted "$2")"
+                shift
+                ;;
+            -*) maven_args=$maven_args$(quoted "$1") ;;
+            *) select_tests "$1" ;;
+        esac
+        shift
+    done
+    [ -z "$class_modules" ] || size=${size:-all}
+    size=${size:-quick}
+    modules=$(printf %s "${modules:-$class_modules}" | tr , '\n' | sort -u | paste -s -d , -)
+    [ -z "$record" ] || { [ "$size" != all ] && [ -z "$modules" ]; } ||
+        die 2 "--record needs a whole run of one size: './torc test --record' or './torc test --large --record'"
+}
+
+# ---- building --------------------------------------------------------------------------------------------------------
+
+# Prints the files in which Maven has listed each module's libraries.
+class_path_files() {
+    find . \( -name src -o -name '.?*' \) -prune -o -path '*/target/*' -prune -name test-class-path -print
+}
+
+compile_tests() {
+    if [ -n "$modules" ]; then
+        set -- -pl "$modules,tests/runner" -am
+    elif [ "$size" = quick ]; then
+        set -- -pl "$ONLY_LARGE"
+    fi
+    class_path_files | xargs rm -f
+    rm -rf app/target/lib # Maven would leave the jars of earlier versions there
+    eval "set -- \"\$@\" $maven_args"
+    run_maven "compiling" -DskipTests package "$DEPENDENCY_PLUGIN:build-classpath" \
+        -Dmdep.outputFile=target/test-class-path "$@"
+    [ -n "$modules" ] || modules=$(class_path_files | sed -n 's|^\./\(.*\)/target/.*|\1|p' | sort | paste -s -d , -)
+}
+
+# Large tests below tests/ start ./torc itself, which gets the jars that were just compiled.
+prepare_launcher() {
+    [ "$size" != quick ] && [ -z "${TORC_NO_BUILD-}" ] && [ -d app/target/lib ] || return 0
+    case ,$modules in
+        *,tests/*)
+            ! stale || install_jars "$home/app/target"
+            trained || train
+            ;;
+    esac
+}
+
+# ---- coverage --------------------------------------------------------------------------------------------------------
+
+prepare_coverage() {
+    rm -rf .torc/coverage
+    for artifact in "agent:$JACOCO_VERSION:jar:runtime" "cli:$JACOCO_VERSION:jar:nodeps"; do
+        run_maven "fetching JaCoCo" -N "$DEPENDENCY_PLUGIN:copy" "-Dartifact=org.jacoco:org.jacoco.$artifact" \
+            -Dmdep.stripVersion -DoutputDirectory=.torc/coverage
+    done
+    agent=$work/coverage/org.jacoco.agent-runtime.jar
+    runner_args=$runner_args$(quoted "-javaagent:$agent=destfile=$work/coverage/jacoco.exec,includes=dev.torc.*")
+}
+
+report_coverage() {
+    for classes in */target/classes */*/target/classes; do
+        case $classes in
+            tests/* | examples/* | bench/*) ;;
+            *) set -- "$@" --classfiles "$classes" --sourcefiles "${classes%/target/*}/src/main/java" ;;
+        esac
+    done
+    "$jdk/bin/java" -jar .torc/coverage/org.jacoco.cli-nodeps.jar report .torc/coverage/jacoco.exec --quiet --name Torc \
+        --html .torc/coverage --xml .torc/coverage/jacoco.xml "$@" && say "coverage report: $work/coverage/index.html"
 }
 
 # ---- running ---------------------------------------------------------------------------------------------------------
 
-# The modules that the quick run leaves out. All their tests are large, and they bring many libraries.
-ONLY_LARGE='!tests/interleavings,!tests/spring,!client/spring-boot-versions/3.5,!client/spring-boot-versions/4.0'
-ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2,!examples/answers'
-
-# Starts Spotless, Error Prone and NullAway, with less priority than the tests. Sets $analysis.
-# They run in a second Maven. A module waits for those that it uses, so checks within the build would leave one of two
-# cores idle for minutes.
-start_analysis() {
-    # Without mdep.skip, both runs would copy Kafka's jars into one folder.
-    nice -n 3 "$maven" -B -ntp -T1C -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile "$@" \
-        >"$work/analysis.log" 2>&1 </dev/null &
-    analysis=$!
-    trap 'kill "$analysis" 2>/dev/null' EXIT
-}
-
-# Waits for the static checks, unless the tests fail first. A finding ends the tests and this script.
-await_analysis() {
-    while kill -0 "$tests" 2>/dev/null && kill -0 "$analysis" 2>/dev/null; do
-        sleep 1
-    done
-    if kill -0 "$analysis" 2>/dev/null; then
-        wait "$tests" || return
-        say "the tests have passed; waiting for Spotless, Error Prone and NullAway"
-        tests=
-    fi
-    wait "$analysis" && trap - EXIT && return
-    trap - EXIT
-    [ -z "$tests" ] || { kill "$tests" 2>/dev/null && wait "$tests"; }
-    grep -E -A 2 '^\[(ERROR|WARNING)\]' "$work/analysis.log" | sed '/-> \[Help 1\]/q' | head -n 100 >&2
-    die 70 "Spotless, Error Prone or NullAway has failed; all of its output is in $work/analysis.log"
-}
-
-# The command `./torc test`. Ends with 0 if all that it ran has passed.
+# The command `./torc test`. Succeeds if everything that it ran has passed.
 run_tests() {
     began=$(date +%s)
-    size=quick names='' modules='' analysis=''
-    while [ $# -gt 0 ]; do
-        case $1 in
-            --all | --large) size=${1#--} ;;
-            -* | '') break ;;
-            *) add_name "$1" ;;
-        esac
-        shift
-    done
-    for argument; do
-        case $argument in
-            -Dtest=* | -Dtorc.slow=true | -Dtorc.releases=true) size=all ;; # Maven's way to name tests, and older names of --all
-        esac
-    done
-    [ -z "$names" ] || size=named
-
-    mkdir -p "$work"
-    # Large tests below tests/ start ./torc itself.
-    case $size,$modules in
-        all,* | large,* | named*,tests/*) need_build && need_training ;;
-    esac
-    export TORC_NO_BUILD=1 # tests that use the launcher must not start a build inside this one
-    find_maven
-    # The JVM's second compiler would take a core from the tests.
-    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m}"
-    [ "$size" = quick ] || . "$home/scripts/programs.sh"
-    : >"$work/tested"
-    cd "$home" || exit
+    cd "$home" && mkdir -p "$work" || exit
+    parse_test_arguments "$@"
+    [ "$size$modules" != all ] || "$home/torc" lint || exit
     case $size in
-        quick)
-            set -- -Dtorc.quick=true -pl "$ONLY_LARGE" "$@"
-            start_analysis "$@" && set -- -DexcludedGroups=large "$@"
-            ;;
-        all) start_analysis "$@" ;;
-        large) set -- -Dgroups=large "$@" ;;
-        named) set -- -pl "$modules" -am -Dtest="$names" -Dsurefire.failIfNoSpecifiedTests=false "$@" ;;
+        quick) maven_args="-Dtorc.quick=true $maven_args" runner_args="-Dtorc.quick=true $runner_args" ;;
+        all) runner_args="-Dtorc.upgrades=all $runner_args" ;;
     esac
-    "$maven" -B -ntp -T3 verify "$@" <&0 & # three modules at a time, as many tests mostly wait
-    tests=$!
-    trap 'kill "$tests" 2>/dev/null; exit 130' INT TERM HUP
-    { [ -z "$analysis" ] || await_analysis; } && { [ -z "$tests" ] || wait "$tests"; }
-    status=$?
+    [ "$size" = quick ] || . "$home/scripts/programs.sh"
 
-    [ "$status" -ne 0 ] || [ "$size" = named ] || print_slowest
-    print_skipped
-    [ "$status" -eq 0 ] || return "$status"
-    [ "$size" != named ] || reports | grep -q '<testcase ' || die 2 "no test matches $names"
-    print_verdict
+    lock
+    find_maven
+    : >"$work/stamp"
+    compile_tests
+    prepare_launcher
+    [ -z "$coverage" ] || prepare_coverage
+    unlock
+    trap - INT TERM HUP
+
+    eval "set -- $runner_args $record"
+    # TORC_NO_BUILD: tests that use the launcher must not start another build.
+    TORC_NO_BUILD=1 "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m \
+        -cp "$home/tests/runner/target/classes" dev.torc.runner.Main "--$size" "--modules=$modules" "$@"
+    result=$?
+    [ -z "$coverage" ] || report_coverage
+
+    seconds=$(($(date +%s) - began))
+    took="$((seconds / 60)) min $((seconds % 60)) s. The full output is in $work/test.log"
+    [ "$result" -eq 0 ] || die "$result" "FAILED after $took"
+    say "passed in $took"
+    [ "$size" != quick ] || say "'./torc test --all' adds the large tests and './torc lint'."
 }

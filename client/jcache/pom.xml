@@ -5,6 +5,9 @@
   <artifactId>torc-jcache</artifactId>
   <name>Torc JCache</name>
   <description>JCache (JSR-107) on a Torc server or cluster.</description>
+  <properties>
+    <torc.test.large>true</torc.test.large>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-client</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>javax.cache</groupId><artifactId>cache-api</artifactId><version>1.1.1</version></dependency>
@@ -16,29 +19,6 @@
     <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.vintage</groupId><artifactId>junit-vintage-engine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.hamcrest</groupId><artifactId>hamcrest-all</artifactId><version>1.3</version><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-suite</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The specification's tests cannot be marked @Large. So all tests of this module run with the large ones. -->
-          <groups>any() | none()</groups>
-          <dependenciesToScan>
-            <dependency>javax.cache:cache-tests</dependency>
-          </dependenciesToScan>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <id>quick</id>
-      <activation><property><name>torc.quick</name></property></activation>
-      <properties><skipTests>true</skipTests></properties>
-    </profile>
-  </profiles>
 </project>

@@ -6,7 +6,6 @@
   <name>Torc acceptance</name>
   <properties>
     <torc.test.jvms>2</torc.test.jvms>
-    <torc.quick.jvms>2</torc.quick.jvms>
     <!-- The light tests of clients run first, beside other modules. The clusters of "failover" then find free cores. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>

@@ -1,0 +1,48 @@
+# The part of ./torc that runs the static checks; scripts/build.sh reads it.
+# shellcheck shell=sh disable=SC2154 # variables are set in ./torc and scripts/build.sh
+
+# The formatter and Error Prone use the compiler's internals, which change with each JDK.
+need_exact_java() {
+    [ "$feature" -eq "$java_min" ] || { find_installed_java && [ "$feature" -eq "$java_min" ]; } ||
+        die 69 "the static checks need JDK $java_min exactly, because they use the compiler's internals. Install one" \
+            "beside your newer JDK, and set JAVA_HOME if it is in an unusual place. './torc test' works without it."
+}
+
+# Prints the scripts whose interpreter matches a pattern.
+scripts_for() {
+    grep -rlE "^#!.*[ /]($1)$" torc scripts bench .ci examples --exclude-dir=target
+}
+
+# Succeeds if a linter is installed. CI must not skip any.
+has_linter() {
+    command -v "$1" >/dev/null && return
+    [ "${CI-}" != true ] || die 69 "$1 is not installed; run scripts/install-programs"
+    say "skipped $1, which is not installed; scripts/install-programs installs it"
+    return 1
+}
+
+# The command `./torc lint`.
+run_lint() {
+    cd "$home" && mkdir -p "$work" || exit
+    case $* in
+        '' | --fix) ;;
+        *) die 2 "$* (expected: --fix, or nothing)" ;;
+    esac
+    need_exact_java
+    find_maven
+    maven_log=$work/lint.log
+    if [ $# -gt 0 ]; then
+        run_maven "formatting" -N spotless:apply
+        return
+    fi
+    . "$home/scripts/programs.sh"
+    if has_linter shellcheck; then
+        scripts_for 'sh|bash' | xargs shellcheck scripts/*.sh app/src/main/jvm/heap.sh || exit 1
+    fi
+    if has_linter ruff; then
+        scripts_for python3 | xargs ruff check --quiet --no-cache bench/harness || exit 1
+    fi
+    # mdep.skip: tests may be using the jars that the build would copy.
+    run_maven "running Spotless, Error Prone and NullAway" -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile
+    say "the static checks have passed"
+}

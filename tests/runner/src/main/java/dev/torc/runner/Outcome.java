@@ -1,0 +1,16 @@
+package dev.torc.runner;
+
+import java.io.Serializable;
+import java.util.List;
+
+/**
+ * What became of the tests of one class.
+ *
+ * @param failures a description of each failure
+ * @param skips the reason for each skipped test
+ */
+record Outcome(int passed, List<String> failures, List<String> skips) implements Serializable {
+    int tests() {
+        return passed + failures.size() + skips.size();
+    }
+}
