@@ -16,6 +16,7 @@
     <module>tests/peers</module>
     <module>tests/runner</module>
     <module>tests/kafka</module>
+    <module>common</module>
     <module>storage/memory</module>
     <module>storage/store</module>
     <module>storage/files</module>

@@ -6,6 +6,7 @@
   <name>Torc topology</name>
   <properties><torc.test.compiler>4</torc.test.compiler></properties>
   <dependencies>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-common</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -6,6 +6,7 @@
   <name>Torc files</name>
   <properties><torc.test.jvms>2</torc.test.jvms><torc.test.compiler>4</torc.test.compiler></properties>
   <dependencies>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-common</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-store</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-memory</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>

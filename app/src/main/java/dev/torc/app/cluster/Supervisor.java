@@ -1,5 +1,6 @@
 package dev.torc.app.cluster;
 
+import dev.torc.retry.Backoff;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -69,7 +70,7 @@ final class Supervisor implements TryPart {
     }
 
     private void run() {
-        long pauseMs = FIRST_PAUSE_MS;
+        Backoff pauseMs = new Backoff(FIRST_PAUSE_MS, MAX_PAUSE_MS);
         int failures = 0;
         while (!closing) {
             try {
@@ -86,10 +87,7 @@ final class Supervisor implements TryPart {
                     news.accept(text);
                     return;
                 }
-                pauseMs = System.nanoTime() - startNs > GOOD_RUN_NS
-                        ? FIRST_PAUSE_MS
-                        : Math.min(MAX_PAUSE_MS, 2 * pauseMs);
-                Thread.sleep(pauseMs);
+                Thread.sleep(System.nanoTime() - startNs > GOOD_RUN_NS ? pauseMs.reset() : pauseMs.increase());
                 if (!closing) {
                     Process next = launch();
                     process = next;

@@ -18,6 +18,7 @@ import dev.torc.links.MessageType;
 import dev.torc.links.Start;
 import dev.torc.persistence.LoopLog;
 import dev.torc.replication.ClusterRole;
+import dev.torc.retry.Backoff;
 import dev.torc.server.TorcServer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
@@ -131,7 +132,7 @@ final class SlotFetch implements Runnable {
     @Override
     public void run() {
         thread = Thread.currentThread();
-        long pauseMs = PAUSE_MIN_MS;
+        Backoff backoff = new Backoff(PAUSE_MIN_MS, PAUSE_MAX_MS);
         try (SlotWriter mine = new SlotWriter(keyspace, log, this::writable)) {
             writer = mine;
             while (!stopped) {
@@ -144,7 +145,7 @@ final class SlotFetch implements Runnable {
                     server.log().error("Fetching slots {} failed", what.slots(), e);
                 }
                 boolean wasThere = server.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(PAUSE_MAX_MS);
-                pauseMs = wasThere ? PAUSE_MIN_MS : Math.min(PAUSE_MAX_MS, 2 * pauseMs);
+                long pauseMs = wasThere ? backoff.reset() : backoff.increase();
                 if (!stopped) {
                     LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(isFull ? PAUSE_FULL_MS : pauseMs));
                 }

@@ -3,6 +3,7 @@ package dev.torc.relay;
 import dev.torc.nodes.RefusedException;
 import dev.torc.relay.Event.Digests.Scope;
 import dev.torc.relay.Event.Forget.Reason;
+import dev.torc.retry.Backoff;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.marks.Marks;
 import dev.torc.topology.Node;
@@ -51,7 +52,7 @@ final class SourceReader {
     private long confirmedMs;
     private SlotSet asked = SlotSet.NONE;
     private long askedMs;
-    private long askAgainMs = ASK_AGAIN_MS;
+    private final Backoff askAgainMs = new Backoff(ASK_AGAIN_MS, ASK_AGAIN_MAX_MS);
 
     /**
      * Reads the marks. A shard forgets its values if the log does not have what it lacks.
@@ -191,9 +192,9 @@ final class SourceReader {
             asked = asked.without(untold);
         }
         SlotSet wanted = unmended(false);
-        if (!wanted.isEmpty() && !asked.isEmpty() && nowMs - askedMs >= askAgainMs) {
+        if (!wanted.isEmpty() && !asked.isEmpty() && nowMs - askedMs >= askAgainMs.current()) {
             asked = SlotSet.NONE;
-            askAgainMs = Math.min(2 * askAgainMs, ASK_AGAIN_MAX_MS);
+            askAgainMs.increase();
         }
         SlotSet unasked = wanted.without(asked);
         if (!unasked.isEmpty()) {

@@ -15,6 +15,7 @@ import dev.torc.links.MessageType;
 import dev.torc.links.MetadataVersion;
 import dev.torc.links.Start;
 import dev.torc.persistence.ReplicationJournal;
+import dev.torc.retry.Backoff;
 import dev.torc.settings.ReplicationSettings;
 import dev.torc.store.FormatLevel;
 import dev.torc.transport.thread.Joining;
@@ -292,7 +293,7 @@ public final class PrimaryLink {
     }
 
     private void followUntilStopped() {
-        long pauseMs = PAUSE_MIN_MS;
+        Backoff backoff = new Backoff(PAUSE_MIN_MS, PAUSE_MAX_MS);
         while (!isStopped()) {
             long startNs = server.nanoTime();
             hasGivenUp = false;
@@ -316,7 +317,7 @@ public final class PrimaryLink {
                 fail(e.toString());
             }
             boolean wasThere = server.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(10);
-            pauseMs = wasThere ? PAUSE_MIN_MS : Math.min(PAUSE_MAX_MS, 2 * pauseMs);
+            long pauseMs = wasThere ? backoff.reset() : backoff.increase();
             // An attempt that has waited for the network was pause enough.
             if (!isStopped() && server.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(pauseMs)) {
                 long jitter = Math.floorMod(server.random().getAsLong(), pauseMs / 2 + 1);

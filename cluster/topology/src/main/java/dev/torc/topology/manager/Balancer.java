@@ -1,10 +1,10 @@
 package dev.torc.topology.manager;
 
+import dev.torc.text.Plural;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Move;
 import dev.torc.topology.Paths;
-import dev.torc.topology.Plural;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;

@@ -1,12 +1,12 @@
 package dev.torc.topology.manager;
 
+import dev.torc.text.Plural;
 import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Place;
-import dev.torc.topology.Plural;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Timing;

@@ -1,9 +1,9 @@
 package dev.torc.topology.manager;
 
+import dev.torc.text.Plural;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
-import dev.torc.topology.Plural;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Size;
 import dev.torc.topology.Timing;

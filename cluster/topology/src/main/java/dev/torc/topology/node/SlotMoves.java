@@ -1,5 +1,6 @@
 package dev.torc.topology.node;
 
+import dev.torc.retry.Backoff;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Move;
 import dev.torc.topology.Shard;
@@ -57,7 +58,7 @@ final class SlotMoves {
     private State state = State.COPYING;
     private long sinceNanos;
     private long pausedUntilNanos;
-    private long pauseNanos = MIN_PAUSE_NANOS;
+    private final Backoff pauseNanos = new Backoff(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
     private boolean busy;
 
     /** Version of the topology that a commit with an unknown outcome expected, or -1 if there is none. */
@@ -105,7 +106,7 @@ final class SlotMoves {
             }
             leaving = next;
             state = State.COPYING;
-            pauseNanos = MIN_PAUSE_NANOS;
+            pauseNanos.reset();
             pausedUntilNanos = 0;
         }
         if (next != null && busy && state == State.COMMITTING) {
@@ -155,8 +156,8 @@ final class SlotMoves {
 
     private void letGo(Move move, long now) {
         state = State.COPYING;
-        pausedUntilNanos = now + pauseNanos;
-        pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
+        pausedUntilNanos = now + pauseNanos.current();
+        pauseNanos.increase();
         transfers.release(move);
     }
 

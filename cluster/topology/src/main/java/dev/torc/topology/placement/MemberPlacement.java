@@ -1,8 +1,8 @@
 package dev.torc.topology.placement;
 
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
-import dev.torc.topology.Plural;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

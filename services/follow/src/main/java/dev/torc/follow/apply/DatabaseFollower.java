@@ -2,6 +2,7 @@ package dev.torc.follow.apply;
 
 import dev.torc.follow.rules.Rule;
 import dev.torc.nodes.Cluster;
+import dev.torc.retry.Backoff;
 import dev.torc.store.marks.Marks;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class DatabaseFollower implements AutoCloseable {
     private final FollowStatus status;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = Thread.ofPlatform().name("follower").daemon().unstarted(this::run);
-    private long pauseMs = PAUSE_MIN_MS;
+    private final Backoff pauseMs = new Backoff(PAUSE_MIN_MS, PAUSE_MAX_MS);
     private boolean standsBy;
 
     /** The log in which this follower has stored marks last. */
@@ -88,8 +89,7 @@ public final class DatabaseFollower implements AutoCloseable {
         try (source) {
             do {
                 attempt();
-                pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS);
-            } while (!closing.await(pauseMs, TimeUnit.MILLISECONDS));
+            } while (!closing.await(pauseMs.increase(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -108,7 +108,7 @@ public final class DatabaseFollower implements AutoCloseable {
             }
         } catch (ChangedException e) {
             LOG.info("Reading again from the shards' source offsets: {}", e.getMessage());
-            pauseMs = PAUSE_MIN_MS;
+            pauseMs.reset();
         } catch (IOException e) {
             if (!isClosing()) {
                 status.stoppedBy(Problem.of(e));
@@ -165,7 +165,7 @@ public final class DatabaseFollower implements AutoCloseable {
     }
 
     private void risen(long heardMs) {
-        pauseMs = PAUSE_MIN_MS;
+        pauseMs.reset();
         if (missing.isEmpty()) {
             missing.noneIsBehind();
             status.heard(heardMs);

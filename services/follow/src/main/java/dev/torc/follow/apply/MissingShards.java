@@ -3,6 +3,7 @@ package dev.torc.follow.apply;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
+import dev.torc.retry.Backoff;
 import dev.torc.terminal.Problem;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
@@ -41,7 +42,7 @@ final class MissingShards {
     /**
      * The wait before a search. It grows while shards come back only to fail again, since each time the others wait.
      */
-    private long pauseMs = LOOK_MS;
+    private final Backoff pauseMs = new Backoff(LOOK_MS, PAUSE_MAX_MS);
 
     MissingShards(Cluster cluster, String source) {
         this.cluster = cluster;
@@ -75,7 +76,7 @@ final class MissingShards {
     /** Notes that all shards have caught up. */
     void noneIsBehind() {
         sinceNs = null;
-        pauseMs = LOOK_MS;
+        pauseMs.reset();
     }
 
     /** Whether the log must keep what the others have applied, so that a missing shard can catch up. */
@@ -110,10 +111,10 @@ final class MissingShards {
         }
         witness = present;
         if (search == null) {
-            long waitMs = pauseMs;
+            long waitMs = pauseMs.current();
             search = Thread.ofVirtual().name("missing-shards").start(() -> search(map, present, waitMs));
         } else if (!search.isAlive()) {
-            pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS);
+            pauseMs.increase();
             throw new ChangedException("a missing shard may be back");
         }
     }

@@ -7,6 +7,7 @@ import dev.torc.follow.apply.ChangedException;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.LogName;
 import dev.torc.nodes.Work;
+import dev.torc.retry.Backoff;
 import dev.torc.store.marks.Marks;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -151,14 +152,14 @@ final class MysqlReading implements ChangeSource.Reading {
 
     private void awaitShown(Gtids commits, LogPlace last) throws IOException {
         long beginNs = System.nanoTime();
-        for (long pauseUs = PAUSE_MIN_US;
+        for (Backoff pauseUs = new Backoff(PAUSE_MIN_US, PAUSE_MAX_US);
                 !commits.runs().isEmpty() && !primary.dialect().shows(primary, commits, last);
-                pauseUs = Math.min(2 * pauseUs, PAUSE_MAX_US)) {
+                pauseUs.increase()) {
             if (System.nanoTime() - beginNs > COMPLAIN_NS) {
                 status.stoppedBy("the server does not show a commit yet. Does it wait for a semi-synchronous replica?");
                 ServerCheck.requirePrimary(primary);
             }
-            Work.pause(pauseUs, TimeUnit.MICROSECONDS);
+            Work.pause(pauseUs.current(), TimeUnit.MICROSECONDS);
         }
     }
 

@@ -5,6 +5,7 @@ import static dev.torc.follow.postgres.Database.ask;
 import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.rules.Rule;
 import dev.torc.nodes.Work;
+import dev.torc.retry.Backoff;
 import dev.torc.store.marks.Marks.Mark;
 import java.io.InterruptedIOException;
 import java.sql.Connection;
@@ -213,11 +214,11 @@ final class Visibility implements AutoCloseable {
     }
 
     private static boolean await(Condition condition, long endNs) throws SQLException, InterruptedIOException {
-        for (long pauseUs = PAUSE_MIN_US; !condition.holds(); pauseUs = Math.min(2 * pauseUs, PAUSE_MAX_US)) {
+        for (Backoff pauseUs = new Backoff(PAUSE_MIN_US, PAUSE_MAX_US); !condition.holds(); pauseUs.increase()) {
             if (System.nanoTime() - endNs > 0) {
                 return false;
             }
-            Work.pause(pauseUs, TimeUnit.MICROSECONDS);
+            Work.pause(pauseUs.current(), TimeUnit.MICROSECONDS);
         }
         return true;
     }

@@ -291,8 +291,11 @@ class ArchitectureTest {
                         "dev.torc.storage..",
                         "dev.torc.tier..",
                         "dev.torc.filelock..",
-                        "dev.torc.text..",
                         "dev.torc.memory..")
+                .layer("common")
+                .definedBy("dev.torc.text..", "dev.torc.retry..")
+                .whereLayer("common")
+                .mayNotAccessAnyLayer()
                 .whereLayer("tests")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("app")
@@ -316,21 +319,9 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture storage() {
-        return packages(
-                        "search",
-                        "snapshot",
-                        "journal",
-                        "store",
-                        "values",
-                        "storage",
-                        "tier",
-                        "filelock",
-                        "text",
-                        "memory")
+        return packages("search", "snapshot", "journal", "store", "values", "storage", "tier", "filelock", "memory")
                 .whereLayer("search")
                 .mayOnlyAccessLayers("store", "values", "memory")
-                .whereLayer("text")
-                .mayNotAccessAnyLayer()
                 .whereLayer("snapshot")
                 .mayOnlyAccessLayers("journal", "store", "values", "memory")
                 .whereLayer("journal")

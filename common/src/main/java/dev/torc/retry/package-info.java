@@ -1,0 +1,5 @@
+/** Delays between attempts. Nothing here sleeps or reads a clock, so simulated code can use it. */
+@NullMarked
+package dev.torc.retry;
+
+import org.jspecify.annotations.NullMarked;
