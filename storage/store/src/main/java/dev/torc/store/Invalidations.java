@@ -1,7 +1,8 @@
 package dev.torc.store;
 
+import static dev.torc.store.InvalidationCounter.COUNT_BITS;
+
 import dev.torc.store.Change.Cause;
-import dev.torc.store.Invalidators.FixedRequest;
 import dev.torc.store.KeyspaceMemory.KeyFilter;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.TagHash;
@@ -42,9 +43,6 @@ public final class Invalidations {
     /** How long a tag that had entries is remembered, so that RESTORE does not bring one of them back. */
     static final long KEPT_MS = 60_000;
 
-    /** Number of low bits in an invalidation's number, after its milliseconds. */
-    static final int COUNT_BITS = 16;
-
     /** How far an event loop's time may be behind another one's. */
     private static final long CLOCKS_MS = 1_000;
 
@@ -53,31 +51,6 @@ public final class Invalidations {
 
     /** Which keys regions replicate, and for how many milliseconds their values may be on their way. */
     public record Replicated(KeyFilter keys, LongSupplier lateMs) {}
-
-    /** Tags to invalidate. A caller that uses one object again and again allocates nothing. */
-    public interface Request {
-        /** The {@link #number} of an invalidation that begins here. */
-        long NEW = 0;
-
-        int count();
-
-        /** Returns the {@link TagHash} for an index below {@link #count}. It may be asked several times. */
-        long tag(int index);
-
-        Cause cause();
-
-        long nowMs();
-
-        /** Returns the invalidation's checked number from elsewhere, or {@link #NEW}. */
-        default long number() {
-            return NEW;
-        }
-
-        /** Returns the {@link TagReach} to which the invalidation is limited. */
-        default int within() {
-            return TagReach.ALL;
-        }
-    }
 
     private final Keyspace keyspace;
     private final ClockSkewLimit skewLimit;
@@ -88,7 +61,7 @@ public final class Invalidations {
     private final DeadTags.Area[] deadByArea = new DeadTags.Area[TagReach.AREAS];
     private final Invalidators invalidators;
     private final RemoteInvalidations remote;
-    private final AtomicLong last = new AtomicLong();
+    private final InvalidationCounter counter = new InvalidationCounter();
     private final AtomicLong voidedLeases = new AtomicLong();
     private final AtomicLong refusedValues = new AtomicLong();
     private final AtomicLong replacedNumbers = new AtomicLong();
@@ -112,7 +85,8 @@ public final class Invalidations {
         this.oldestLease = new OldestLease(keyspace);
         this.recent = new RecentTags(memory, keyspace.memory(), oldestLease, this::neededAbove);
         this.sweeps = new TagSweeps(keyspace, used);
-        this.invalidators = new Invalidators(keyspace, this);
+        this.invalidators =
+                new Invalidators(keyspace, new Invalidator.Shared(counter, used, recent, sweeps, deadByArea));
         this.remote = new RemoteInvalidations(this, invalidators);
         Arrays.setAll(deadByArea, _ -> new DeadTags.Area(memory));
     }
@@ -154,7 +128,7 @@ public final class Invalidations {
 
     /** Returns the number of the last invalidation. */
     public long last() {
-        return last.get();
+        return counter.last();
     }
 
     /**
@@ -172,18 +146,16 @@ public final class Invalidations {
 
     /** Learns a number that was made or checked here. */
     void raise(long number) {
-        if (number > last.get()) {
-            last.accumulateAndGet(number, Math::max);
-        }
+        counter.raise(number);
     }
 
     boolean isWrong(long number) {
-        return number < 0 || number > last.get() && skewLimit.isExceededBy(number >>> COUNT_BITS);
+        return number < 0 || number > counter.last() && skewLimit.isExceededBy(number >>> COUNT_BITS);
     }
 
     /** Returns the number with which another server's invalidation is applied. */
     long checked(long number) {
-        return isWrong(number) ? replaced(last.get() + 1) : number;
+        return isWrong(number) ? replaced(counter.last() + 1) : number;
     }
 
     /** Returns the number that a note gets. One that tells of an invalidation gets the present for a wrong time. */
@@ -218,9 +190,9 @@ public final class Invalidations {
     public boolean adopt(Extension restored, long nowMs) {
         long number = restored.tagged();
         boolean isKept =
-                restored.tagCount() == 0 || number >= 0 && (number <= last.get() || number >>> COUNT_BITS <= nowMs);
+                restored.tagCount() == 0 || number >= 0 && (number <= counter.last() || number >>> COUNT_BITS <= nowMs);
         if (!isKept) {
-            restored.retag(replaced(last.get()));
+            restored.retag(replaced(counter.last()));
         }
         return !isKept;
     }
@@ -252,12 +224,7 @@ public final class Invalidations {
 
     /** Returns the number for an invalidation at this time. */
     public long next(long nowMs) {
-        return Math.max(last.get() + 1, nowMs << COUNT_BITS);
-    }
-
-    /** Returns the {@link #next} number and makes it the last one. No two calls get the same. */
-    long draw(long nowMs) {
-        return last.accumulateAndGet(nowMs << COUNT_BITS, (before, least) -> Math.max(before + 1, least));
+        return Math.max(counter.last() + 1, nowMs << COUNT_BITS);
     }
 
     // ---- invalidating
@@ -266,7 +233,7 @@ public final class Invalidations {
      * Invalidates tags: all entries with one of them count as absent, in all databases. Takes the locks that it needs,
      * so the caller holds none, or {@linkplain Partition#keep keeps} all.
      */
-    public void invalidate(Request request) {
+    public void invalidate(InvalidationRequest request) {
         invalidators.run(request, false);
     }
 
@@ -276,7 +243,7 @@ public final class Invalidations {
      * @param tags returns the {@link TagHash} for each index below {@code count}
      */
     public void invalidate(IntToLongFunction tags, int count, Cause cause, long nowMs) {
-        invalidate(new FixedRequest(tags, count, Request.NEW, TagReach.ALL, cause, nowMs));
+        invalidate(new InvalidationRequest.Fixed(tags, count, InvalidationRequest.NEW, TagReach.ALL, cause, nowMs));
     }
 
     /**
@@ -292,7 +259,8 @@ public final class Invalidations {
     /** Invalidates tags with a given number. The caller holds the locks of all partitions. */
     void invalidateLocked(IntToLongFunction tags, int count, long number, Cause cause) {
         invalidators.run(
-                new FixedRequest(tags, count, checked(number), TagReach.ALL, cause, number >>> COUNT_BITS), true);
+                new InvalidationRequest.Fixed(tags, count, checked(number), TagReach.ALL, cause, number >>> COUNT_BITS),
+                true);
     }
 
     /**
@@ -303,7 +271,7 @@ public final class Invalidations {
      */
     void repeat(Change effect, boolean isLocked, long nowMs) {
         if (InvalidatedTags.isOfAll(effect)) {
-            invalidators.endAll(effect);
+            invalidators.endAll(effect, checked(effect.number()));
         } else {
             invalidators.run(requestOf(effect, nowMs), isLocked);
         }
@@ -314,8 +282,8 @@ public final class Invalidations {
         invalidators.report(requestOf(effect, nowMs), isLocked);
     }
 
-    private Request requestOf(Change effect, long nowMs) {
-        return new FixedRequest(
+    private InvalidationRequest requestOf(Change effect, long nowMs) {
+        return new InvalidationRequest.Fixed(
                 i -> InvalidatedTags.tag(effect, i),
                 InvalidatedTags.count(effect),
                 Math.max(1, checked(effect.number())),
@@ -340,7 +308,7 @@ public final class Invalidations {
 
     /** Forgets all invalidations, because no entry is left. The caller holds the locks of all partitions. */
     void clear() {
-        clearedAt = last.get();
+        clearedAt = counter.last();
         recent.clear();
         for (int i = 0; i < keyspace.partitions(); i++) {
             keyspace.partition(i).tags().dead().clear();
@@ -483,10 +451,10 @@ public final class Invalidations {
         return mayLack;
     }
 
-    private boolean isUnknown(long tag, long number, AtomicLong counter) {
+    private boolean isUnknown(long tag, long number, AtomicLong losses) {
         boolean isUnknown = recent.mayHaveLost(tag, number);
         if (isUnknown) {
-            counter.incrementAndGet();
+            losses.incrementAndGet();
         }
         return isUnknown;
     }

@@ -2,7 +2,6 @@ package dev.torc.store;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
-import dev.torc.store.Invalidations.Request;
 import dev.torc.store.hashing.TagHash;
 import dev.torc.store.lock.PartitionLock;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,8 +14,16 @@ final class Invalidator extends PartitionLock {
     /** Most tags that are carried out under one hold of the locks, which then takes some tens of microseconds. */
     static final int BATCH = 256;
 
+    /** What the invalidators of all threads work on. */
+    record Shared(
+            InvalidationCounter counter,
+            UsedTags used,
+            RecentTags recent,
+            TagSweeps sweeps,
+            DeadTags.Area[] deadByArea) {}
+
     private final Keyspace keyspace;
-    private final Invalidations invalidations;
+    private final Shared shared;
     private final long[] tags = new long[BATCH];
     private final int[] reaches = new int[BATCH];
     private final Change change = new Change();
@@ -34,9 +41,9 @@ final class Invalidator extends PartitionLock {
     private int count;
     private long number;
 
-    Invalidator(Keyspace keyspace, Invalidations invalidations) {
+    Invalidator(Keyspace keyspace, Shared shared) {
         this.keyspace = keyspace;
-        this.invalidations = invalidations;
+        this.shared = shared;
     }
 
     /** Returns how many batches were carried out. Each counts as one change of the data. */
@@ -70,20 +77,20 @@ final class Invalidator extends PartitionLock {
      * @param first the request's first tag in this batch
      * @return the union of the reaches
      */
-    int lookUp(Request request, int first) {
+    int lookUp(InvalidationRequest request, int first) {
         count = Math.min(BATCH, request.count() - first);
-        if (request.number() == Request.NEW) {
-            number = invalidations.draw(request.nowMs());
+        if (request.number() == InvalidationRequest.NEW) {
+            number = shared.counter.draw(request.nowMs());
         } else {
             number = request.number();
-            invalidations.raise(number);
+            shared.counter.raise(number);
         }
         int union = 0;
         for (int i = 0; i < count; i++) {
             tags[i] = request.tag(first + i);
             // A value on its way reports its tags and then asks for recent ones. So one of the two sees the other.
             remember(tags[i], number, false, request.nowMs());
-            int reach = invalidations.used().reach(tags[i]) & request.within();
+            int reach = shared.used.reach(tags[i]) & request.within();
             reaches[i] = TagReach.areas(reach) == 0 ? 0 : reach;
             union |= reaches[i];
         }
@@ -92,7 +99,7 @@ final class Invalidator extends PartitionLock {
 
     /** Puts an invalidation into the {@link RecentTags}, or notes that they lack it. */
     void remember(long tag, long itsNumber, boolean hadEntries, long nowMs) {
-        if (!invalidations.recent().add(tag, itsNumber, hadEntries, nowMs)) {
+        if (!shared.recent.add(tag, itsNumber, hadEntries, nowMs)) {
             raise(forgotten, itsNumber);
         }
     }
@@ -100,17 +107,17 @@ final class Invalidator extends PartitionLock {
     /** Ends the entries with the batch's tags. Their areas are locked. */
     void end() {
         int inArea = keyspace.partitions() / TagReach.AREAS;
-        int round = invalidations.sweeps().round();
+        int round = shared.sweeps.round();
         for (int i = 0; i < count; i++) {
             for (int areas = TagReach.areas(reaches[i]); areas != 0; areas &= areas - 1) {
                 int first = Integer.numberOfTrailingZeros(areas) * inArea;
-                invalidations.deadIn(Integer.numberOfTrailingZeros(areas)).add(tags[i], number, round);
+                shared.deadByArea[Integer.numberOfTrailingZeros(areas)].add(tags[i], number, round);
                 for (int p = first; p < first + inArea; p++) {
                     keyspace.partition(p).reporter.invalidated(tags[i]);
                 }
             }
         }
-        invalidations.sweeps().hit(); // after the round was read, so that a round which counts the hit frees the rows
+        shared.sweeps.hit(); // after the round was read, so that a round which counts the hit frees the rows
     }
 
     /**

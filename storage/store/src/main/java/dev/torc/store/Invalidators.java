@@ -1,9 +1,6 @@
 package dev.torc.store;
 
-import dev.torc.store.Change.Cause;
-import dev.torc.store.Invalidations.Request;
 import java.util.Arrays;
-import java.util.function.IntToLongFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -36,17 +33,8 @@ import java.util.function.ToLongFunction;
  * <p><b>Order of locks:</b> partitions first, then one invalidator.
  */
 final class Invalidators {
-    /** A request that is made for one use. */
-    record FixedRequest(IntToLongFunction tags, int count, long number, int within, Cause cause, long nowMs)
-            implements Request {
-        @Override
-        public long tag(int index) {
-            return tags.applyAsLong(index);
-        }
-    }
-
     private final Keyspace keyspace;
-    private final Invalidations invalidations;
+    private final Invalidator.Shared shared;
 
     /** Each thread's index in {@link #all}. A thread that kept the object itself would keep the keyspace alive. */
     private final ThreadLocal<Integer> places = ThreadLocal.withInitial(this::nextPlace);
@@ -59,9 +47,9 @@ final class Invalidators {
 
     private int nextPlace;
 
-    Invalidators(Keyspace keyspace, Invalidations invalidations) {
+    Invalidators(Keyspace keyspace, Invalidator.Shared shared) {
         this.keyspace = keyspace;
-        this.invalidations = invalidations;
+        this.shared = shared;
     }
 
     private synchronized int nextPlace() {
@@ -69,7 +57,7 @@ final class Invalidators {
         nextPlace = (place + 1) % keyspace.partitions();
         if (place == all.length) {
             Invalidator[] more = Arrays.copyOf(all, place + 1);
-            more[place] = new Invalidator(keyspace, invalidations);
+            more[place] = new Invalidator(keyspace, shared);
             all = more;
         }
         return place;
@@ -89,16 +77,16 @@ final class Invalidators {
      *     none, or {@linkplain Partition#keep keeps} all
      * @return the number of the last batch
      */
-    long run(Request request, boolean isLocked) {
+    long run(InvalidationRequest request, boolean isLocked) {
         return run(request, isLocked, true);
     }
 
     /** Does all that {@link #run} does, except in the partitions: the caller has ended the entries there. */
-    void report(Request request, boolean isLocked) {
+    void report(InvalidationRequest request, boolean isLocked) {
         run(request, isLocked, false);
     }
 
-    private long run(Request request, boolean isLocked, boolean endsEntries) {
+    private long run(InvalidationRequest request, boolean isLocked, boolean endsEntries) {
         long number = 0;
         for (int first = 0; first < request.count(); first += Invalidator.BATCH) {
             number = runBatch(request, first, isLocked, endsEntries);
@@ -106,7 +94,7 @@ final class Invalidators {
         return number;
     }
 
-    private long runBatch(Request request, int first, boolean isLocked, boolean endsEntries) {
+    private long runBatch(InvalidationRequest request, int first, boolean isLocked, boolean endsEntries) {
         int areas = 0;
         while (true) {
             int taken = areas;
@@ -153,13 +141,12 @@ final class Invalidators {
     }
 
     /** Repeats an earlier version's effect that ends all tagged entries. All partitions are locked. */
-    void endAll(Change effect) {
-        long number = invalidations.checked(effect.number());
-        invalidations.raise(number);
+    void endAll(Change effect, long number) {
+        shared.counter().raise(number);
         Invalidator own = lockOwn();
         own.countEndOfAll();
         own.unlock();
-        invalidations.sweeps().hit();
+        shared.sweeps().hit();
         for (int p = 0; p < keyspace.partitions(); p++) {
             keyspace.partition(p).tags().dead().addAll(number);
         }

@@ -72,7 +72,7 @@ final class RecentTags {
     /** @param allAbove result of {@link #neededAbove}. Tags that had entries are kept for a while in any case */
     private static boolean isNeeded(long value, long allAbove, long nowMs) {
         return value >>> 1 > allAbove
-                || (value & 1) != 0 && value >>> 1 > nowMs - Invalidations.KEPT_MS << Invalidations.COUNT_BITS;
+                || (value & 1) != 0 && value >>> 1 > nowMs - Invalidations.KEPT_MS << InvalidationCounter.COUNT_BITS;
     }
 
     /**

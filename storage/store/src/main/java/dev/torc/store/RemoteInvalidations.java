@@ -1,8 +1,6 @@
 package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
-import dev.torc.store.Invalidations.Request;
-import dev.torc.store.Invalidators.FixedRequest;
 import dev.torc.store.hashing.TagHash;
 import java.util.function.IntToLongFunction;
 
@@ -41,7 +39,7 @@ final class RemoteInvalidations {
             long known = numbers[i] == 0 ? 0 : invalidations.recent().numberOf(name(origin, tags[i], numbers[i]));
             // A first arrival gets its number under the locks. An entry that gets a further tag meanwhile could
             // otherwise reach that number, and survive.
-            arrivals[i] = known == 0 ? Request.NEW : known;
+            arrivals[i] = known == 0 ? InvalidationRequest.NEW : known;
         }
         IntToLongFunction local = i -> sparesReplicated && numbers[i] != 0 ? TagHash.marked(tags[i]) : tags[i];
         for (int first = 0; first < tags.length; first = endOfRun(arrivals, first)) {
@@ -66,7 +64,8 @@ final class RemoteInvalidations {
     private long invalidate(IntToLongFunction tags, int first, int end, long number, long nowMs) {
         IntToLongFunction run = i -> tags.applyAsLong(first + i);
         long checked = invalidations.checked(number);
-        return invalidators.run(new FixedRequest(run, end - first, checked, TagReach.ALL, Cause.REGION, nowMs), false);
+        return invalidators.run(
+                new InvalidationRequest.Fixed(run, end - first, checked, TagReach.ALL, Cause.REGION, nowMs), false);
     }
 
     /** Returns the hash under which one invalidation of one tag is remembered. It concerns no replicated value. */

@@ -15,12 +15,12 @@ public record TagHistory(Keyspace keyspace) {
 
     /** Returns the time in an invalidation's number. The invalidation was made then or earlier. */
     public static long timeMs(long number) {
-        return number >>> Invalidations.COUNT_BITS;
+        return number >>> InvalidationCounter.COUNT_BITS;
     }
 
     /** Returns the lowest number that an invalidation at this time can have. */
     public static long numberAt(long timeMs) {
-        return timeMs << Invalidations.COUNT_BITS;
+        return timeMs << InvalidationCounter.COUNT_BITS;
     }
 
     /**

@@ -56,7 +56,7 @@ class SharingTest {
             # The first delete of a shielded key within the rule's time after a load.
             100 shielded     OutdatedLoads
             # Each invalidation takes the next number.
-            100 TAG          Invalidations.last
+            100 TAG          InvalidationCounter.last
             # A table of tags gets its first row, or grows by 44 %. Those of dead tags begin anew with each sweep.
             100 TAG.*TAG     CountedHeap Heap Pool Bins Chunk SlabClass UsedTags.size
             # A load lease, once in a slice of housekeeping.

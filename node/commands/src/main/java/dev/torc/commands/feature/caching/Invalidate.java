@@ -6,6 +6,7 @@ import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Change.Cause;
+import dev.torc.store.InvalidationRequest;
 import dev.torc.store.Invalidations;
 import dev.torc.store.hashing.TagHash;
 import dev.torc.store.notes.Notes;
@@ -16,7 +17,7 @@ final class Invalidate {
     private static final StateKey<Call, NamedTags> NAMED_TAGS = new StateKey<>(NamedTags::new);
 
     /** The tags of the INVALIDATE TAG that an event loop runs. */
-    private record NamedTags(Call call) implements Invalidations.Request {
+    private record NamedTags(Call call) implements InvalidationRequest {
         private static final int FIRST = 2;
 
         @Override
