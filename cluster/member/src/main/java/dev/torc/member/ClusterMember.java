@@ -2,7 +2,7 @@ package dev.torc.member;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswer;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.commands.call.environment.Definitions;
@@ -400,8 +400,7 @@ public final class ClusterMember implements ServerCluster {
     @Override
     public @Nullable String answer(Client client, String question) {
         boolean mayCommand = client.authenticated() || Users.of(server).gate().admitsEverybody();
-        return LateAnswer.ask(
-                client, question, late -> decisions.submit(() -> late.answer(answerNow(question, mayCommand))));
+        return Wait.ask(client, question, late -> decisions.submit(() -> late.answer(answerNow(question, mayCommand))));
     }
 
     private String answerNow(String question, boolean mayCommand) {

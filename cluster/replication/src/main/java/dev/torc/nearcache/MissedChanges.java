@@ -2,7 +2,7 @@ package dev.torc.nearcache;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswer;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.feed.Bookmark;
 import dev.torc.feed.Feed;
@@ -39,7 +39,7 @@ public final class MissedChanges implements AutoCloseable {
      * @param end end of the journal, which only an event loop may read, because the journal's memory may be freed
      *     otherwise
      */
-    private record Question(LateAnswer<ChangesSince.Missed> asked, Bookmark since, Journal journal, Bookmark end) {}
+    private record Question(Wait<ChangesSince.Missed> asked, Bookmark since, Journal journal, Bookmark end) {}
 
     private final ServerState server;
     private final ConcurrentLinkedQueue<Question> questions = new ConcurrentLinkedQueue<>();
@@ -72,7 +72,7 @@ public final class MissedChanges implements AutoCloseable {
         if (journal == null) {
             return new ChangesSince.Missed(Bookmark.NONE.toString(), null, false);
         }
-        return LateAnswer.ask(client, since, asked -> {
+        return Wait.ask(client, since, asked -> {
             questions.add(new Question(asked, since, journal, bookmark(journal)));
             if (called.compareAndSet(false, true)) {
                 thread.submit(this::answer);

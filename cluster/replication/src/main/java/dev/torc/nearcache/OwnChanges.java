@@ -2,7 +2,7 @@ package dev.torc.nearcache;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswer;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.feed.Bookmark;
 import dev.torc.feed.Feed;
@@ -53,7 +53,7 @@ public final class OwnChanges implements AutoCloseable {
         if (since.equals(end)) {
             return ChangesSince.Own.nothing(position, nowMs);
         }
-        return LateAnswer.ask(client, new Question(position, keysMax), asked -> {
+        return Wait.ask(client, new Question(position, keysMax), asked -> {
             if (thread.waiting() < WAITING_MAX) {
                 thread.submit(() -> asked.answer(read(journal, since, end, nowMs, keysMax)));
             } else {

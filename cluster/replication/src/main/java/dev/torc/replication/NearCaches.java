@@ -2,6 +2,7 @@ package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.journal.Journal;
 import dev.torc.nearcache.MissedChanges;
@@ -23,19 +24,14 @@ final class NearCaches implements ChangesSince, AutoCloseable {
     private final ServerState server;
     private final ReplicationJournal log;
     private final TaskThread thread;
-    private final PostponedClients postponed;
+    private final WaitList postponed;
     private final LongPredicate leads;
     private final MissedChanges changes;
     private final OwnChanges ownChanges;
     private volatile long askedNs;
 
     /** @param leads whether this server is a primary that may answer reads, at a wall time */
-    NearCaches(
-            ServerState server,
-            ReplicationJournal log,
-            TaskThread thread,
-            PostponedClients postponed,
-            LongPredicate leads) {
+    NearCaches(ServerState server, ReplicationJournal log, TaskThread thread, WaitList postponed, LongPredicate leads) {
         this.server = server;
         this.log = log;
         this.thread = thread;
@@ -63,7 +59,7 @@ final class NearCaches implements ChangesSince, AutoCloseable {
     /** Returns whether the client is postponed because there is no journal yet. */
     private boolean isWaiting(Client client) {
         askedNs = server.nanoTime();
-        if (log.journal() != null || postponed.isOver(client, () -> log.journal() != null, WAIT_MS)) {
+        if (log.journal() != null || postponed.await(client, () -> log.journal() != null, WAIT_MS, server::nanoTime)) {
             return false;
         }
         thread.submit(this::wantJournal);
@@ -73,7 +69,7 @@ final class NearCaches implements ChangesSince, AutoCloseable {
     private void wantJournal() {
         try {
             log.want();
-            postponed.look();
+            postponed.release();
         } catch (IOException e) {
             server.log().warn("Clients that cache keys have to wait for a journal: {}", e.getMessage());
         }

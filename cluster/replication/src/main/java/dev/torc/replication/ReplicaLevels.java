@@ -1,6 +1,7 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.links.Connector;
 import dev.torc.links.FollowRequest;
 import dev.torc.protocol.client.FormatQuestion;
@@ -9,9 +10,7 @@ import dev.torc.replication.primary.ConnectedReplica;
 import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
 import org.slf4j.Logger;
 
 /**
@@ -30,13 +29,10 @@ final class ReplicaLevels {
     private static final int ATTEMPTS = 2;
 
     private final Connector connector;
-    private final PostponedClients postponed;
     private final Logger log;
-    private final Map<Client, CompletableFuture<Integer>> asked = new ConcurrentHashMap<>();
 
-    ReplicaLevels(Connector connector, PostponedClients postponed, Logger log) {
+    ReplicaLevels(Connector connector, Logger log) {
         this.connector = connector;
-        this.postponed = postponed;
         this.log = log;
     }
 
@@ -45,11 +41,14 @@ final class ReplicaLevels {
         if (request.formats() != FollowRequest.NOT_ANNOUNCED) {
             return Math.min(request.formats(), FormatLevel.CURRENT);
         }
-        CompletableFuture<Integer> level = asked.computeIfAbsent(client, key -> {
+        // The wait stays open, because the request may be postponed again for another reason.
+        Wait<Integer> level = Objects.requireNonNullElseGet(Wait.find(client, this), () -> {
+            Wait<Integer> wait = Wait.begin(client, this);
             String host = ConnectedReplica.hostOf(client, request);
-            return CompletableFuture.supplyAsync(() -> ask(host, request.port()), Thread::startVirtualThread);
+            Thread.startVirtualThread(() -> wait.answer(ask(host, request.port())));
+            return wait;
         });
-        return postponed.isOver(client, level::isDone, 0) ? level.join() : POSTPONED;
+        return Objects.requireNonNullElse(level.awaitAnswer(), POSTPONED);
     }
 
     private int ask(String host, int port) {
@@ -74,9 +73,5 @@ final class ReplicaLevels {
                 port,
                 problem);
         return FormatLevel.FIRST;
-    }
-
-    void forget(Client client) {
-        asked.remove(client);
     }
 }

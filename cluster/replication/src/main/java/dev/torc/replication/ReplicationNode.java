@@ -2,6 +2,8 @@ package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ReplicaMiss;
@@ -75,7 +77,7 @@ public final class ReplicationNode implements ServerReplication {
     private final ConnectedReplicas connectedReplicas;
     private final Acknowledgements gate;
     private final InSyncReplicas inSync;
-    private final PostponedClients postponed;
+    private final WaitList postponed = new WaitList();
     private final ReplicaLevels levels;
     private final ServerRole role;
     private final Failover failover;
@@ -101,8 +103,7 @@ public final class ReplicationNode implements ServerReplication {
         this.log = torc.persistence().replicationJournal();
         this.thread = new TaskThread("torc-replication", server.log());
         this.gate = new Acknowledgements(server::nanoTime, server::bootTimeMs);
-        this.postponed = new PostponedClients(server::nanoTime);
-        this.levels = new ReplicaLevels(connector, postponed, server.log());
+        this.levels = new ReplicaLevels(connector, server.log());
         long process = server.random().getAsLong() | 1;
         this.connectedReplicas = new ConnectedReplicas(
                 server, log, process, this::wantAcknowledgements, this::progress, this::rememberReplicas);
@@ -204,7 +205,7 @@ public final class ReplicationNode implements ServerReplication {
         connectedReplicas.sample();
         inSync.look(this::journalEnd);
         torc.persistence().replyGateMoved();
-        postponed.look();
+        postponed.release();
         advanceFailover();
         arrivals.look();
         if (ticks % TICKS_A_SECOND == 0) {
@@ -267,13 +268,13 @@ public final class ReplicationNode implements ServerReplication {
             settings.replicaOf.now("", 0);
             return true;
         }
-        return postponed.isOver(client, role::isPrimary, 0);
+        return postponed.await(client, role::isPrimary, 0, server::nanoTime);
     }
 
     /** Called when more of the primary's changes were applied, or when this server has become primary. */
     private void roleProgress() {
         if (postponed.any()) {
-            postponed.look();
+            postponed.release();
         }
         ClusterRole inCluster = clusterRole;
         if (inCluster != null) {
@@ -362,7 +363,7 @@ public final class ReplicationNode implements ServerReplication {
             server.log().warn("No link for {}: {}", client.connection().remoteAddress(), e.getMessage());
             return "ERR " + e.getMessage();
         }
-        if (clusterRole != null && !postponed.isOver(client, role::isPrimary, PROMOTION_WAIT_MS)) {
+        if (clusterRole != null && !postponed.await(client, role::isPrimary, PROMOTION_WAIT_MS, server::nanoTime)) {
             return null; // the request will come again
         }
         if (clusterRole != null && !role.isPrimary()) {
@@ -407,7 +408,7 @@ public final class ReplicationNode implements ServerReplication {
     /** Called when a replica has connected, disconnected or acknowledged. */
     private void progress() {
         if (postponed.any()) {
-            postponed.look();
+            postponed.release();
         }
         boolean onDisk = server.settings().persistence.appendOnly.isOn()
                 && server.settings().persistence.appendFsync.choice().equals("always");
@@ -425,7 +426,7 @@ public final class ReplicationNode implements ServerReplication {
             thread.submit(current::acknowledge);
         }
         if (postponed.any() && log.durablePosition() >= 0) {
-            thread.submit(postponed::look);
+            thread.submit(postponed::release);
         }
     }
 
@@ -491,14 +492,14 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     @Override
-    public boolean isOver(Client client, BooleanSupplier done, long timeoutMs) {
-        return postponed.isOver(client, done, timeoutMs);
+    public boolean await(Wait<?> wait, BooleanSupplier done) {
+        return postponed.await(wait, done);
     }
 
     @Override
     public void checkWaits() {
         if (postponed.any()) {
-            thread.submit(postponed::look);
+            thread.submit(postponed::release);
         }
     }
 
@@ -525,7 +526,7 @@ public final class ReplicationNode implements ServerReplication {
         } catch (NumberFormatException e) {
             return Reached.MALFORMED;
         }
-        if (!postponed.isOver(client, () -> has(position) || position.isLostIn(epochs()), timeoutMs)) {
+        if (!postponed.await(client, () -> has(position) || position.isLostIn(epochs()), timeoutMs, server::nanoTime)) {
             return Reached.POSTPONED;
         }
         if (position.isLostIn(epochs())) {
@@ -566,8 +567,6 @@ public final class ReplicationNode implements ServerReplication {
 
     @Override
     public void forget(Client client) {
-        postponed.forget(client);
-        levels.forget(client);
         tools.forget(client);
         connectedReplicas.forget(client);
     }

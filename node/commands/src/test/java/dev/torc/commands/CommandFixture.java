@@ -192,7 +192,7 @@ public final class CommandFixture implements AutoCloseable {
             while (!((FakeConnection) by.connection()).takeResumed()) {
                 LockSupport.parkNanos(20_000);
             }
-            by.postponed(false);
+            by.resumed();
             text = run(by, words);
         }
         return text;

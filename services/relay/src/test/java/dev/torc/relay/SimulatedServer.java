@@ -3,6 +3,7 @@ package dev.torc.relay;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ChangesSince;
 import dev.torc.commands.call.environment.ClusterView;
@@ -145,7 +146,7 @@ final class SimulatedServer implements AutoCloseable {
             forAllShards = words.stream()
                     .map(word -> new String((byte[]) word, StandardCharsets.ISO_8859_1))
                     .toArray(String[]::new);
-            client.postponed(true);
+            Wait.begin(client, this).postpone();
         }
         return answer;
     }
@@ -220,7 +221,7 @@ final class SimulatedServer implements AutoCloseable {
             } else if (by == relay) {
                 LockSupport.parkNanos(10_000); // another thread reads the journal
             }
-            by.postponed(false);
+            by.resumed();
             reply = commands.run(by, words);
         }
         if (commands.endTurn(by)) {

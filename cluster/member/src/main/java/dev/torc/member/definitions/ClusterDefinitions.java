@@ -1,6 +1,8 @@
 package dev.torc.member.definitions;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.ChangeResult;
+import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
@@ -43,7 +45,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     }
 
     /** An error that further changes get without a wait, or else a long transaction would stop its loop for long. */
-    private record Unconfirmed(String error, Deadline valid) {}
+    private record Unconfirmed(ChangeResult error, Deadline valid) {}
 
     private static final long TICK_MS = 100;
     private static final long CLOSING_MS = 1_000;
@@ -136,9 +138,9 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     }
 
     @Override
-    public void change(Edit edit, Consumer<String> answer) {
+    public void change(Edit edit, Consumer<ChangeResult> answer) {
         Thread.ofVirtual().name("torc-definition").start(() -> {
-            String reply = "-ERR internal error";
+            ChangeResult reply = new Failure("ERR internal error");
             try {
                 reply = make(edit, (appliedVersions, made) -> awaitNodes(appliedVersions, made, patience.nodesMs()));
             } catch (RuntimeException e) {
@@ -150,14 +152,14 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     }
 
     @Override
-    public String changeAtOnce(Edit edit) {
+    public ChangeResult changeAtOnce(Edit edit) {
         return make(edit, (appliedVersions, made) -> {
             Unconfirmed last = unconfirmed;
             if (last != null && !last.valid.isOver()) {
                 return last.error;
             }
-            String reply = awaitNodes(appliedVersions, made, patience.nodesAtOnceMs());
-            if (reply.startsWith("-")) {
+            ChangeResult reply = awaitNodes(appliedVersions, made, patience.nodesAtOnceMs());
+            if (reply instanceof Failure) {
                 unconfirmed = new Unconfirmed(reply, new Deadline(patience.nodesAtOnceMs()));
             }
             return reply;
@@ -171,30 +173,30 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     }
 
     /** @param confirm returns the reply to a change that the managers have */
-    private String make(Edit edit, BiFunction<AppliedVersions, Following.Made, String> confirm) {
+    private ChangeResult make(Edit edit, BiFunction<AppliedVersions, Following.Made, ChangeResult> confirm) {
         Deadline deadline = new Deadline(patience.managersMs());
-        String refusal = "-CLUSTERDOWN nothing was changed: this node has not joined its cluster";
+        String refusal = "CLUSTERDOWN nothing was changed: this node has not joined its cluster";
         do {
             FormatLimit limit = OlderServers.of(server).limit();
             if (limit.level() < FormatLevel.ANNOUNCED) {
-                return "-" + limit.refusal("changes of a cluster's users and functions", FormatLevel.ANNOUNCED);
+                return new Failure(limit.refusal("changes of a cluster's users and functions", FormatLevel.ANNOUNCED));
             }
             Following managers = following;
             try {
                 Following.Made made = managers == null ? null : attempt(managers, edit, deadline);
                 if (managers != null && made != null) {
-                    return made.reply().startsWith("-")
+                    return made.reply() instanceof Failure
                             ? made.reply()
                             : confirm.apply(managers.appliedVersions(), made);
                 }
-                refusal = managers == null ? refusal : "-TRYAGAIN nothing was changed: other changes came first";
+                refusal = managers == null ? refusal : "TRYAGAIN nothing was changed: other changes came first";
             } catch (DefinitionTree.UncertainException e) {
-                return "-UNCERTAIN the change may have been made, or not: " + e.getMessage();
+                return new Failure("UNCERTAIN the change may have been made, or not: " + e.getMessage());
             } catch (IOException e) {
-                refusal = "-CLUSTERDOWN nothing was changed: " + e.getMessage();
+                refusal = "CLUSTERDOWN nothing was changed: " + e.getMessage();
             }
         } while (deadline.pause());
-        return refusal;
+        return new Failure(refusal);
     }
 
     private Following.@Nullable Made attempt(Following managers, Edit edit, Deadline deadline) throws IOException {
@@ -207,7 +209,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         }
     }
 
-    private String awaitNodes(AppliedVersions appliedVersions, Following.Made made, long ms) {
+    private ChangeResult awaitNodes(AppliedVersions appliedVersions, Following.Made made, long ms) {
         Deadline deadline = new Deadline(ms);
         List<String> nodes =
                 membership.topology().nodes().stream().map(Node::id).toList();
@@ -224,9 +226,10 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
             }
         }
         Node first = nodes.isEmpty() ? null : membership.topology().node(nodes.getFirst());
-        return "-PARTIAL the managers have the change, but " + nodes.size() + " nodes did not confirm it in time"
-                + (first == null ? "" : ", among them " + first.address())
-                + ". It holds there as soon as they reach the managers";
+        return new Failure(
+                "PARTIAL the managers have the change, but " + nodes.size() + " nodes did not confirm it in time"
+                        + (first == null ? "" : ", among them " + first.address())
+                        + ". It holds there as soon as they reach the managers");
     }
 
     private boolean isGone(String id) {

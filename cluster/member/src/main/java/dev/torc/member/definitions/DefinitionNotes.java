@@ -1,14 +1,15 @@
 package dev.torc.member.definitions;
 
+import dev.torc.commands.call.DefinitionFormat;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.feature.scripting.Libraries;
+import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.shield.StoredRules;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.User;
 import dev.torc.store.Keyspace;
-import dev.torc.store.notes.IndexDefinition;
 import dev.torc.store.notes.Notes;
 import dev.torc.text.Plural;
 import java.util.LinkedHashMap;
@@ -27,7 +28,8 @@ import org.slf4j.Logger;
  */
 final class DefinitionNotes {
     private static final Subject DEFAULT_USER = new Subject(Kind.USER, User.DEFAULT);
-    private static final Set<Kind> REPEATED = Set.of(Kind.LIBRARY, Kind.RULE, Kind.INDEX);
+    private static final Map<Kind, DefinitionFormat> REPEATED =
+            Map.of(Kind.LIBRARY, Libraries.FORMAT, Kind.RULE, StoredRules.FORMAT, Kind.INDEX, StoredIndexes.FORMAT);
 
     private final Keyspace keyspace;
     private final Logger log;
@@ -51,15 +53,12 @@ final class DefinitionNotes {
         Map<Subject, String> found = new LinkedHashMap<>();
         for (Notes.Note note : notes) {
             String text = note.text();
-            if (text.startsWith(Notes.FUNCTION)) {
-                String source = text.substring(Notes.FUNCTION.length());
-                found.put(new Subject(Kind.LIBRARY, Libraries.nameIn(source)), source);
-            } else if (text.startsWith(Notes.SHIELD)) {
-                found.put(new Subject(Kind.RULE, text.substring(Notes.SHIELD.length())), Long.toString(note.number()));
-            } else if (text.startsWith(Notes.INDEX)) {
-                String definition = text.substring(Notes.INDEX.length());
-                found.put(new Subject(Kind.INDEX, IndexDefinition.nameIn(definition)), definition);
-            } else if (text.startsWith(Notes.USER)) {
+            for (DefinitionFormat format : REPEATED.values()) {
+                if (text.startsWith(format.prefix())) {
+                    found.put(new Subject(format.kind(), format.name(note)), format.text(note));
+                }
+            }
+            if (text.startsWith(Notes.USER)) {
                 String[] parts = text.split(" ", 3);
                 found.put(
                         new Subject(Kind.USER, parts[1]),
@@ -72,7 +71,7 @@ final class DefinitionNotes {
     /** Takes over the definitions that have changed. */
     void take(Map<Subject, String> changes) {
         changes.forEach((key, text) -> {
-            if (REPEATED.contains(key.kind()) || key.equals(DEFAULT_USER)) {
+            if (REPEATED.containsKey(key.kind()) || key.equals(DEFAULT_USER)) {
                 isWantedNew = true;
                 wanted.compute(key, (_, _) -> text.equals(Definitions.NONE) ? null : note(key, text));
             }
@@ -80,12 +79,10 @@ final class DefinitionNotes {
     }
 
     private static Notes.Note note(Subject key, String text) {
-        return switch (key.kind()) {
-            case LIBRARY -> new Notes.Note(0, Notes.FUNCTION + text, 1);
-            case RULE -> new Notes.Note(0, Notes.SHIELD + key.name(), StoredRules.optionsIn(text));
-            case INDEX -> new Notes.Note(0, Notes.INDEX + text, 1);
-            default -> new Notes.Note(0, Notes.USER + key.name() + " " + ClusterUsers.rulesIn(text), 1);
-        };
+        DefinitionFormat format = REPEATED.get(key.kind());
+        return format != null
+                ? format.note(key.name(), text)
+                : new Notes.Note(0, Notes.USER + key.name() + " " + ClusterUsers.rulesIn(text), 1);
     }
 
     /** Brings a primary's notes up to date, unless it may not write just now. */

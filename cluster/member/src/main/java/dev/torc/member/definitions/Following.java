@@ -1,6 +1,8 @@
 package dev.torc.member.definitions;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.ChangeResult;
+import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.feature.formats.OlderServers;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A node's steps towards the managers' definitions, and its changes of them. Not thread-safe. */
 final class Following {
     /** A change that the managers have, or one that was refused, with the reply for its client. */
-    record Made(String reply, Edition edition) {}
+    record Made(ChangeResult reply, Edition edition) {}
 
     private static final long COMMIT_MS = 5_000;
 
@@ -181,8 +183,8 @@ final class Following {
                     + " primary in each shard, and this version of Torc on all managers and nodes)");
         }
         Map<Subject, String> changes = new LinkedHashMap<>();
-        String reply = edit.apply(changes);
-        if (reply.startsWith("-")) {
+        ChangeResult reply = edit.apply(changes);
+        if (reply instanceof Failure) {
             changes.clear();
         }
         if (!tree.change(changes, false, deadline)) {

@@ -2,7 +2,7 @@ package dev.torc.messaging.shards;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswer;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
@@ -49,8 +49,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     public @Nullable String run(Client client, int db, List<byte[]> words) {
         byte[] command = RespClient.encode(words);
         int loop = client.connection().loopNumber();
-        return LateAnswer.<String>ask(
-                client, ByteBuffer.wrap(command), asked -> start(loop, db, command, asked::answer));
+        return Wait.<String>ask(client, ByteBuffer.wrap(command), asked -> start(loop, db, command, asked::answer));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.torc.commands.call;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.environment.ChangeResult;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.call.state.StateKey;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.protocol.reply.Reply;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;
@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
  * command then comes again without any check: the change may have taken the client's own rights away.
  */
 public final class ClusterChange {
-    private static final StateKey<Client, ClusterChange> KEY = new StateKey<>();
 
-    private @Nullable String answer;
+    private @Nullable ChangeResult result;
     private boolean isReplied;
     private boolean closes;
 
@@ -54,11 +53,11 @@ public final class ClusterChange {
     /** Returns a handler that runs {@code first}, and that replies when a change which was begun there has ended. */
     public static CommandHandler around(CommandHandler first) {
         return call -> {
-            ClusterChange change = call.client().states().find(KEY);
-            if (change == null) {
+            Wait<ClusterChange> wait = Wait.find(call.client(), ClusterChange.class);
+            if (wait == null) {
                 first.run(call);
             } else {
-                change.resume(call);
+                wait.state().resume(call, wait);
             }
         };
     }
@@ -69,30 +68,29 @@ public final class ClusterChange {
     }
 
     /** Begins a change like the other method of this name, and rewords its answer. */
-    public static void begin(Call call, Definitions.Edit edit, UnaryOperator<String> reword) {
+    public static void begin(Call call, Definitions.Edit edit, UnaryOperator<ChangeResult> reword) {
         Client client = call.client();
         Cluster cluster = Objects.requireNonNull(call.server().cluster());
         Definitions definitions = Objects.requireNonNull(cluster.definitions());
         if (!call.mayWait()) { // a transaction cannot be postponed halfway, so its event loop waits
-            write(reword.apply(definitions.changeAtOnce(edit)), call.reply());
+            reword.apply(definitions.changeAtOnce(edit)).writeTo(call.reply());
             return;
         }
         ClusterChange change = new ClusterChange();
-        client.states().set(KEY, change);
-        client.admitted(true);
-        client.postponed(true);
+        Wait<?> wait =
+                Wait.begin(client, ClusterChange.class, change).skipChecks().postpone();
         definitions.change(edit, answer -> {
             synchronized (change) {
-                change.answer = reword.apply(answer);
+                change.result = reword.apply(answer);
             }
-            client.connection().resume();
+            wait.wake();
         });
     }
 
     /** Closes a client's connection. If the client waits for a change, it gets the reply first. Any thread. */
     public static void disconnect(Client client) {
-        ClusterChange change = client.states().find(KEY);
-        if ((change == null || !change.closeLater()) && !client.closeAfterReply()) {
+        Wait<ClusterChange> wait = Wait.find(client, ClusterChange.class);
+        if ((wait == null || !wait.state().closeLater()) && !client.closeAfterReply()) {
             client.connection().kill();
         }
     }
@@ -102,29 +100,17 @@ public final class ClusterChange {
         return closes;
     }
 
-    private synchronized void resume(Call call) {
+    private synchronized void resume(Call call, Wait<?> wait) {
         Client client = call.client();
-        if (answer == null) {
-            client.postponed(true); // it was resumed for another reason
+        if (result == null) {
+            wait.postpone(); // it was resumed for another reason
             return;
         }
         isReplied = true;
         if (closes) {
             client.closeAfterReply(true);
         }
-        client.admitted(false);
-        client.states().set(KEY, null);
-        write(answer, call.reply());
-    }
-
-    /** Writes a reply of the form that {@link Definitions.Edit#apply} returns. */
-    public static void write(String answer, Reply reply) {
-        String text = answer.substring(1);
-        switch (answer.charAt(0)) {
-            case '+' -> reply.simple(text);
-            case ':' -> reply.integer(Long.parseLong(text));
-            case '$' -> reply.bulk(text);
-            default -> reply.error(text);
-        }
+        wait.end();
+        result.writeTo(call.reply());
     }
 }

@@ -6,7 +6,7 @@ import dev.torc.commands.call.client.MailBudget;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.call.client.Shortages;
-import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Persistence;
 import dev.torc.commands.call.environment.Replication;
@@ -57,7 +57,7 @@ public final class ServerState {
     private final Clients clients;
     private final MailBudget mail = new MailBudget();
     private final Pause pause;
-    private final WaitingClients waitingForRoom = new WaitingClients();
+    private final WaitList waitingForRoom = new WaitList();
     private final LongSupplier random;
     private final States<ServerState> states = new States<>(this);
     private final List<Consumer<Client>> whenForgotten = new CopyOnWriteArrayList<>();
@@ -190,7 +190,7 @@ public final class ServerState {
     }
 
     /** Returns the clients whose next command waits for room in the journal or in a snapshot's buffer. */
-    public WaitingClients waitingForRoom() {
+    public WaitList waitingForRoom() {
         return waitingForRoom;
     }
 

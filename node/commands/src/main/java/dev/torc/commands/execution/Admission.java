@@ -11,7 +11,8 @@ import dev.torc.commands.call.TextTooLongException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.client.Transaction;
-import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
@@ -146,7 +147,6 @@ final class Admission {
             return runEverywhere(client, spec);
         }
         if (refusal != null) {
-            RegionWait.abandon(call);
             reject(refusal, spec);
             return Verdict.REFUSED;
         }
@@ -528,10 +528,9 @@ final class Admission {
             client.closeAfterReply(true); // without a reply, which would not be true after the restart
             return true;
         }
-        WaitingClients waiting = server.waitingForRoom();
-        waiting.add(client);
+        Wait<?> wait = server.waitingForRoom().add(client);
         boolean cameJustNow = log.hasRoomFor(bytes);
-        return !cameJustNow || !waiting.takeBack(client);
+        return !cameJustNow || !wait.takeBack();
     }
 
     /** Whether a key of the call's command belongs to a search index that is far behind the writes. */
@@ -555,9 +554,9 @@ final class Admission {
         if (indexes == null) {
             return false;
         }
-        WaitingClients waiting = server.waitingForRoom();
-        waiting.add(client);
-        return indexes.whenCaughtUp(waiting::release) || !waiting.takeBack(client);
+        WaitList waiting = server.waitingForRoom();
+        Wait<?> wait = waiting.add(client);
+        return indexes.whenCaughtUp(waiting::release) || !wait.takeBack();
     }
 
     /** Returns about how many bytes the command adds to memory; 0 if it may run when memory is full. */

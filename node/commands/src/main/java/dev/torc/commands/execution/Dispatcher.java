@@ -6,7 +6,6 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -154,8 +153,6 @@ public final class Dispatcher {
                     execution.run(spec, handler, hash, nowMs);
                     hasRun = true;
                 }
-            } else if (verdict == Admission.Verdict.REFUSED) {
-                LateAnswer.drop(client);
             }
             admission.releaseRoom();
             if (verdict == Admission.Verdict.POSTPONED || client.postponed()) {
@@ -222,7 +219,7 @@ public final class Dispatcher {
             waits.forget(command);
         }
         Transactions.end(client);
-        LateAnswer.drop(client);
+        client.cancelWaits();
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -14,14 +15,16 @@ class DispatcherTest {
         AtomicBoolean isAway = new AtomicBoolean(true);
         CommandRegistry registry = CommandRegistry.builder()
                 .on("get", call -> {
-                    call.client().postponed(isAway.getAndSet(false));
+                    if (isAway.getAndSet(false)) {
+                        Wait.begin(call.client(), this).postpone();
+                    }
                     call.reply().ok();
                 })
                 .build();
         try (CommandFixture commands = new CommandFixture(registry)) {
             commands.client().replyMode(Client.ReplyMode.SKIP);
             assertThat(commands.run("get", "k")).isEmpty();
-            commands.client().postponed(false);
+            commands.client().resumed();
             assertThat(commands.run("get", "k")).isEmpty();
             assertThat(commands.run("get", "next")).isEqualTo("+OK\r\n");
         }
@@ -31,13 +34,15 @@ class DispatcherTest {
     void aCommandStopsAwaitingAValueThatAlwaysLeavesAgain() {
         CommandRegistry registry = CommandRegistry.builder()
                 .on("get", call -> {
-                    call.client().postponed(call.client().mayAwaitValues());
+                    if (call.client().mayAwaitValues()) {
+                        Wait.begin(call.client(), this).postpone();
+                    }
                     call.reply().ok();
                 })
                 .build();
         try (CommandFixture commands = new CommandFixture(registry)) {
             for (int attempt = 1; attempt <= 8; attempt++) {
-                commands.client().postponed(false);
+                commands.client().resumed();
                 assertThat(commands.run("get", "k")).isEqualTo(attempt % 4 == 0 ? "+OK\r\n" : "");
             }
         }

@@ -2,6 +2,7 @@ package dev.torc.commands.generated;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.ChangeResult;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Persistence;
@@ -208,12 +209,12 @@ final class LockContender implements WriteLog, LongWait, AutoCloseable {
     private Cluster withManagers(Cluster cluster) {
         Definitions managers = watched(Definitions.class, new Definitions() {
             @Override
-            public void change(Edit edit, Consumer<String> answer) {
+            public void change(Edit edit, Consumer<ChangeResult> answer) {
                 answer.accept(changeAtOnce(edit));
             }
 
             @Override
-            public String changeAtOnce(Edit edit) {
+            public ChangeResult changeAtOnce(Edit edit) {
                 return edit.apply(new HashMap<>());
             }
         });

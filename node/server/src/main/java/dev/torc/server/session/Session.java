@@ -3,8 +3,8 @@ package dev.torc.server.session;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.Mailbox;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.Cluster;
-import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.BufferPool;
@@ -136,8 +136,8 @@ class Session implements ConnectionHandler, ClientConnection {
                 breakOffAtLimit(
                         Activity.Event.QUERY_BUFFER_LIMIT,
                         "its request buffer exceeds client-query-buffer-limit, " + unread + " bytes");
-            } else if (client.onNextRequest() instanceof Runnable endOfWait) {
-                endOfWait.run();
+            } else if (client.postponedBy() instanceof Wait<?> wait && wait.wantsInput()) {
+                wait.inputArrived();
             } else if (input.isEnough() && !client.postponed()) {
                 runWaiting();
             }
@@ -327,7 +327,7 @@ class Session implements ConnectionHandler, ClientConnection {
 
     @Override
     public boolean wantsRead() {
-        boolean isBusy = moreToRun && client.onNextRequest() == null;
+        boolean isBusy = moreToRun && !(client.postponedBy() instanceof Wait<?> wait && wait.wantsInput());
         return !broken && !holdsReplies() && !client.closeAfterReply() && !isBusy && !mustReadFirst();
     }
 
@@ -462,8 +462,7 @@ class Session implements ConnectionHandler, ClientConnection {
      */
     @Override
     public boolean owesReply(boolean ended) {
-        return holdsReplies()
-                || client.postponed() && !context.server.pause().keeps(client) && CommandWait.of(client) == null;
+        return holdsReplies() || client.postponedBy() instanceof Wait<?> wait && wait.owesReply();
     }
 
     void closeIfIdle(long nowMs, long timeoutMs) {
@@ -507,14 +506,11 @@ class Session implements ConnectionHandler, ClientConnection {
         countTransport(0);
         context.budget.count(-Client.OBJECT_BYTES);
         context.server.forget(client);
-        context.server.pause().forget(client);
-        context.server.waitingForRoom().forget(client);
         context.server.clients().remove(client);
         context.eviction.closed(client);
         context.server.replication().forget(client);
         Cluster cluster = context.server.cluster();
         if (cluster != null) {
-            cluster.current().forget(client);
             cluster.slotLinks().forget(client);
         }
     }
@@ -606,7 +602,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public void resume() {
         onLoop(() -> {
-            client.postponed(false);
+            client.resumed();
             connection.wake();
         });
     }

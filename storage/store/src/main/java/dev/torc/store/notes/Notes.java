@@ -1,5 +1,6 @@
 package dev.torc.store.notes;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,8 +78,7 @@ public final class Notes {
 
     private final SparedNotes spared = new SparedNotes();
 
-    private Consumer<List<Note>> shield = _ -> {};
-    private Consumer<List<Note>> indexes = _ -> {};
+    private final Map<String, Consumer<Note>> listeners = new HashMap<>();
     private int characters;
     private int definitions;
     private int definitionCharacters;
@@ -135,18 +135,12 @@ public final class Notes {
     }
 
     /**
-     * Tells a listener the notes that begin with {@link #SHIELD}: at once, and after each change of them. So a rule
-     * holds from its place in the journal on, also at a replica and in a restart.
+     * Passes the notes that begin with a word to a listener: first the existing ones, then each change. A removed note
+     * has the number 0. A definition thus takes effect at its place in the journal, also on a replica and in a restart.
      */
-    public synchronized void tellShield(Consumer<List<Note>> listener) {
-        shield = listener;
-        listener.accept(of(SHIELD));
-    }
-
-    /** Tells a listener the notes that begin with {@link #INDEX}, in the same way as {@link #tellShield}. */
-    public synchronized void tellIndexes(Consumer<List<Note>> listener) {
-        indexes = listener;
-        listener.accept(of(INDEX));
+    public synchronized void listen(String word, Consumer<Note> listener) {
+        listeners.put(word, listener);
+        of(word).forEach(listener);
     }
 
     /** See {@link NotesEditor#put}. */
@@ -170,10 +164,9 @@ public final class Notes {
         all = null;
         if (text.startsWith(MATCH)) {
             patterns = of(MATCH).size();
-        } else if (text.startsWith(SHIELD)) {
-            shield.accept(of(SHIELD));
-        } else if (text.startsWith(INDEX)) {
-            indexes.accept(of(INDEX));
+        } else if (isShared(text)
+                && listeners.get(text.substring(0, text.indexOf(' ') + 1)) instanceof Consumer<Note> listener) {
+            listener.accept(new Note(db, text, number));
         }
         return true;
     }

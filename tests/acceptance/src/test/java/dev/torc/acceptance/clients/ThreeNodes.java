@@ -4,6 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.ChangeResult;
+import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
@@ -124,12 +126,12 @@ final class ThreeNodes implements AutoCloseable {
     }
 
     /** Changes users, functions, the shield's rules or indexes on all servers, in place of the managers. */
-    private void change(Definitions.Edit edit, Consumer<String> answer) {
+    private void change(Definitions.Edit edit, Consumer<ChangeResult> answer) {
         Thread.ofVirtual().start(() -> {
             synchronized (servers) {
                 Map<Definitions.Subject, String> changes = new HashMap<>();
-                String reply = edit.apply(changes);
-                for (TorcServer server : reply.startsWith("-") ? List.<TorcServer>of() : servers) {
+                ChangeResult reply = edit.apply(changes);
+                for (TorcServer server : reply instanceof Failure ? List.<TorcServer>of() : servers) {
                     ClusterUsers.of(server.state()).take(changes);
                     Libraries.of(server.state()).take(changes);
                     Shield.of(server.state()).store().take(changes);
@@ -219,13 +221,13 @@ final class ThreeNodes implements AutoCloseable {
         public Definitions definitions() {
             return new Definitions() {
                 @Override
-                public void change(Edit edit, Consumer<String> answer) {
+                public void change(Edit edit, Consumer<ChangeResult> answer) {
                     ThreeNodes.this.change(edit, answer);
                 }
 
                 @Override
-                public String changeAtOnce(Edit edit) {
-                    CompletableFuture<String> answer = new CompletableFuture<>();
+                public ChangeResult changeAtOnce(Edit edit) {
+                    CompletableFuture<ChangeResult> answer = new CompletableFuture<>();
                     change(edit, answer::complete);
                     return answer.join();
                 }

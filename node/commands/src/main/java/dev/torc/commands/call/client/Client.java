@@ -36,7 +36,6 @@ public final class Client {
     private int protocol = 2;
     private boolean authenticated;
     private boolean member;
-    private boolean admitted;
     private boolean proxied;
     private boolean noEvict;
     private boolean noTouch;
@@ -50,8 +49,11 @@ public final class Client {
     private volatile boolean replica;
     private boolean closeAfterReply;
     private volatile boolean killed;
-    private boolean postponed;
-    private @Nullable Runnable onNextRequest;
+    private @Nullable Wait<?> postponedBy;
+
+    /** The newest open wait of the current command, which links to the others. Only {@link Wait} changes it. */
+    volatile @Nullable Wait<?> waits;
+
     private boolean isArrival;
     private volatile boolean hasEverBlocked;
     private ReplyMode replyMode = ReplyMode.ON;
@@ -168,11 +170,7 @@ public final class Client {
 
     /** Whether its postponed command has begun its work, so that it is not checked when it comes again. */
     public boolean admitted() {
-        return admitted;
-    }
-
-    public void admitted(boolean to) {
-        admitted = to;
+        return waits instanceof Wait<?> wait && wait.skipsChecks();
     }
 
     public int db() {
@@ -322,20 +320,21 @@ public final class Client {
 
     /** Whether its next command waits until {@link ClientConnection#resume}, for example during CLIENT PAUSE. */
     public boolean postponed() {
-        return postponed;
+        return postponedBy != null;
     }
 
-    public void postponed(boolean to) {
-        postponed = to;
+    /** Returns the wait that has postponed its command, or null. */
+    public @Nullable Wait<?> postponedBy() {
+        return postponedBy;
     }
 
-    /** Returns what ends its postponed command's wait when more of its bytes come. If null, none are read meanwhile. */
-    public @Nullable Runnable onNextRequest() {
-        return onNextRequest;
+    void postponedBy(Wait<?> wait) {
+        postponedBy = wait;
     }
 
-    public void onNextRequest(@Nullable Runnable to) {
-        onNextRequest = to;
+    /** Lets its postponed command run again. */
+    public void resumed() {
+        postponedBy = null;
     }
 
     /** Whether it came while this replica was about to lead, so that its commands on keys may have to wait. */
@@ -373,6 +372,21 @@ public final class Client {
     public void ran(long nowMs) {
         active(nowMs);
         commands++;
+        if (waits != null) {
+            cancelWaits();
+        }
+    }
+
+    /** Cancels the open waits of a command that is over, or whose client has disconnected. */
+    public void cancelWaits() {
+        while (waits instanceof Wait<?> wait) {
+            wait.cancel();
+        }
+    }
+
+    /** Whether it is in WAIT or a similar command, see {@link Wait#blocking}. Any thread may ask. */
+    public boolean isInBlockingWait() {
+        return waits instanceof Wait<?> wait && wait.isBlocking();
     }
 
     /**
@@ -447,7 +461,7 @@ public final class Client {
 
     /** Whether none of its commands may run now, because one is postponed or waits. */
     public boolean isStopped() {
-        return postponed || blocked != null;
+        return postponedBy != null || blocked != null;
     }
 
     /** Returns the network memory that its waiting command takes. */
@@ -479,6 +493,9 @@ public final class Client {
      * @return whether it was blocked
      */
     public boolean unblock(boolean withError) {
+        if (waits instanceof Wait<?> wait && wait.isBlocking()) {
+            return wait.interrupt(withError ? Wait.Interruption.ERROR : Wait.Interruption.TIMEOUT);
+        }
         PendingCommand current = blocked;
         return current != null && current.unblock(withError);
     }

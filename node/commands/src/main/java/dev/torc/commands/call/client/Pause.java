@@ -34,7 +34,7 @@ public final class Pause {
     }
 
     private final Keyspace keyspace;
-    private final WaitingClients waiting = new WaitingClients();
+    private final WaitList waiting = new WaitList();
     private volatile Span byCommand = Span.NONE;
     private volatile Span byFailover = Span.NONE;
 
@@ -93,8 +93,8 @@ public final class Pause {
         if (!holds(spec, writes, nowMs)) {
             return false;
         }
-        waiting.add(client);
-        return holds(spec, writes, nowMs) || !waiting.takeBack(client); // the pause may have ended just now
+        Wait<?> wait = waiting.add(client).endOnHangUp();
+        return holds(spec, writes, nowMs) || !wait.takeBack(); // the pause may have ended just now
     }
 
     private boolean holds(CommandSpec spec, boolean writes, long nowMs) {
@@ -115,16 +115,6 @@ public final class Pause {
             }
         }
         waiting.release();
-    }
-
-    /** Forgets a client that has disconnected. */
-    public void forget(Client client) {
-        waiting.forget(client);
-    }
-
-    /** Whether a client waits for the end of a pause. */
-    public boolean keeps(Client client) {
-        return waiting.has(client);
     }
 
     /** Returns how many clients wait. */

@@ -1,7 +1,8 @@
 package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.store.hashing.SlotSet;
 
 /**
@@ -9,7 +10,7 @@ import dev.torc.store.hashing.SlotSet;
  * one volatile read.
  */
 public final class CurrentView {
-    private final WaitingClients waiting = new WaitingClients();
+    private final WaitList waiting = new WaitList();
     private SlotSet frozen = SlotSet.NONE;
     private boolean refused;
     private volatile ClusterView view;
@@ -46,13 +47,8 @@ public final class CurrentView {
      * @return false if there is a newer view, which must be asked instead
      */
     public boolean postpone(Client client, ClusterView asked) {
-        waiting.add(client);
+        Wait<?> wait = waiting.add(client);
         boolean changedJustNow = view != asked;
-        return !changedJustNow || !waiting.takeBack(client);
-    }
-
-    /** Forgets a client that has disconnected. */
-    public void forget(Client client) {
-        waiting.forget(client);
+        return !changedJustNow || !wait.takeBack();
     }
 }

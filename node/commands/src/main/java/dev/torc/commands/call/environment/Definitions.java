@@ -34,24 +34,23 @@ public interface Definitions {
         /**
          * Called when this node has taken the newest definitions. It takes no others meanwhile.
          *
-         * @param changes gets the new texts, or {@link #NONE}; ignored if the reply is an error
-         * @return the reply, which begins with its kind: {@code +OK}, {@code :1}, {@code $name} or {@code -ERR why}
+         * @param changes gets the new texts, or {@link #NONE}; ignored if the result is a failure
          */
-        String apply(Map<Subject, String> changes);
+        ChangeResult apply(Map<Subject, String> changes);
     }
 
     /**
      * Begins a change, and returns at once.
      *
-     * @param answer gets the edit's reply when all running nodes have the change, or else an error in the same form
+     * @param answer gets the edit's reply when all running nodes have the change, or else a failure
      */
-    void change(Edit edit, Consumer<String> answer);
+    void change(Edit edit, Consumer<ChangeResult> answer);
 
     /**
      * Makes a change on the calling thread, which holds no partition's lock. Returns what {@link #change} would answer,
      * but waits less for the other nodes.
      */
-    String changeAtOnce(Edit edit);
+    ChangeResult changeAtOnce(Edit edit);
 
     /** Returns how many changes the definitions have had that this node's clients see. */
     default long changeCount() {

@@ -1,6 +1,7 @@
 package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.spec.CommandSpec;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -113,7 +114,7 @@ final class NoReplication implements Replication {
     }
 
     @Override
-    public boolean isOver(Client client, BooleanSupplier done, long timeoutMs) {
+    public boolean await(Wait<?> wait, BooleanSupplier done) {
         return true;
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.commands.call.environment;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.spec.CommandSpec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -219,13 +220,13 @@ public interface Replication {
     ChangesSince changesSince();
 
     /**
-     * Waits for something that this server notices within a tenth of a second.
+     * Waits for a condition that depends on the progress of replicas, disks or regions.
      *
-     * @return false: the client is postponed, and its command comes again
+     * @return true if the condition holds or the wait was interrupted; false if the command is postponed
      */
-    boolean isOver(Client client, BooleanSupplier done, long timeoutMs);
+    boolean await(Wait<?> wait, BooleanSupplier done);
 
-    /** Checks now what the clients in {@link #isOver} wait for. The caller may hold the locks of partitions. */
+    /** Checks now what the clients in {@link #await} wait for. The caller may hold the locks of partitions. */
     void checkWaits();
 
     /** Forgets a client that has disconnected. */

@@ -7,7 +7,6 @@ import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Pause;
-import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.protocol.reply.Errors;
 
 final class ClientCommand {
@@ -69,7 +68,7 @@ final class ClientCommand {
         }
         Client client = call.server().clients().get(call.requireInteger(2));
         boolean withError = call.count() == 4 && call.is(3, "error");
-        boolean waited = client != null && (client.unblock(withError) || CommandWait.interrupt(client, withError));
+        boolean waited = client != null && client.unblock(withError);
         call.reply().integer(waited ? 1 : 0);
     }
 }

@@ -2,12 +2,12 @@ package dev.torc.commands.feature.interest;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.Fetcher;
 import dev.torc.store.SsdTier;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -15,14 +15,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * to memory, and the command comes again. Any thread.
  */
 public final class ValueFetches {
-    private static final StateKey<ServerState, ValueFetches> KEY = new StateKey<>(ValueFetches::new);
+    private static final StateKey<ServerState, ValueFetches> KEY = new StateKey<>(_ -> new ValueFetches());
 
-    /** The number of values that a client waits for. */
-    private final Map<Client, AtomicInteger> waiting = new ConcurrentHashMap<>();
+    private final WaitList waiting = new WaitList();
 
-    private ValueFetches(ServerState server) {
-        server.whenForgotten(waiting::remove);
-    }
+    private ValueFetches() {}
 
     public static ValueFetches of(ServerState server) {
         return server.states().get(KEY);
@@ -30,15 +27,14 @@ public final class ValueFetches {
 
     /** Postpones a client until all these values were read or lost. */
     public void fetch(SsdTier tier, Client client, List<SsdTier.Place> places) {
-        client.postponed(true);
+        Wait<?> wait = waiting.add(client);
         AtomicInteger left = new AtomicInteger(places.size());
-        waiting.put(client, left);
         Fetcher fetcher = client.connection().fetcher(tier);
         boolean mayOffloadSoon = tier.mayOffloadSoon(places);
         for (SsdTier.Place place : places) {
             fetcher.fetch(place, mayOffloadSoon, () -> {
-                if (left.decrementAndGet() == 0 && waiting.remove(client, left)) {
-                    client.connection().resume();
+                if (left.decrementAndGet() == 0) {
+                    wait.wake();
                 }
             });
         }
@@ -46,6 +42,6 @@ public final class ValueFetches {
 
     /** Returns the number of clients that wait. */
     public int clients() {
-        return waiting.size();
+        return waiting.count();
     }
 }

@@ -2,7 +2,7 @@ package dev.torc.commands.feature.maintenance;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.hashing.SlotSet;
@@ -75,7 +75,7 @@ public final class HandOverNotices {
     private final Set<Client> listeners = new HashSet<>();
 
     private final Map<Client, Departure> departures = new HashMap<>();
-    private final WaitingClients waiting = new WaitingClients();
+    private final WaitList waiting = new WaitList();
 
     /** This node's shard and its slots, as they were when it last had some. */
     private ClusterView.@Nullable Shard shard;
@@ -245,7 +245,6 @@ public final class HandOverNotices {
 
     synchronized void forget(Client client) {
         listeners.remove(client);
-        waiting.forget(client);
         stopAwaiting(client);
     }
 }

@@ -3,7 +3,7 @@ package dev.torc.commands.feature.maintenance;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
-import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.hashing.SlotSet;
@@ -69,7 +69,7 @@ public final class Maintenance {
     /** The arrivals, and the time from which each can follow MOVING. */
     private final Map<Client, Long> arrivals = new HashMap<>();
 
-    private final WaitingClients waiting = new WaitingClients();
+    private final WaitList waiting = new WaitList();
     private volatile boolean expectsArrivals;
 
     /** The primary to which arrivals were last sent back. Clients that come until {@link #lateUntilNs} are arrivals. */
@@ -279,6 +279,5 @@ public final class Maintenance {
         listeners.remove(client);
         told.remove(client);
         arrivals.remove(client);
-        waiting.forget(client);
     }
 }

@@ -3,18 +3,16 @@ package dev.torc.commands.feature.pubsub;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.MailBudget;
-import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.state.StateKey;
 
 /** Makes publishers wait while event loops are behind with delivering messages. From any thread. */
 public final class Publishers {
-    private static final StateKey<ServerState, Publishers> KEY = new StateKey<>(server -> {
-        Publishers made = new Publishers(server.mail());
-        server.whenForgotten(made.waiting::forget);
-        return made;
-    });
+    private static final StateKey<ServerState, Publishers> KEY =
+            new StateKey<>(server -> new Publishers(server.mail()));
 
-    private final WaitingClients waiting = new WaitingClients();
+    private final WaitList waiting = new WaitList();
     private final MailBudget mail;
 
     private Publishers(MailBudget mail) {
@@ -35,7 +33,7 @@ public final class Publishers {
         if (!mail.isBehind() || client.inExec()) {
             return true;
         }
-        waiting.add(client);
-        return !mail.isBehind() && waiting.takeBack(client);
+        Wait<?> wait = waiting.add(client);
+        return !mail.isBehind() && wait.takeBack();
     }
 }

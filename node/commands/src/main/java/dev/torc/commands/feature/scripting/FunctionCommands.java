@@ -3,6 +3,8 @@ package dev.torc.commands.feature.scripting;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.environment.ChangeResult;
+import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.protocol.reply.Errors;
@@ -40,7 +42,7 @@ final class FunctionCommands {
                 throw new CommandException(exists);
             }
             draft.put(library);
-            return "$" + name;
+            return new ChangeResult.Name(name);
         });
     }
 
@@ -57,16 +59,12 @@ final class FunctionCommands {
     /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
     private static void change(Call call, LibraryDraft.Edit edit) {
         Libraries libraries = Libraries.of(call.server());
-        if (ClusterChange.isNeeded(call.server())) {
-            ClusterChange.begin(call, changes -> libraries.changeInCluster(edit, changes));
-        } else {
-            ClusterChange.write(libraries.changeHere(edit), call.reply());
-        }
+        libraries.store.change(call, libraries.edit(edit));
     }
 
     static void delete(Call call) {
         String name = call.text(2);
-        change(call, draft -> draft.delete(name) ? "+OK" : "-ERR Library not found");
+        change(call, draft -> draft.delete(name) ? ChangeResult.OK : new Failure("ERR Library not found"));
     }
 
     static void flush(Call call) {
@@ -79,7 +77,7 @@ final class FunctionCommands {
         SharedLuaState.of(call.server()).json(ScriptKind.FUNCTION).reset();
         change(call, draft -> {
             draft.clear();
-            return "+OK";
+            return ChangeResult.OK;
         });
     }
 
@@ -197,7 +195,7 @@ final class FunctionCommands {
                     }
                     draft.put(library);
                 }
-                return "+OK";
+                return ChangeResult.OK;
             });
         } catch (RdbFormatException e) {
             call.reply().error("ERR failed loading functions payload: " + e.getMessage());

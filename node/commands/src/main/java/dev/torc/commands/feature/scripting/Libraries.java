@@ -1,7 +1,12 @@
 package dev.torc.commands.feature.scripting;
 
+import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.DefinitionFormat;
+import dev.torc.commands.call.DefinitionStore;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.ChangeResult;
+import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
@@ -14,26 +19,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A server's libraries of functions. A single server keeps their texts as {@link Notes}, so that restarts and replicas
- * have them. A cluster has them among its {@link Definitions}. Thread-safe.
- */
+/** A server's function libraries: their sources in a {@link DefinitionStore}, and their loaded code. Thread-safe. */
 public final class Libraries {
     private static final StateKey<ServerState, Libraries> KEY = new StateKey<>(Libraries::new);
 
-    /** The libraries' texts, and the notes that they were found in. */
-    private record Noted(List<Notes.Note> notes, List<String> sources) {}
+    public static final DefinitionFormat FORMAT =
+            new DefinitionFormat.Text(Kind.LIBRARY, Notes.FUNCTION, Libraries::nameIn);
 
     private final ServerState server;
-    private volatile Noted noted = new Noted(List.of(), List.of());
-
-    /** The texts of the cluster's libraries, or null while the notes count. */
-    private volatile @Nullable List<String> shared;
-
-    private final Map<String, String> sharedByName = new TreeMap<>();
+    final DefinitionStore store;
+    private volatile List<String> sources = List.of();
 
     /** The libraries that other nodes have deleted last. */
     private final SequencedSet<String> deletedElsewhere = new LinkedHashSet<>();
@@ -46,6 +43,9 @@ public final class Libraries {
 
     private Libraries(ServerState server) {
         this.server = server;
+        this.store = new DefinitionStore(
+                server.keyspace(), FORMAT, LibraryDraft::noRoom, all -> sources = List.copyOf(all.values()));
+        store.open();
     }
 
     public static Libraries of(ServerState server) {
@@ -62,23 +62,8 @@ public final class Libraries {
     }
 
     /** Returns the libraries' texts. The list is the same object until they change. */
-    @SuppressWarnings("ReferenceEquality") // each change of the notes makes another list
     public List<String> sources() {
-        List<String> ofCluster = shared;
-        if (ofCluster != null) {
-            return ofCluster;
-        }
-        Noted last = noted;
-        List<Notes.Note> notes = server.keyspace().notes().all();
-        if (notes != last.notes) {
-            List<String> sources = notes.stream()
-                    .filter(note -> note.text().startsWith(Notes.FUNCTION))
-                    .map(note -> note.text().substring(Notes.FUNCTION.length()))
-                    .toList();
-            last = new Noted(notes, sources.equals(last.sources) ? last.sources : sources);
-            noted = last;
-        }
-        return last.sources;
+        return sources;
     }
 
     /** Returns the current libraries. Runs those that have come from a file or from another node. */
@@ -107,55 +92,26 @@ public final class Libraries {
         }
     }
 
-    private String apply(LibraryDraft.Edit edit, LibraryDraft draft) {
+    /** Turns a change of a draft into a change of the store. */
+    Definitions.Edit edit(LibraryDraft.Edit edit) {
+        return changes -> apply(edit, changes);
+    }
+
+    private synchronized ChangeResult apply(LibraryDraft.Edit edit, Map<Subject, String> changes) {
+        LibraryDraft draft =
+                new LibraryDraft(loaded().all(), ClusterChange.isNeeded(server), deletedElsewhere::contains);
         try {
-            String reply = edit.apply(draft);
-            draft.added().values().forEach(library -> byText.put(library.source(), library));
+            ChangeResult result = edit.apply(draft);
+            draft.deleted().forEach(name -> changes.put(new Subject(Kind.LIBRARY, name), Definitions.NONE));
+            draft.added().forEach((name, library) -> {
+                changes.put(new Subject(Kind.LIBRARY, name), library.source());
+                byText.put(library.source(), library);
+            });
             loaded = null;
-            return reply;
+            return result;
         } catch (CommandException e) {
-            return "-" + e.reply();
+            return new Failure(e.reply());
         }
-    }
-
-    // ---- a single server
-
-    /** Makes a change whole or not at all, and returns its reply. The caller has locked all partitions. */
-    synchronized String changeHere(LibraryDraft.Edit edit) {
-        Collection<Library> before = loaded().all();
-        LibraryDraft draft = new LibraryDraft(before, false, _ -> false);
-        String reply = apply(edit, draft);
-        if (reply.startsWith("-")) {
-            return reply;
-        }
-        List<Library> gone = before.stream()
-                .filter(old ->
-                        draft.deleted().contains(old.name()) || draft.added().containsKey(old.name()))
-                .toList();
-        gone.forEach(old -> note(old, 0));
-        for (Library library : draft.added().values()) {
-            if (!note(library, 1)) { // other notes take room too
-                draft.added().values().forEach(each -> note(each, 0));
-                gone.forEach(old -> note(old, 1));
-                return "-" + LibraryDraft.noRoom(library.name());
-            }
-        }
-        return reply;
-    }
-
-    private boolean note(Library library, long number) {
-        return server.keyspace().note(0, Notes.FUNCTION + library.source(), number);
-    }
-
-    // ---- a cluster
-
-    /** A change as a {@link Definitions.Edit}. */
-    synchronized String changeInCluster(LibraryDraft.Edit edit, Map<Subject, String> changes) {
-        LibraryDraft draft = new LibraryDraft(loaded().all(), true, deletedElsewhere::contains);
-        String reply = apply(edit, draft);
-        draft.deleted().forEach(name -> changes.put(new Subject(Kind.LIBRARY, name), Definitions.NONE));
-        draft.added().forEach((name, library) -> changes.put(new Subject(Kind.LIBRARY, name), library.source()));
-        return reply;
     }
 
     /** Called after a client of this node has changed these definitions. Each node accepts a deletion once. */
@@ -168,31 +124,24 @@ public final class Libraries {
 
     /** Returns whether the libraries come from a cluster's definitions, so that the notes do not count. */
     public boolean areShared() {
-        return shared != null;
+        return store.isShared();
     }
 
     /** Takes over the definitions that have changed. From the first call on, the libraries {@link #areShared}. */
     public synchronized void take(Map<Subject, String> changes) {
-        boolean changed = shared == null;
-        for (Map.Entry<Subject, String> change : changes.entrySet()) {
-            String name = change.getKey().name();
-            if (change.getKey().kind() != Kind.LIBRARY) {
-                continue;
+        Map<String, String> before = store.isShared() ? store.all() : Map.of();
+        store.take(changes);
+        changes.forEach((subject, text) -> {
+            if (subject.kind() == Kind.LIBRARY) {
+                deletedElsewhere.remove(subject.name());
+                if (text.equals(Definitions.NONE) && before.containsKey(subject.name())) {
+                    byText.remove(before.get(subject.name()));
+                    deletedElsewhere.add(subject.name());
+                }
             }
-            changed = true;
-            deletedElsewhere.remove(name);
-            if (!change.getValue().equals(Definitions.NONE)) {
-                sharedByName.put(name, change.getValue());
-            } else if (sharedByName.containsKey(name)) {
-                byText.remove(sharedByName.remove(name));
-                deletedElsewhere.add(name);
-            }
-        }
+        });
         while (deletedElsewhere.size() > Notes.DEFINITIONS_MAX) {
             deletedElsewhere.removeFirst();
-        }
-        if (changed) {
-            shared = List.copyOf(sharedByName.values());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.environment.ChangeResult;
 import dev.torc.store.notes.Notes;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,12 +22,8 @@ final class LibraryDraft {
     /** What a command does to the libraries. */
     @FunctionalInterface
     interface Edit {
-        /**
-         * Returns the reply, in the form of {@link dev.torc.commands.call.environment.Definitions.Edit#apply}.
-         *
-         * @throws CommandException in place of an error
-         */
-        String apply(LibraryDraft draft);
+        /** @throws CommandException in place of a failure */
+        ChangeResult apply(LibraryDraft draft);
     }
 
     private final Map<String, Library> byName = new LinkedHashMap<>();

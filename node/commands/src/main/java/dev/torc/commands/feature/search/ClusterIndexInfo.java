@@ -2,8 +2,7 @@ package dev.torc.commands.feature.search;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.call.client.LateAnswer;
-import dev.torc.commands.feature.search.ClusterSearch.Origin;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
 import dev.torc.search.index.SearchIndex.Figures;
@@ -28,9 +27,9 @@ final class ClusterIndexInfo implements ClusterSearch.Job<Figures> {
     private final ServerState server;
     private final SearchIndex index;
     private final Scope scope;
-    private final LateAnswer<Outcome> late;
+    private final Wait<Outcome> late;
 
-    private ClusterIndexInfo(ServerState server, SearchIndex index, Scope scope, LateAnswer<Outcome> late) {
+    private ClusterIndexInfo(ServerState server, SearchIndex index, Scope scope, Wait<Outcome> late) {
         this.server = server;
         this.index = index;
         this.scope = scope;
@@ -38,7 +37,7 @@ final class ClusterIndexInfo implements ClusterSearch.Job<Figures> {
     }
 
     static void info(Call call) {
-        Outcome outcome = LateAnswer.ask(call.client(), ClusterIndexInfo.class, late -> start(call, late));
+        Outcome outcome = Wait.ask(call.client(), ClusterIndexInfo.class, late -> start(call, late));
         if (outcome != null && outcome.figures != null) {
             IndexInfo.write(call.reply(), outcome.schema, outcome.figures);
         } else if (outcome != null) {
@@ -46,10 +45,10 @@ final class ClusterIndexInfo implements ClusterSearch.Job<Figures> {
         }
     }
 
-    private static void start(Call call, LateAnswer<Outcome> late) {
+    private static void start(Call call, Wait<Outcome> late) {
         SearchState state = SearchState.of(call.server());
         SearchIndex index = state.require(call, call.text(1));
-        Origin origin = Origin.of(call, index.schema(), ShardSearch.Question.INFO, List.of());
+        SearchOrigin origin = SearchOrigin.of(call, index.schema(), Question.INFO, List.of());
         Scope scope = state.scope(state.user(call.client()), state.deadline(-1));
         ClusterIndexInfo job = new ClusterIndexInfo(call.server(), index, scope, late);
         origin.workers().execute(() -> ClusterSearch.run(origin, scope.deadline(), job));

@@ -1,14 +1,9 @@
 package dev.torc.commands.feature.search;
 
-import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ClusterView;
-import dev.torc.commands.feature.search.ShardSearch.Question;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.search.schema.Deadline;
-import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import dev.torc.store.hashing.Slots;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +13,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 
 /**
  * One search of a whole cluster, on the node that its client has asked. The primaries find their parts
@@ -44,55 +38,24 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
         void fail(Throwable problem);
     }
 
-    /**
-     * What a search keeps of its client's call.
-     *
-     * @param began the topology from before the job's scope was made
-     * @param arguments those behind the index's name, which the shards get
-     */
-    record Origin(
-            ServerState server,
-            int loop,
-            String user,
-            ClusterView began,
-            Schema schema,
-            Question question,
-            List<String> arguments) {
-        /** @throws SearchException inside MULTI */
-        static Origin of(Call call, Schema schema, Question question, List<String> arguments) {
-            if (!call.mayWait()) {
-                throw new SearchException(Errors.NOT_INSIDE_MULTI.text());
-            }
-            Client client = call.client();
-            ClusterView began = Objects.requireNonNull(call.server().cluster()).view();
-            return new Origin(
-                    call.server(), client.connection().loopNumber(), client.user(), began, schema, question, arguments);
-        }
-
-        /** Returns the user's workers. They throw {@link SearchException} if too many searches wait. */
-        Executor workers() {
-            return SearchState.of(server).workers(user);
-        }
-    }
-
-    private final Origin origin;
+    private final SearchOrigin origin;
     private final Deadline deadline;
     private final Job<P> job;
 
-    private ClusterSearch(Origin origin, Deadline deadline, Job<P> job) {
+    private ClusterSearch(SearchOrigin origin, Deadline deadline, Job<P> job) {
         this.origin = origin;
         this.deadline = deadline;
         this.job = job;
     }
 
     /** Begins a job, on a worker. If this server is the only shard, it also ends the job there. */
-    static <P> void run(Origin origin, Deadline deadline, Job<P> job) {
+    static <P> void run(SearchOrigin origin, Deadline deadline, Job<P> job) {
         ClusterSearch<P> search = new ClusterSearch<>(origin, deadline, job);
-        search.guarded(hasAllSlots(origin.began) && search.canVouch() ? search::searchAlone : search::askShards);
+        search.guarded(hasAllSlots(origin.began()) && search.canVouch() ? search::searchAlone : search::askShards);
     }
 
     private boolean canVouch() {
-        return ShardSearch.obstacle(origin.server, origin.began) == null;
+        return ShardSearch.obstacle(origin.server(), origin.began()) == null;
     }
 
     private static boolean hasAllSlots(ClusterView view) {
@@ -113,10 +76,10 @@ final class ClusterSearch<P> implements AllShards.Gatherer {
 
     private void askShards() {
         long limitMs = Math.max(1, Math.ceilDiv(deadline.leftNs(), 1_000_000));
-        origin.server
+        origin.server()
                 .replication()
                 .allShards()
-                .gather(origin.loop, ShardSearch.command(origin, limitMs), limitMs, this);
+                .gather(origin.loop(), ShardSearch.command(origin, limitMs), limitMs, this);
     }
 
     @Override

@@ -2,14 +2,12 @@ package dev.torc.commands.feature.search;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.Cluster;
-import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.search.document.Value;
 import dev.torc.search.document.ValueReader;
-import dev.torc.search.index.SearchIndex;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import dev.torc.store.IndexedRecords;
@@ -37,7 +35,6 @@ import java.util.stream.Stream;
  * invalidations share its link.
  */
 final class DocumentDeletion {
-    private static final StateKey<Client, DocumentDeletion> KEY = new StateKey<>();
 
     /** How many buckets a slice visits. Each has about six keys. */
     private static final int BUCKETS_AT_ONCE = 16;
@@ -48,9 +45,6 @@ final class DocumentDeletion {
     private final Schema schema;
     private final ValueReader reader;
 
-    /** The client's count of commands. It stays the same while one command comes again. */
-    private final long command;
-
     /** The hash at which this server's walk goes on. */
     private long cursor;
 
@@ -59,38 +53,36 @@ final class DocumentDeletion {
     /** Where the cluster's next part begins. */
     private int slot;
 
-    private DocumentDeletion(Schema schema, long command, int slot) {
+    private DocumentDeletion(Schema schema, int slot) {
         this.schema = schema;
         this.reader = new ValueReader(schema);
-        this.command = command;
         this.slot = slot;
         this.cursor = SlotSet.firstHash(slot);
     }
 
-    /** Returns the client's deletion that is under way, or else a new one. It is forgotten unless it is kept again. */
-    private static DocumentDeletion take(Call call, SearchIndex index, int slot) {
-        Client client = call.client();
-        DocumentDeletion known = client.states().find(KEY);
-        client.states().set(KEY, null);
-        long command = client.traffic().commands();
-        return known != null && known.command == command && known.schema.equals(index.schema())
-                ? known
-                : new DocumentDeletion(index.schema(), command, slot);
+    /** Returns the wait that holds the command's deletion. It starts over if the index has been replaced meanwhile. */
+    private static Wait<DocumentDeletion> resume(Call call, int slot) {
+        Schema schema =
+                SearchState.of(call.server()).require(call, call.text(1)).schema();
+        Wait<DocumentDeletion> wait = Wait.find(call.client(), DocumentDeletion.class);
+        return wait != null && call.mayWait() && wait.state().schema.equals(schema)
+                ? wait
+                : Wait.begin(call.client(), DocumentDeletion.class, new DocumentDeletion(schema, slot));
     }
 
     /**
      * Goes on with a client's FT.DROPINDEX DD. Returns true when all is deleted, or false if the client is postponed.
      */
     static boolean goOn(Call call) {
-        SearchState search = SearchState.of(call.server());
-        DocumentDeletion deletion = take(call, search.require(call, call.text(1)), 0);
+        Wait<DocumentDeletion> wait = resume(call, 0);
+        DocumentDeletion deletion = wait.state();
         if (call.server().cluster() != null && call.mayWait()) {
             return deletion.askAllShards(call);
         }
         Predicate<String> writable = writable(call, call.client().user());
         while (deletion.slice(call, writable)) {
             if (call.mayWait()) {
-                deletion.comeAgain(call.client());
+                wait.postpone().wake();
                 return false;
             }
         }
@@ -110,7 +102,6 @@ final class DocumentDeletion {
                     .toList();
             String answer = call.server().replication().allShards().run(call.client(), StoredIndexes.DB, words);
             if (answer == null) {
-                call.client().states().set(KEY, this);
                 return false;
             }
             if (!answer.startsWith(":")) {
@@ -131,8 +122,8 @@ final class DocumentDeletion {
         if (first < 0 || first >= Slots.COUNT) {
             throw new CommandException("ERR Invalid or out of range slot");
         }
-        SearchState search = SearchState.of(call.server());
-        DocumentDeletion part = take(call, search.require(call, call.text(1)), first);
+        Wait<DocumentDeletion> wait = resume(call, first);
+        DocumentDeletion part = wait.state();
         Predicate<String> writable = writable(call, call.text(5));
         if (!call.client().member()) {
             writable = writable.and(writable(call, call.client().user()));
@@ -140,7 +131,7 @@ final class DocumentDeletion {
         boolean hasMore = part.slice(call, writable);
         long reached = hasMore ? Hasher.slot(part.cursor) : Slots.COUNT;
         if (hasMore && (part.slices < SLICES_OF_PART || reached <= first)) {
-            part.comeAgain(call.client());
+            wait.postpone().wake();
         } else {
             call.reply().integer(Slots.COUNT - reached);
         }
@@ -148,12 +139,6 @@ final class DocumentDeletion {
 
     private static Predicate<String> writable(Call call, String user) {
         return SearchState.of(call.server()).requireUser(user).writableKeys(StoredIndexes.DB);
-    }
-
-    private void comeAgain(Client client) {
-        client.states().set(KEY, this);
-        client.postponed(true);
-        client.connection().resume();
     }
 
     /** Deletes the documents among the next keys. Returns whether there are more keys. */

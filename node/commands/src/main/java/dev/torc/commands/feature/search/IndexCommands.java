@@ -29,7 +29,7 @@ final class IndexCommands {
         } catch (SearchException e) {
             throw new CommandException(e.reply());
         }
-        stored.change(call, changes -> stored.create(definition, changes));
+        stored.store.change(call, changes -> stored.create(definition, changes));
     }
 
     static void drop(Call call) {
@@ -50,7 +50,7 @@ final class IndexCommands {
             }
             requireRightToDrop(call, name);
             if (!deletes || DocumentDeletion.goOn(call)) {
-                stored.change(call, changes -> stored.drop(name, changes));
+                stored.store.change(call, changes -> stored.drop(name, changes));
             }
         });
     }

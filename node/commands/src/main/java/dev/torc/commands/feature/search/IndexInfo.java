@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.search;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.client.LateAnswer;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
@@ -48,7 +48,7 @@ final class IndexInfo {
         Scope scope = search.scope(search.user(call.client()), search.deadline(-1));
         Executor workers = search.workers(call.client().user());
         Figures figures = call.mayWait()
-                ? LateAnswer.ask(call.client(), index, late -> workers.execute(() -> count(index, scope, late)))
+                ? Wait.ask(call.client(), index, late -> workers.execute(() -> count(index, scope, late)))
                 : figures(index, scope);
         if (figures != null) {
             write(call.reply(), index.schema(), figures);
@@ -56,7 +56,7 @@ final class IndexInfo {
     }
 
     /** Answers also if the index fails to catch up, because a client waits. */
-    private static void count(SearchIndex index, Scope scope, LateAnswer<Figures> late) {
+    private static void count(SearchIndex index, Scope scope, Wait<Figures> late) {
         Figures figures = visible(index.figures(), scope);
         try {
             figures = figures(index, scope);

@@ -3,10 +3,8 @@ package dev.torc.commands.feature.search;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswer;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.search.ClusterSearch.Origin;
-import dev.torc.commands.feature.search.ShardSearch.Question;
 import dev.torc.commands.feature.users.User;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;
@@ -62,25 +60,25 @@ final class SearchCommands {
             reply(call, accept(call, question).run(), 0); // the command's own time has the search's
             return;
         }
-        Outcome outcome = LateAnswer.ask(call.client(), question, late -> start(call, question, late));
+        Outcome outcome = Wait.ask(call.client(), question, late -> start(call, question, late));
         if (outcome != null) {
             reply(call, outcome, outcome.elapsedNs());
         }
     }
 
-    private static void start(Call call, Question question, LateAnswer<Outcome> late) {
+    private static void start(Call call, Question question, Wait<Outcome> late) {
         Search search = accept(call, question);
-        late.whenDropped(search.raw::close);
+        late.onCancel(search.raw::close);
         Executor workers = SearchState.of(call.server()).workers(call.client().user());
         if (call.server().cluster() == null) {
             workers.execute(() -> late.answer(search.run()));
         } else {
-            Origin origin = Origin.of(call, search.index.schema(), question, search.raw.words());
+            SearchOrigin origin = SearchOrigin.of(call, search.index.schema(), question, search.raw.words());
             workers.execute(() -> searchCluster(search, origin, late));
         }
     }
 
-    private static void searchCluster(Search search, Origin origin, LateAnswer<Outcome> late) {
+    private static void searchCluster(Search search, SearchOrigin origin, Wait<Outcome> late) {
         try {
             Parsed parsed = search.parse();
             ClusterSearch.run(origin, parsed.scope.deadline(), new ClusterJob(search, parsed, late));
@@ -169,8 +167,7 @@ final class SearchCommands {
         }
     }
 
-    private record ClusterJob(Search search, Parsed parsed, LateAnswer<Outcome> late)
-            implements ClusterSearch.Job<Part> {
+    private record ClusterJob(Search search, Parsed parsed, Wait<Outcome> late) implements ClusterSearch.Job<Part> {
         @Override
         public Part own() {
             return parsed.request.run(search.index, parsed.scope);

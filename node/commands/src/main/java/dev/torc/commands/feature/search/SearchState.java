@@ -5,7 +5,6 @@ import static dev.torc.commands.feature.search.StoredIndexes.quoted;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.LateAnswer;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.commands.feature.users.User;
@@ -174,10 +173,6 @@ public final class SearchState {
         } catch (SearchException e) {
             call.reply().truncate(mark);
             call.reply().error(e.reply());
-        } finally {
-            if (!call.client().postponed()) {
-                LateAnswer.drop(call.client()); // its index may have gone while it waited
-            }
         }
     }
 

@@ -3,11 +3,10 @@ package dev.torc.commands.feature.search;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.call.client.LateAnswer;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
-import dev.torc.commands.feature.search.ClusterSearch.Origin;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.search.index.Scope;
@@ -49,13 +48,6 @@ final class ShardSearch {
     /** An error travels as one line, whose length a link limits. */
     private static final int ERROR_MAX = 1_000;
 
-    /** The FT commands that ask all shards. */
-    enum Question {
-        SEARCH,
-        AGGREGATE,
-        INFO
-    }
-
     /** @param closing gives back the memory of the part */
     @SuppressWarnings("ArrayRecordComponent") // may be large, and is never compared
     private record Outcome(byte @Nullable [] part, String error, long elapsedNs, Runnable closing) {}
@@ -63,7 +55,7 @@ final class ShardSearch {
     private ShardSearch() {}
 
     /** Returns TORC SEARCH for a client's FT command. */
-    static List<String> command(Origin origin, long limitMs) {
+    static List<String> command(SearchOrigin origin, long limitMs) {
         Schema schema = origin.schema();
         List<String> words = new ArrayList<>(List.of("TORC", "SEARCH", origin.user(), fingerprint(schema)));
         words.addAll(List.of(Long.toString(limitMs), origin.question().name(), schema.name()));
@@ -95,7 +87,7 @@ final class ShardSearch {
     static void search(Call call) {
         Outcome outcome;
         try {
-            outcome = LateAnswer.ask(call.client(), ShardSearch.class, late -> start(call, late));
+            outcome = Wait.ask(call.client(), ShardSearch.class, late -> start(call, late));
         } catch (SearchException e) {
             throw new CommandException(lasting(e.reply()));
         }
@@ -128,7 +120,7 @@ final class ShardSearch {
         return cluster;
     }
 
-    private static void start(Call call, LateAnswer<Outcome> late) {
+    private static void start(Call call, Wait<Outcome> late) {
         ClusterView began = requireMember(call, "torc|search").view();
         ServerState server = call.server();
         long startNs = server.nanoTime();
@@ -159,7 +151,7 @@ final class ShardSearch {
             };
             closing = raw::close;
         }
-        late.whenDropped(closing);
+        late.onCancel(closing);
         state.workers(call.text(USER)).execute(() -> {
             byte[] found = null;
             String error = "";

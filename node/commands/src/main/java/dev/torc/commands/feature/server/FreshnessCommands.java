@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.feature.interest.CommandWait;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.marks.Marks;
@@ -48,24 +48,24 @@ final class FreshnessCommands {
      */
     static void await(Call call) {
         Client client = call.client();
-        CommandWait before = CommandWait.of(client);
-        CommandWait wait = before != null ? before : begin(call);
-        Demand demand = wait.awaited(Demand.class);
+        Wait<Demand> before = Wait.find(client, Demand.class);
+        Wait<Demand> wait = before != null ? before : begin(call);
+        Demand demand = wait.state();
         RegionClocks clocks = RegionClocks.of(call.server());
-        BooleanSupplier isOver = () -> demand.unheard(clocks) == null || wait.interruption() != null;
-        if (!client.inExec() && !call.server().replication().isOver(client, isOver, call.integer(2))) {
+        BooleanSupplier isOver = () -> demand.unheard(clocks) == null;
+        if (!client.inExec() && !call.server().replication().await(wait, isOver)) {
             return;
         }
-        CommandWait.end(client);
-        if (wait.interruption() == CommandWait.Interruption.WITH_ERROR) {
+        wait.end();
+        if (wait.interruption() == Wait.Interruption.ERROR) {
             call.reply().error(Errors.UNBLOCKED);
         } else {
             answer(call, demand);
         }
     }
 
-    private static CommandWait begin(Call call) {
-        Options.integerTimeoutMs(call, 2);
+    private static Wait<Demand> begin(Call call) {
+        long timeoutMs = Options.integerTimeoutMs(call, 2);
         List<String> sources = sources(call);
         if (call.count() == FIRST_SOURCE) {
             sources.remove(Marks.RESTORE); // its marks never rise, and the others count only once they are gone
@@ -75,8 +75,8 @@ final class FreshnessCommands {
                     "ERR this server knows no source of changes (expected: another region, or the name of a"
                             + " source, such as database:shop)");
         }
-        return CommandWait.begin(
-                call.client(), new Demand(sources, call.server().wallMs() + RegionClocks.SKEW_MS));
+        Demand demand = new Demand(sources, call.server().wallMs() + RegionClocks.SKEW_MS);
+        return Wait.begin(call.client(), Demand.class, demand).blocking().timeout(timeoutMs, call.server()::nanoTime);
     }
 
     /** Returns the sources that a call names, or all known ones. */

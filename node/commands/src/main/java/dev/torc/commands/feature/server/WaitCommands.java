@@ -5,9 +5,9 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.WriteCopies;
-import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import java.util.function.BooleanSupplier;
@@ -63,7 +63,7 @@ final class WaitCommands {
     }
 
     private static boolean isNewOnReplica(Call call) {
-        return CommandWait.of(call.client()) == null
+        return Wait.find(call.client(), WaitCommands.class) == null
                 && call.server().replication().primary() != null;
     }
 
@@ -72,19 +72,20 @@ final class WaitCommands {
         ServerState server = call.server();
         Client client = call.client();
         Replication replication = server.replication();
-        CommandWait before = CommandWait.of(client);
-        CommandWait wait = before != null ? before : CommandWait.begin(client, replication.copies(client));
-        WriteCopies copies = wait.awaited(WriteCopies.class);
-        BooleanSupplier isOver =
-                () -> wanted.areAmong(copies) || wait.interruption() != null || obstacle(server, wanted) != null;
-        if (!client.inExec() && !replication.isOver(client, isOver, timeoutMs)) {
+        Wait<WriteCopies> wait = Wait.find(client, WaitCommands.class);
+        if (wait == null) {
+            wait = Wait.begin(client, WaitCommands.class, replication.copies(client))
+                    .blocking()
+                    .timeout(timeoutMs, server::nanoTime);
+        }
+        WriteCopies copies = wait.state();
+        BooleanSupplier isOver = () -> wanted.areAmong(copies) || obstacle(server, wanted) != null;
+        if (!client.inExec() && !replication.await(wait, isOver)) {
             copies.hurry(wanted.ownDisk, wanted.onDisks && wanted.replicas > 0);
             return null;
         }
-        CommandWait.end(client);
-        ErrorReply error = wait.interruption() == CommandWait.Interruption.WITH_ERROR
-                ? Errors.UNBLOCKED
-                : obstacle(server, wanted);
+        wait.end();
+        ErrorReply error = wait.interruption() == Wait.Interruption.ERROR ? Errors.UNBLOCKED : obstacle(server, wanted);
         if (error != null) {
             throw new CommandException(error);
         }

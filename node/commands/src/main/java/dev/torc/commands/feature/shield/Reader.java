@@ -1,13 +1,14 @@
 package dev.torc.commands.feature.shield;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.state.StateKey;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client that has waited for another client's load. Its request is postponed, and runs again from the start when the
- * load has ended, the time is over, or another request has come behind it. Only for the client's loop, but
- * {@link #wake}.
+ * load has ended, the time is over, or another request has come behind it. Only for the client's loop.
  *
  * <p>A proxy's connection is a reader too, which never waits: see {@link ProxyReads}.
  */
@@ -29,9 +30,6 @@ public final class Reader {
 
     /** When the running request stops waiting, on the shield's clock; 0 if it has not waited. */
     private long giveUpMs;
-
-    /** Counts the waits, so that the timer of an earlier one wakes nobody. */
-    private long waits;
 
     /** When a wait last ended without a value, on the shield's clock; 0 if none has. */
     private long gaveUpMs;
@@ -106,36 +104,12 @@ public final class Reader {
     }
 
     /** Postpones the running request. */
-    void await(ShieldedKey key, long atMostUntilMs, long nowMs) {
+    void await(ShieldedKey key, long atMostUntilMs, long nowMs, LongSupplier nanoTime) {
         long forMs = Math.min(key.expectedUntilMs(), atMostUntilMs) - nowMs;
-        long number = ++waits;
         hash = key.hash;
         giveUpMs = atMostUntilMs;
-        key.add(this, nowMs);
-        client.postponed(true);
-        client.onNextRequest(() -> {
-            isShared = true;
-            resume();
-        });
-        client.connection()
-                .schedule(
-                        () -> {
-                            if (waits == number) {
-                                resume();
-                            }
-                        },
-                        forMs * 1_000_000);
-    }
-
-    /** Lets the request run again. Any thread. A reader that waits for something else by now only looks once more. */
-    void wake() {
-        client.connection().onLoop(this::resume);
-    }
-
-    private void resume() {
-        if (client.onNextRequest() != null) {
-            client.onNextRequest(null);
-            client.connection().resume();
-        }
+        Wait<?> wait =
+                Wait.begin(client, this).timeout(Math.max(1, forMs), nanoTime).wakeOnInput(() -> isShared = true);
+        key.add(wait.postpone(), nowMs);
     }
 }

@@ -52,7 +52,8 @@ public final class Shield {
             return null;
         });
         this.store = new StoredRules(server.keyspace(), this);
-        server.keyspace().notes().tellShield(store::noted);
+        store.definitions.open();
+        update();
     }
 
     /** Returns the server's shield. The first call puts the rules in force. */

@@ -5,6 +5,7 @@ import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.feature.shield.ActiveRule.Figure;
 import dev.torc.commands.feature.shield.ActiveRule.Source;
 import dev.torc.protocol.reply.Reply;
@@ -35,42 +36,29 @@ public final class ShieldCommands {
         } catch (InvalidValueException e) {
             throw new CommandException("ERR " + e.getMessage());
         }
-        change(call, rules -> {
-            added.forEach(rule -> rules.put(rule.pattern(), rule));
-            return "+OK";
-        });
+        StoredRules rules = Shield.of(call.server()).store();
+        rules.definitions.change(call, changes -> rules.add(added, changes));
     }
 
     private static void remove(Call call) {
         List<String> patterns = words(call);
         Shield shield = Shield.of(call.server());
-        change(call, rules -> {
+        shield.store().definitions.change(call, changes -> {
             for (ActiveRule active : shield.rules()) {
                 if (active.source() != Source.STORED
                         && patterns.contains(active.rule().pattern())) {
-                    return "-ERR the rule '" + active.rule().pattern() + "' comes from the setting shield of "
-                            + (active.source() == Source.SETTING ? "this server" : "another node")
-                            + " (expected: a stored rule; take this one out of the setting)";
+                    return new Failure(
+                            "ERR the rule '" + active.rule().pattern() + "' comes from the setting shield of "
+                                    + (active.source() == Source.SETTING ? "this server" : "another node")
+                                    + " (expected: a stored rule; take this one out of the setting)");
                 }
             }
-            int before = rules.size();
-            patterns.forEach(rules::remove);
-            return ":" + (before - rules.size());
+            return shield.store().remove(patterns, changes);
         });
     }
 
     private static List<String> words(Call call) {
         return IntStream.range(2, call.count()).mapToObj(call::text).toList();
-    }
-
-    /** Makes a change for the server and its replicas, or for its whole cluster, and replies. */
-    private static void change(Call call, StoredRules.Edit edit) {
-        StoredRules store = Shield.of(call.server()).store();
-        if (ClusterChange.isNeeded(call.server())) {
-            ClusterChange.begin(call, changes -> store.changeInCluster(edit, changes));
-        } else {
-            ClusterChange.write(store.changeHere(edit), call.reply());
-        }
     }
 
     private static void list(Call call) {

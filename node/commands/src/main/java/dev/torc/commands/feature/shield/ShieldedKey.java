@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.shield;
 
+import dev.torc.commands.call.client.Wait;
 import dev.torc.store.Record;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ final class ShieldedKey {
     /** Whether a reader was told that the present value is missing. */
     boolean isRefreshing;
 
-    private @Nullable List<Reader> waiting;
+    private @Nullable List<Wait<?>> waiting;
     private long waitingSinceMs;
 
     ShieldedKey(ActiveRule rule) {
@@ -177,7 +178,7 @@ final class ShieldedKey {
         return (isUnderWay(nowMs) || isAboutToBegin) && !isFruitless && rule.history.waitsPay();
     }
 
-    void add(Reader reader, long nowMs) {
+    void add(Wait<?> reader, long nowMs) {
         if (nowMs - waitingSinceMs > LoadHistory.WAIT_MS_MAX) {
             wakeReaders(); // clients that have left must not pile up
         }
@@ -199,7 +200,7 @@ final class ShieldedKey {
 
     private void wakeReaders() {
         if (waiting != null) {
-            waiting.forEach(Reader::wake);
+            waiting.forEach(Wait::wake);
             waiting = null;
         }
     }

@@ -207,7 +207,7 @@ public final class ShieldedReads {
     private static void await(Call call, Partition partition, ShieldedKey known, long giveUpMs, long nowMs) {
         long atMostUntilMs = giveUpMs == 0 ? nowMs + longestWaitMs(known.rule) : giveUpMs;
         partition.stats().forgetMiss();
-        Reader.of(call.client()).await(known, atMostUntilMs, nowMs);
+        Reader.of(call.client()).await(known, atMostUntilMs, nowMs, call.server()::nanoTime);
     }
 
     private static void open(Call call, Key key, ShieldedKey known, long nowMs) {

@@ -2,7 +2,7 @@ package dev.torc.commands.feature.stats;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.state.StateKey;
+import dev.torc.commands.call.client.Wait;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +10,8 @@ import org.jspecify.annotations.Nullable;
  * the client is postponed its command comes again: {@link #isUnderWay} tells that the work is done.
  */
 public final class RegionWait {
-    private static final StateKey<Client, RegionWait> KEY = new StateKey<>(client -> new RegionWait());
 
     private static final long WAIT_MS = 5_000;
-
-    private long sinceMs;
 
     private RegionWait() {}
 
@@ -32,16 +29,7 @@ public final class RegionWait {
 
     /** Whether the call's client waits already. */
     public static boolean isUnderWay(Client client) {
-        RegionWait wait = client.states().find(KEY);
-        return wait != null && wait.sinceMs != 0;
-    }
-
-    /** Ends a wait whose command was refused when it came again. Otherwise the next command would skip its work. */
-    public static void abandon(Call call) {
-        if (isUnderWay(call.client())) {
-            call.client().states().get(KEY).sinceMs = 0;
-            call.server().replication().isOver(call.client(), () -> true, WAIT_MS);
-        }
+        return Wait.find(client, RegionWait.class) != null;
     }
 
     /**
@@ -52,15 +40,16 @@ public final class RegionWait {
      */
     public static @Nullable String go(Call call) {
         RegionClocks clocks = RegionClocks.of(call.server());
-        RegionWait wait = call.client().states().get(KEY);
-        if (wait.sinceMs == 0) {
-            wait.sinceMs = call.server().wallMs() + RegionClocks.SKEW_MS;
+        Wait<Long> wait = Wait.find(call.client(), RegionWait.class);
+        if (wait == null) {
+            wait = Wait.begin(call.client(), RegionWait.class, call.server().wallMs() + RegionClocks.SKEW_MS)
+                    .timeout(WAIT_MS, call.server()::nanoTime);
         }
-        long sinceMs = wait.sinceMs;
-        if (!call.server().replication().isOver(call.client(), () -> clocks.lacking(sinceMs) == null, WAIT_MS)) {
+        long sinceMs = wait.state();
+        if (!call.server().replication().await(wait, () -> clocks.lacking(sinceMs) == null)) {
             return null;
         }
-        wait.sinceMs = 0;
+        wait.end();
         String lacking = clocks.lacking(sinceMs);
         return lacking == null
                 ? ""

@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.users;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.ChangeResult;
+import dev.torc.commands.call.environment.ChangeResult.Failure;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Definitions.Kind;
 import dev.torc.commands.call.environment.Definitions.Subject;
@@ -105,7 +107,7 @@ public final class ClusterUsers {
     // ---- edits
 
     /** ACL SETUSER as a {@link Definitions.Edit}. */
-    public synchronized String set(String name, List<String> rules, Map<Subject, String> changes) {
+    public synchronized ChangeResult set(String name, List<String> rules, Map<Subject, String> changes) {
         String old = texts.get(name);
         boolean isNew = old == null && users.find(name) == null;
         String text;
@@ -113,7 +115,7 @@ public final class ClusterUsers {
             String life = isNew ? Long.toHexString(server.random().getAsLong()) : lifeIn(old);
             text = life + " " + users.changed(name, rules).shortRules();
         } catch (RuleException e) {
-            return "-ERR " + e.getMessage();
+            return new Failure("ERR " + e.getMessage());
         }
         int more = size(name, text) - size(name, old);
         // "off" is one byte longer than "on", and has to fit always.
@@ -121,15 +123,16 @@ public final class ClusterUsers {
         if (old == null && texts.size() >= COUNT_MAX
                 || more > 1 && size(name, text) > TEXT_MAX
                 || more > 0 && bytes + more > bytesMax) {
-            return "-ERR no room for this user in the cluster, " + size(name, text) + " bytes beside " + texts.size()
-                    + " users of " + bytes + " bytes (expected: at most 10,000 users, 250 KB each and 4 MB in all)";
+            return new Failure("ERR no room for this user in the cluster, " + size(name, text) + " bytes beside "
+                    + texts.size() + " users of " + bytes
+                    + " bytes (expected: at most 10,000 users, 250 KB each and 4 MB in all)");
         }
         changes.put(new Subject(Kind.USER, name), text);
-        return "+OK";
+        return ChangeResult.OK;
     }
 
     /** ACL DELUSER as a {@link Definitions.Edit}. */
-    public synchronized String delete(List<String> names, Map<Subject, String> changes) {
+    public synchronized ChangeResult delete(List<String> names, Map<Subject, String> changes) {
         Set<String> own = users.ownNames();
         for (String name : names) {
             boolean isInAFile = configured.contains(name) || own.contains(name);
@@ -137,11 +140,10 @@ public final class ClusterUsers {
                 changes.put(new Subject(Kind.USER, name), isInAFile ? DELETED : Definitions.NONE);
             }
         }
-        return ":"
-                + names.stream()
-                        .distinct()
-                        .filter(name -> texts.containsKey(name) || users.find(name) != null)
-                        .count();
+        return new ChangeResult.Count(names.stream()
+                .distinct()
+                .filter(name -> texts.containsKey(name) || users.find(name) != null)
+                .count());
     }
 
     /**

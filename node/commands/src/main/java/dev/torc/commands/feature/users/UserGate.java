@@ -3,7 +3,7 @@ package dev.torc.commands.feature.users;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.WaitingClients;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -28,7 +28,7 @@ public final class UserGate implements AdmissionCheck {
     }
 
     private final ServerState server;
-    private final WaitingClients waiting = new WaitingClients();
+    private final WaitList waiting = new WaitList();
     private final Map<Client, Runnable> logIns = new ConcurrentHashMap<>();
     private volatile State state = State.OPEN;
 
@@ -39,7 +39,6 @@ public final class UserGate implements AdmissionCheck {
     /** Shuts the gate. Called before the server listens. */
     public void shut() {
         state = State.HOLDING;
-        server.whenForgotten(waiting::forget);
         server.whenForgotten(logIns::remove);
     }
 

@@ -182,7 +182,7 @@ class SlotCheckTest {
             }
             assertThat(commands.run(command.split(" ", -1))).as(command).isEmpty();
             assertThat(commands.client().postponed()).isTrue();
-            commands.client().postponed(false);
+            commands.client().resumed();
         }
         assertThat(((FakeConnection) commands.client().connection()).resumed()).isTrue();
         assertThat(commands.run("DISCARD")).isEqualTo("+OK\r\n");

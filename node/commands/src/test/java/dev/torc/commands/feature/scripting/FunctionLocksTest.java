@@ -9,6 +9,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ScriptHandler;
+import dev.torc.commands.call.environment.ChangeResult;
 import dev.torc.commands.data.string.StringCommands;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,11 +154,12 @@ class FunctionLocksTest {
     @Test
     void aFunctionThatWasReplacedAfterItsLocksWereChosenGetsAll() {
         load(library("", READS_ITS_KEY));
+        Libraries libraries = Libraries.of(commands.server());
         Library next = Library.load(library("", READS_ANOTHER_KEY), commands.server(), new LoadBudget());
-        fcall.afterChoiceOfLocks = () -> Libraries.of(commands.server()).changeHere(draft -> {
+        fcall.afterChoiceOfLocks = () -> libraries.store.changeLocally(libraries.edit(draft -> {
             draft.put(next);
-            return "+OK";
-        });
+            return ChangeResult.OK;
+        }));
 
         assertThat(commands.run("fcall", "f", "1", "a")).isEqualTo(":1\r\n");
         assertThat(fcall.heldAll).containsExactly(false, true);

@@ -146,7 +146,7 @@ class IndexCommandsTest {
         Client ann = commands.newClient();
         assertThat(commands.run(ann, "FT.INFO", "idx")).isEmpty();
         run("FT.DROPINDEX idx");
-        ann.postponed(false);
+        ann.resumed();
 
         assertThat(run(ann, "FT.INFO idx")).contains("no such index");
     }
@@ -165,7 +165,7 @@ class IndexCommandsTest {
 
         assertThat(commands.run("FT.DROPINDEX", "idx", "DD")).isEmpty();
         assertThat(commands.keyspace().size(0)).isBetween(800L, 999L);
-        commands.client().postponed(false);
+        commands.client().resumed();
         assertThat(run("FT.DROPINDEX idx DD")).isEqualTo("+OK");
 
         assertThat(run("EXISTS other doc:text doc:json doc:wrong")).isEqualTo(":4");

@@ -89,7 +89,7 @@ class SearchCommandsTest {
         while (!((FakeConnection) by.connection()).takeResumed()) {
             LockSupport.parkNanos(20_000);
         }
-        by.postponed(false);
+        by.resumed();
     }
 
     /** Lets all searches wait until the result is completed. */
@@ -293,7 +293,7 @@ class SearchCommandsTest {
         } finally {
             commands.keyspace().unlockAll();
         }
-        client.postponed(false);
+        client.resumed();
         expect(KEYS, "*5 :4 h:1 h:2 h:3 h:4");
         assertThat(((FakeConnection) monitor.connection()).pushed()).containsOnlyOnce("FT.SEARCH");
         assertThat(run("INFO commandstats")).contains("cmdstat_ft.search:calls=1,usec=7000,");
@@ -407,7 +407,7 @@ class SearchCommandsTest {
         run("CLIENT PAUSE 100 ALL");
         assertThat(commands.run(other, words(KEYS))).isEmpty();
         commands.advance(200);
-        other.postponed(false);
+        other.resumed();
         assertThat(brief(commands.run(other, words(KEYS)))).isEqualTo("*5 :4 h:1 h:2 h:3 h:4");
     }
 

@@ -87,9 +87,8 @@ final class ShieldedServer implements AutoCloseable {
 
         /** Tells the server that another request has come behind the waiting one. */
         void interrupt() {
-            Runnable endOfWait = client.onNextRequest();
-            assertThat(endOfWait).isNotNull();
-            endOfWait.run();
+            assertThat(client.postponedBy().wantsInput()).isTrue();
+            client.postponedBy().inputArrived();
         }
 
         void pipelines(boolean to) {
@@ -100,7 +99,7 @@ final class ShieldedServer implements AutoCloseable {
             socket.advance(ms);
             String[] words = postponed;
             if (socket.takeResumed() && words != null) {
-                client.postponed(false);
+                client.resumed();
                 postponed = null;
                 send(words);
             }

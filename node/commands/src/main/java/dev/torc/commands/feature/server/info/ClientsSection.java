@@ -4,7 +4,6 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.interest.BlockedClients;
-import dev.torc.commands.feature.interest.CommandWait;
 import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.stats.Monitors;
 
@@ -23,7 +22,7 @@ final class ClientsSection {
             output = Math.max(output, client.connection().outputCapacity());
             subscribed += client.subscribed() ? 1 : 0;
             watching += WatchedKeys.count(client) > 0 ? 1 : 0;
-            inWait += CommandWait.holds(client) ? 1 : 0;
+            inWait += client.isInBlockingWait() ? 1 : 0;
         }
         BlockedClients blocked = BlockedClients.of(server);
         out.section("Clients");
