@@ -7,7 +7,7 @@ import sys
 
 from .server import KINDS, ROOT, Kind, kinds
 
-LAST = "c732f7b4"
+LAST = "f665197d"
 
 
 class Release(Kind):
