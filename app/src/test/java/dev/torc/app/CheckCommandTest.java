@@ -3,10 +3,8 @@ package dev.torc.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.commands.execution.CommandGroups;
-import dev.torc.peers.FreePort;
+import dev.torc.server.RunningServer;
 import dev.torc.server.TorcServer;
-import dev.torc.settings.Settings;
 import dev.torc.terminal.CommandRunner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,22 +41,9 @@ class CheckCommandTest {
     }
 
     private TorcServer start(boolean appendOnly, String... settingLines) throws IOException {
-        Settings settings = new Settings(directory.toString());
-        settings.load(
-                "bind 127.0.0.1\nport " + FreePort.find() + "\nsave \"\"\nappendonly " + (appendOnly ? "yes" : "no")
-                        + "\n" + String.join("\n", settingLines),
-                pattern -> {
-                    throw new AssertionError("include " + pattern);
-                },
-                name -> true);
-        TorcServer server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
-        try {
-            server.start();
-            return server;
-        } catch (IOException e) {
-            server.close();
-            throw e;
-        }
+        return RunningServer.plain(
+                        directory, "appendonly " + (appendOnly ? "yes" : "no"), String.join("\n", settingLines))
+                .server();
     }
 
     /** Runs a server until it has answered the lines, and returns the last reply's first line. */

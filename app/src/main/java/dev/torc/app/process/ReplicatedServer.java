@@ -1,6 +1,5 @@
 package dev.torc.app.process;
 
-import dev.torc.links.SocketConnector;
 import dev.torc.member.ClusterMember;
 import dev.torc.replication.ReplicationNode;
 import dev.torc.server.ServerCluster;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public class ReplicatedServer implements TorcServer.Surroundings {
     @Override
     public ServerReplication replication(TorcServer server) {
-        return new ReplicationNode(server, new SocketConnector(server));
+        return new ReplicationNode(server);
     }
 
     @Override

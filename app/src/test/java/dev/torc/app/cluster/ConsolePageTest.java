@@ -13,6 +13,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.proxy.ProxyServer;
@@ -25,11 +26,7 @@ import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Node;
-import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,8 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -346,36 +341,12 @@ class ConsolePageTest {
     @Test
     void otherNodesCheckLoginsWhileTheNamedOneIsAway() throws Exception {
         Node node = primaryOf("any");
-        List<Closeable> way = new CopyOnWriteArrayList<>();
-        try (ServerSocket seed = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-                ConsoleServer other = consoleOf("127.0.0.1:" + seed.getLocalPort())) {
-            way.add(seed);
-            Thread.ofVirtual().start(() -> forward(seed, node, way));
+        Forwarder seed = new Forwarder(node.port());
+        try (ConsoleServer other = consoleOf(seed.address())) {
             browser.open("http://127.0.0.1:" + other.port() + "/#/overview");
             browser.until("document.querySelector('.node.primary')");
-            for (Closeable part : way) {
-                part.close();
-            }
+            seed.close();
             assertThat(status("v1/cluster", "")).isEqualTo(200L);
-        }
-    }
-
-    /** Passes connections on to a node, until the listener is closed. */
-    private static void forward(ServerSocket listener, Node node, List<Closeable> opened) {
-        try {
-            while (true) {
-                Socket near = listener.accept();
-                Socket far = new Socket(node.host(), node.port());
-                opened.addAll(List.of(near, far));
-                for (List<Socket> ends : List.of(List.of(near, far), List.of(far, near))) {
-                    Thread.ofVirtual()
-                            .start(new FutureTask<>(() -> ends.getFirst()
-                                    .getInputStream()
-                                    .transferTo(ends.getLast().getOutputStream())));
-                }
-            }
-        } catch (IOException e) {
-            // the listener is closed
         }
     }
 

@@ -3,7 +3,6 @@ package dev.torc.app.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.execution.CommandGroups;
 import dev.torc.console.Console;
 import dev.torc.console.ConsoleServer;
 import dev.torc.console.users.Trusted;
@@ -14,8 +13,8 @@ import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
+import dev.torc.server.RunningServer;
 import dev.torc.server.TorcServer;
-import dev.torc.settings.Settings;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,15 +50,9 @@ class EditorTest {
 
     @BeforeAll
     static void start() throws Exception {
-        Settings settings = new Settings("/");
         memcachedPort = FreePort.find();
-        settings.load(
-                "bind 127.0.0.1\nport " + FreePort.find() + "\nmemcached-port " + memcachedPort
-                        + "\nevent-loops 1\nsave \"\"\ndir " + directory,
-                pattern -> "",
-                name -> true);
-        server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
-        server.start();
+        server = RunningServer.plain(directory, "memcached-port " + memcachedPort)
+                .server();
         node = new Node("server", 1, "127.0.0.1", server.port(), 0, "", "");
         console = consoleOf(node);
         browser = new Browser(directory.resolve("profile"));

@@ -40,7 +40,7 @@ class NextRegionTest {
             cache.put("new", "1");
             assertThat(farCache.getIfPresent("new")).isEqualTo("1");
 
-            home.restart();
+            home.start();
             await().atMost(PATIENCE).until(() -> cache.getIfPresent("where") == null);
             cache.put("new", "2");
             assertThat(farCache.getIfPresent("new")).isEqualTo("1");

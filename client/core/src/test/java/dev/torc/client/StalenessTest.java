@@ -56,7 +56,7 @@ class StalenessTest {
     private void breakSomething(LocalServer server, int what) throws Exception {
         if (what == 0) {
             server.stop();
-            server.restart();
+            server.start();
         } else if (what < 3) {
             server.pause(1_200);
             Thread.sleep(1_300);

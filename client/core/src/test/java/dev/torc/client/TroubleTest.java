@@ -51,7 +51,7 @@ class TroubleTest {
             cache.put("1", "stored");
             server.stop();
             await().until(() -> cache.get("1"), "loaded"::equals);
-            server.restart();
+            server.start();
             await().untilAsserted(() -> {
                 cache.put("1", "again");
                 assertThat(cache.find("1").value()).isEqualTo("again");

@@ -3,6 +3,7 @@ package dev.torc.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.topology.Coordination;
@@ -153,7 +154,8 @@ class ZooKeeperCoordinationTest {
      */
     @Test
     void requestsEndIfTheSessionLosesItsServerAtOnce() throws Exception {
-        try (BreakingProxy proxy = new BreakingProxy(ensemble.servers())) {
+        int port = Integer.parseInt(ensemble.servers().replaceAll(".*:", ""));
+        try (Forwarder proxy = new Forwarder(port).cutAfterFirstReply()) {
             CoordinationSettings settings = CoordinationSettings.open(proxy.address(), "broken");
             ZooKeeperSession session =
                     new ZooKeeperSession(settings, new ServerList(settings.addresses()).next(), path -> {});

@@ -19,6 +19,7 @@ import dev.torc.links.Connector;
 import dev.torc.links.FollowRequest;
 import dev.torc.links.LinkException;
 import dev.torc.links.LoopConnector;
+import dev.torc.links.SocketConnector;
 import dev.torc.messaging.channels.MessageLinks;
 import dev.torc.messaging.shards.ShardCommands;
 import dev.torc.persistence.ReplicationJournal;
@@ -95,6 +96,10 @@ public final class ReplicationNode implements ServerReplication {
 
     private volatile int goodReplicas;
     private long ticks;
+
+    public ReplicationNode(TorcServer torc) {
+        this(torc, new SocketConnector(torc));
+    }
 
     public ReplicationNode(TorcServer torc, Connector connector) {
         this.torc = torc;

@@ -3,7 +3,6 @@ package dev.torc.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.links.SocketConnector;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TestClient;
@@ -39,7 +38,7 @@ class EarlyReplicaOfTest {
         return new RunningServer(Files.createDirectories(directory), new TorcServer.Surroundings() {
             @Override
             public ServerReplication replication(TorcServer server) {
-                ReplicationNode node = new ReplicationNode(server, new SocketConnector(server));
+                ReplicationNode node = new ReplicationNode(server);
                 InvocationHandler early = (_, method, arguments) -> {
                     if (method.getName().equals("start") && primaryPort != 0) {
                         node.follow("127.0.0.1", primaryPort);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
-import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
@@ -56,7 +55,7 @@ class HeldRepliesTest {
 
         @Override
         public ServerReplication replication(TorcServer of) {
-            ReplicationNode node = new ReplicationNode(of, new SocketConnector(of));
+            ReplicationNode node = new ReplicationNode(of);
             role = inCluster ? node.joinCluster() : null;
             return node;
         }

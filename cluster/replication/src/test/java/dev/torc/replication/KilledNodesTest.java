@@ -56,14 +56,14 @@ class KilledNodesTest {
     void aReplicaComesBackAfterAValueThatIsLargerThanTheBacklog() throws Exception {
         try (NodeProcess primary = new NodeProcess(directory, "primary", "repl-backlog-size 1mb");
                 NodeProcess replica = new NodeProcess(directory, "replica", "replicaof 127.0.0.1 " + primary.port);
-                TestClient client = primary.connect()) {
+                TestClient client = primary.newClient()) {
             awaitTrue(() -> replica.info("master_link_status").equals("up"));
             client.ask("set small 1");
-            replica.signal("STOP");
+            replica.pause();
             client.ask("client kill type replica");
             client.ask("setrange large 3000000 end");
             assertThat(client.ask("copy large copy")).isEqualTo(":1");
-            replica.signal("CONT");
+            replica.resume();
             awaitTrue(() -> replica.info("master_link_status").equals("up")
                     && primary.ask("debug digest").equals(replica.ask("debug digest")));
         }
@@ -74,9 +74,9 @@ class KilledNodesTest {
     void aStoppedReplicaCostsThePrimaryNextToNothing() throws Exception {
         try (NodeProcess primary = new NodeProcess(directory, "primary", "repl-backlog-size 4mb", "repl-timeout 3");
                 NodeProcess replica = new NodeProcess(directory, "replica", "replicaof 127.0.0.1 " + primary.port);
-                TestClient client = primary.connect()) {
+                TestClient client = primary.newClient()) {
             awaitTrue(() -> replica.info("master_link_status").equals("up"));
-            replica.signal("STOP");
+            replica.pause();
             String value = "v".repeat(1000);
             long most = 0;
             for (int i = 0; i < 100_000; i += 1000) {
@@ -89,7 +89,7 @@ class KilledNodesTest {
             assertThat(most).as("bytes of clients' buffers").isLessThan(8 << 20);
             awaitTrue(() -> client.info("connected_slaves").equals("0"));
 
-            replica.signal("CONT");
+            replica.resume();
             awaitTrue(() -> replica.info("master_link_status").equals("up")
                     && primary.ask("debug digest").equals(replica.ask("debug digest")));
         }
@@ -104,7 +104,7 @@ class KilledNodesTest {
         long loadSeed = random.nextLong();
         Thread load = Thread.ofPlatform().start(() -> {
             Random keys = new Random(loadSeed);
-            try (TestClient client = primary.connect()) {
+            try (TestClient client = primary.newClient()) {
                 while (!ends.get()) {
                     client.ask("incr counter");
                     client.ask("mset a" + keys.nextInt(1000) + " 1 b" + keys.nextInt(1000) + " 2");

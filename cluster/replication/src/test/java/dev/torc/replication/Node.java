@@ -1,9 +1,7 @@
 package dev.torc.replication;
 
 import dev.torc.commands.feature.server.DataDigest;
-import dev.torc.links.SocketConnector;
 import dev.torc.memory.Memory;
-import dev.torc.peers.FreePort;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TestClient;
@@ -11,64 +9,59 @@ import dev.torc.server.TorcServer;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Record;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A server that replicates. It can be restarted on the same port. */
-final class Node implements AutoCloseable {
+final class Node extends RunningServer {
     static final class WithReplication implements TorcServer.Surroundings {
         @Override
         public ServerReplication replication(TorcServer server) {
-            return new ReplicationNode(server, new SocketConnector(server));
+            return new ReplicationNode(server);
         }
     }
 
     final Path home;
-    final int port = FreePort.find();
-    private final TorcServer.Surroundings surroundings;
-    private final List<String> lines;
-    private TorcServer server;
-    private TestClient client;
+    final int port = port();
+    private @Nullable TestClient client;
 
     Node(Path directory, String name, String... lines) throws IOException {
         this(directory, name, new WithReplication(), lines);
     }
 
     Node(Path directory, String name, TorcServer.Surroundings surroundings, String... lines) throws IOException {
-        this.surroundings = surroundings;
-        home = Files.createDirectories(directory.resolve(name));
-        this.lines = List.of(lines);
-        start();
-    }
-
-    /** @param more additional lines of redis.conf for this start */
-    void start(String... more) throws IOException {
-        List<String> all = new ArrayList<>(List.of("port " + port, "repl-timeout 20"));
-        all.addAll(lines);
-        all.addAll(Arrays.asList(more));
-        server = RunningServer.create(home, surroundings, all.toArray(String[]::new));
-        server.start();
+        super(
+                Files.createDirectories(directory.resolve(name)),
+                surroundings,
+                "repl-timeout 20",
+                String.join("\n", lines));
+        home = directory.resolve(name);
         client = connect();
     }
 
-    void stop() throws IOException {
-        client.close();
-        server.close();
+    @Override
+    public void stop() {
+        try (TestClient _ = client) {
+            client = null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        super.stop();
     }
 
-    TestClient connect() throws IOException {
-        return new TestClient(port);
+    private TestClient connection() throws IOException {
+        client = client != null ? client : connect();
+        return client;
     }
 
     String ask(String command) throws IOException {
-        return client.ask(command);
+        return connection().ask(command);
     }
 
     String info(String field) throws IOException {
-        return client.info(field);
+        return connection().info(field);
     }
 
     void follow(Node primary) throws IOException {
@@ -80,18 +73,14 @@ final class Node implements AutoCloseable {
     }
 
     ReplicationNode replication() {
-        return (ReplicationNode) server.state().replication();
-    }
-
-    TorcServer server() {
-        return server;
+        return (ReplicationNode) server().state().replication();
     }
 
     /**
      * Returns a digest of all keys with their values and expiry times. Expired keys that are not freed yet count, too.
      */
     long digest() {
-        Keyspace keyspace = server.state().keyspace();
+        Keyspace keyspace = server().state().keyspace();
         long[] sum = new long[1];
         keyspace.lockAll();
         try {
@@ -118,10 +107,5 @@ final class Node implements AutoCloseable {
             hash = (hash ^ Memory.getByte(address + i)) * 0x100000001B3L;
         }
         return hash ^ hash >>> 29;
-    }
-
-    @Override
-    public void close() throws IOException {
-        stop();
     }
 }

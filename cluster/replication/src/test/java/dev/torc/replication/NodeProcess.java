@@ -1,7 +1,6 @@
 package dev.torc.replication;
 
-import dev.torc.peers.FreePort;
-import dev.torc.peers.Signals;
+import dev.torc.peers.TestProcess;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
@@ -14,13 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A server process that can be killed and restarted. */
-final class NodeProcess implements AutoCloseable {
-    final int port = FreePort.find();
+final class NodeProcess extends TestProcess {
     private final Path home;
     private final List<String> lines;
-    private Process process;
 
     NodeProcess(Path directory, String name, String... lines) throws IOException {
+        super(directory.resolve(name + ".log"));
         home = Files.createDirectories(directory.resolve(name));
         this.lines = List.of(lines);
         start();
@@ -44,54 +42,21 @@ final class NodeProcess implements AutoCloseable {
         command.addAll(List.of(home.toString(), "port " + port, "repl-timeout 20"));
         command.addAll(lines);
         command.addAll(Arrays.asList(more));
-        process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(home.resolve("log").toFile()))
-                .start();
-        FollowTest.awaitTrue(() -> {
-            try (TestClient client = connect()) {
-                return client.ask("ping").equals("+PONG");
-            }
-        });
+        execute(new ProcessBuilder(command));
+        awaitServing();
     }
 
-    TestClient connect() throws IOException {
+    TestClient newClient() throws IOException {
         return new TestClient(port);
     }
 
     String ask(String command) throws IOException {
-        try (TestClient client = connect()) {
+        try (TestClient client = newClient()) {
             return client.ask(command);
         }
     }
 
-    String info(String field) throws IOException {
-        try (TestClient client = connect()) {
-            return client.info(field);
-        }
-    }
-
-    /** Stops the process ({@code STOP}) or lets it continue ({@code CONT}). */
-    void signal(String name) {
-        Signals.send(name, process.pid());
-    }
-
-    /** Ends the process like {@code kill -9}. */
-    void kill() {
-        process.destroyForcibly().onExit().join();
-    }
-
     boolean hasStoredItsReplicas() {
         return Files.exists(home.resolve("replicas-" + port));
-    }
-
-    String log() throws IOException {
-        return Files.readString(home.resolve("log"));
-    }
-
-    @Override
-    public void close() {
-        kill();
     }
 }

@@ -198,7 +198,7 @@ final class TwoShards implements AutoCloseable {
 
         @Override
         public ServerReplication replication(TorcServer server) {
-            ReplicationNode node = new ReplicationNode(server, new SocketConnector(server));
+            ReplicationNode node = new ReplicationNode(server);
             member.role = node.joinCluster();
             return node;
         }

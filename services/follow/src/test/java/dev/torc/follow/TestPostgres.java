@@ -1,9 +1,12 @@
 package dev.torc.follow;
 
+import dev.torc.follow.postgres.Database;
 import dev.torc.follow.postgres.LocalPostgres;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -99,5 +102,14 @@ public final class TestPostgres {
             }
             return column;
         }
+    }
+
+    public static int port(LocalPostgres postgres) {
+        return URI.create(postgres.url()).getPort();
+    }
+
+    /** Returns a database as a follower reaches it through a forwarder. */
+    public static Database through(Forwarder network, LocalPostgres postgres) {
+        return Database.at(postgres.url().replace(":" + port(postgres), ":" + network.port()), null);
     }
 }

@@ -3,14 +3,12 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.commands.execution.CommandGroups;
-import dev.torc.peers.FreePort;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.OneServer;
-import dev.torc.server.TorcServer;
-import dev.torc.settings.Settings;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,15 +57,7 @@ class HotKeysTest {
         if (kind.equals("redis")) {
             return opened(RedisServer.start(directory, "--save", "")).port();
         }
-        Settings settings = new Settings("/");
-        settings.load(
-                "bind 127.0.0.1\nport " + FreePort.find() + "\nevent-loops 1\nsave \"\"\nadmin-port 0\ndir "
-                        + directory,
-                _ -> "",
-                _ -> true);
-        TorcServer server = opened(new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none()));
-        server.start();
-        return server.port();
+        return opened(RunningServer.plain(directory)).port();
     }
 
     private ProxyServer startProxy(int port) {
@@ -345,7 +335,7 @@ class HotKeysTest {
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         int port = startServer(kind);
-        List<Relay> relays = List.of(opened(new Relay(port)), opened(new Relay(port)));
+        List<Forwarder> relays = List.of(opened(new Forwarder(port)), opened(new Forwarder(port)));
         int one = startProxy(relays.get(0).port()).port();
         int two = startProxy(relays.get(1).port()).port();
         Writes writes = new Writes();
@@ -367,14 +357,14 @@ class HotKeysTest {
                 all.add(threads.submit(() -> writes.read(from, firstKey, own, ends)));
             }
             for (int i = 0; i < 4; i++) {
-                Relay relay = relays.get(random.nextInt(2));
+                Forwarder relay = relays.get(random.nextInt(2));
                 sleep(300 + random.nextInt(300));
                 if (i % 2 == 0) {
                     relay.cut();
                 } else {
-                    relay.stall(true);
+                    relay.pause();
                     sleep(1_800);
-                    relay.stall(false);
+                    relay.resume();
                 }
             }
             sleep(300);

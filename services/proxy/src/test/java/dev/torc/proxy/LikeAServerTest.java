@@ -3,9 +3,7 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.execution.CommandGroups;
-import dev.torc.peers.FreePort;
-import dev.torc.server.TorcServer;
-import dev.torc.settings.Settings;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,18 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @SuppressWarnings("NullAway.Init")
 class LikeAServerTest {
-    private static TorcServer server;
+    private static RunningServer server;
     private static ProxyServer proxy;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        Settings settings = new Settings(directory.toString());
-        settings.load(
-                "bind 127.0.0.1\nport " + FreePort.find() + "\nevent-loops 1\nsave \"\"\nadmin-port 0\n",
-                _ -> "",
-                _ -> true);
-        server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
-        server.start();
+        server = RunningServer.plain(directory);
         proxy = TestProxy.to(server.port());
     }
 

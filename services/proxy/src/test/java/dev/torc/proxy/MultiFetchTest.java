@@ -2,8 +2,6 @@ package dev.torc.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.execution.CommandGroups;
-import dev.torc.peers.FreePort;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.ClusterPlacement.Range;
 import dev.torc.proxy.topology.NodeAddress;
@@ -11,8 +9,7 @@ import dev.torc.proxy.topology.OneServer;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.RoutedPlacement;
 import dev.torc.proxy.topology.RoutedPlacement.Help;
-import dev.torc.server.TorcServer;
-import dev.torc.settings.Settings;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,21 +19,17 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class MultiFetchTest {
-    private final List<TorcServer> servers = new ArrayList<>();
+    private final List<RunningServer> servers = new ArrayList<>();
 
     @AfterEach
     void stop() {
-        servers.forEach(TorcServer::close);
+        servers.forEach(RunningServer::close);
     }
 
     private NodeAddress serverAfter(String command) throws IOException {
-        int port = FreePort.find();
-        Settings settings = new Settings("/");
-        settings.load("bind 127.0.0.1\nport " + port + "\nevent-loops 1\nsave \"\"\nadmin-port 0", _ -> "", _ -> true);
         // Like a node of a cluster, the server says OK to READONLY.
-        settings.load("rename-command readonly \"\"\nrename-command unwatch readonly", _ -> "", _ -> true);
-        servers.add(new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none()));
-        servers.getLast().start();
+        servers.add(new RunningServer("rename-command readonly \"\"", "rename-command unwatch readonly"));
+        int port = servers.getLast().port();
         try (TestClient client = new TestClient(port)) {
             assertThat(client.say(command)).isEqualTo("+OK ");
         }

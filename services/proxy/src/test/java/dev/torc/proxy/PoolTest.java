@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
@@ -172,9 +173,9 @@ class PoolTest {
     }
 
     @Test
-    void aReturnedServerGetsItsKeysBack() {
+    void aReturnedServerGetsItsKeysBack() throws IOException {
         int server = servers.get(0).port();
-        Relay way = new Relay(server, FreePort.find());
+        Forwarder way = new Forwarder(server, "127.0.0.1", FreePort.find());
         OneServer behind =
                 new OneServer(PoolServer.parse("127.0.0.1:" + way.port()).address());
         Placement both = new RoutedPlacement(List.of(behind, only(1)), List.of(), List.of(new Help(1, -1), Help.NONE));
@@ -183,7 +184,7 @@ class PoolTest {
             way.close();
             await().until(() -> client.say("SET meanwhile 1").equals("+OK ")
                     && servers.get(1).text("EXISTS", "meanwhile").equals("1"));
-            try (Relay again = new Relay(server, way.port())) {
+            try (Forwarder again = new Forwarder(server, "127.0.0.1", way.port())) {
                 await().until(() -> client.say("SET later 1").equals("+OK ")
                         && servers.get(0).text("EXISTS", "later").equals("1"));
                 assertThat(again.port()).isEqualTo(way.port());
@@ -193,10 +194,10 @@ class PoolTest {
 
     /** A lost machine does not close its connections, so the proxy must notice the silence. */
     @Test
-    void requestsToASilentServerEndWithAnError() {
+    void requestsToASilentServerEndWithAnError() throws IOException {
         LinkSettings links = new LinkSettings(null, null, false, 1_000, 2_000);
         ClientSettings clients = new ClientSettings(Tenants.open(), 100, 0, 10_000, -1, links);
-        try (Relay way = new Relay(servers.get(0).port());
+        try (Forwarder way = new Forwarder(servers.get(0).port());
                 ProxyServer proxy = TestProxy.start(
                         new ProxySettings("127.0.0.1", -1, 0, -1, 0, 1, 64 << 20, null, null, clients),
                         TestProxy.asking(way.port()));
@@ -206,7 +207,7 @@ class PoolTest {
             waiting.queue("BLPOP", "list", "0");
             waiting.flush();
             await().until(() -> servers.get(0).text("INFO", "clients").contains("blocked_clients:1"));
-            way.stall(true);
+            way.pause();
             assertThat(waiting.reply()).startsWith("-UNCERTAIN ").contains("it gives no answer");
             assertThatThrownBy(subscriber::reply).hasMessageContaining("closed");
         }

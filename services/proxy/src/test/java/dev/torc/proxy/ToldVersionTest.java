@@ -3,12 +3,10 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.commands.execution.CommandGroups;
-import dev.torc.peers.FreePort;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenants;
-import dev.torc.server.TorcServer;
+import dev.torc.server.RunningServer;
 import dev.torc.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,14 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ToldVersionTest {
     @Test
     void eachTellsItsOwnSetting(@TempDir Path directory) throws IOException {
-        Settings settings = new Settings(directory.toString());
-        String lines = "bind 127.0.0.1\nevent-loops 1\nsave \"\"\nadmin-port 0\nredis-version 7.2.4\nport ";
-        settings.load(lines + FreePort.find() + "\n", _ -> "", _ -> true);
         LinkSettings links = new LinkSettings(null, null, false, 10_000, 30_000);
         ClientSettings clients = new ClientSettings(Tenants.open(), 10, 0, 30_000, 0, 0, false, 0, "6.2.14", links);
         ProxySettings ofProxy = new ProxySettings("127.0.0.1", -1, 0, -1, -1, 1, 64 << 20, null, null, clients);
-        try (TorcServer server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none())) {
-            server.start();
+        try (RunningServer server = RunningServer.plain(directory, "redis-version 7.2.4")) {
             try (ProxyServer proxy = TestProxy.start(ofProxy, TestProxy.asking(server.port()));
                     TestClient direct = new TestClient(server.port());
                     TestClient proxied = new TestClient(proxy.port())) {

@@ -2,7 +2,6 @@ package dev.torc.relay;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.links.SocketConnector;
 import dev.torc.nodes.Cluster;
 import dev.torc.peers.FreePort;
 import dev.torc.replication.ReplicationNode;
@@ -23,7 +22,7 @@ final class Region implements AutoCloseable {
     private static final class WithReplication implements TorcServer.Surroundings {
         @Override
         public ServerReplication replication(TorcServer server) {
-            return new ReplicationNode(server, new SocketConnector(server));
+            return new ReplicationNode(server);
         }
     }
 

@@ -1,10 +1,8 @@
-package dev.torc.acceptance.versions;
+package dev.torc.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.torc.acceptance.Project;
-import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Programs;
 import dev.torc.store.FormatLevel;
 import java.io.IOException;
@@ -12,19 +10,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A version of Torc that tests can run. */
-enum Build {
+public enum Build {
     /** The last commit with journals of version 1. It has only strings, and no replicas. */
     STRINGS("1c7cdb25", 0),
     FIRST("8c991291", FormatLevel.FIRST),
     SECOND("10c41fa3", FormatLevel.STREAMS),
     THIRD("c732f7b4", FormatLevel.ANNOUNCED),
+    FOURTH("f665197d", FormatLevel.SEARCH),
     TODAY("level-" + FormatLevel.CURRENT, FormatLevel.CURRENT);
 
     private static final Path GOLDEN = Project.ROOT.resolve("tests/acceptance/src/test/resources/releases");
 
-    final int level;
+    public final int level;
     private final String commit;
 
     Build(String commit, int level) {
@@ -35,11 +35,11 @@ enum Build {
     /**
      * Skips the calling test in a tree without the releases' commits. Nothing can be installed for that, also in CI.
      */
-    static void assumeHistory() throws IOException, InterruptedException {
+    public static void assumeHistory() throws IOException, InterruptedException {
         String lack = "the releases are built from git's history, and ";
         assumeTrue(Files.exists(Project.ROOT.resolve(".git")), lack + "this tree is no clone");
         Programs.require("git", "git");
-        for (Build release : List.of(FIRST, SECOND, THIRD)) {
+        for (Build release : releasesToRun()) {
             Process git = new ProcessBuilder("git", "cat-file", "-e", release.commit + "^{commit}")
                     .directory(Project.ROOT.toFile())
                     .redirectErrorStream(true)
@@ -53,23 +53,42 @@ enum Build {
     }
 
     /** Returns the folder of the files that this version has written. */
-    Path golden() {
+    public Path golden() {
         return GOLDEN.resolve(commit);
     }
 
-    /** Returns the command that runs this version. The first call for a commit builds it, in about half a minute. */
-    List<String> command() throws IOException, InterruptedException {
-        if (this == TODAY) {
-            return TestedTorc.command(List.of("-Xmx128m"));
+    /** Returns the releases that tests start: the last one, or all of them with {@code -Dtorc.upgrades=all}. */
+    public static List<Build> releasesToRun() {
+        return "all".equals(System.getProperty("torc.upgrades"))
+                ? List.of(FIRST, SECOND, THIRD, FOURTH)
+                : List.of(FOURTH);
+    }
+
+    /** Returns the command that runs this version. The first call for a release builds it, in about a minute. */
+    public ProcessBuilder command(List<String> jvmFlags) throws IOException {
+        if (this == TODAY && !Boolean.getBoolean("torc.built")) {
+            return new ProcessBuilder(
+                    TestedTorc.command(Stream.concat(Stream.of("-Xmx96m", "-Xss512k"), jvmFlags.stream())
+                            .toList()));
         }
+        ProcessBuilder command =
+                new ProcessBuilder(this == TODAY ? Project.ROOT.resolve("torc").toString() : build());
+        String compiler = this == TODAY ? "" : "-XX:TieredStopAtLevel=1 "; // a release lives for seconds
+        command.environment().put("TORC_NO_BUILD", "1");
+        command.environment().put("TORC_JAVA_OPTS", compiler + String.join(" ", jvmFlags));
+        return command;
+    }
+
+    /** Returns the release's launcher. */
+    private String build() throws IOException {
         Process build = new ProcessBuilder(
                         Project.ROOT.resolve("scripts/build-commit").toString(), "--untrained", commit)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String launcher = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        assertThat(build.waitFor())
+        assertThat(build.onExit().join().exitValue())
                 .as("exit code of scripts/build-commit %s", commit)
                 .isZero();
-        return List.of(launcher);
+        return launcher;
     }
 }

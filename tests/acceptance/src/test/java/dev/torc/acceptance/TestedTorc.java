@@ -4,7 +4,9 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.torc.app.Main;
+import dev.torc.app.process.ReplicatedServer;
 import dev.torc.peers.FreePort;
+import dev.torc.server.RunningServer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -18,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /**
- * Runs the classes under test as a process.
+ * Runs the classes under test, as a process or in the test's JVM.
  *
  * <p>Tests start hundreds of nodes and managers, so these share a start-up cache that a small cluster has trained. The
  * launcher's cache knows only single servers. The JVM caches only classes from jars, so an IDE runs without the cache.
@@ -43,6 +45,19 @@ public final class TestedTorc {
     private static final int PATIENCE_S = 180;
 
     private TestedTorc() {}
+
+    /** Starts a server with two event loops, replication and a configuration file. */
+    public static RunningServer inThisJvm(Path directory, String... lines) throws IOException {
+        String settings = "event-loops 2\n" + String.join("\n", lines);
+        Path file = Files.writeString(Files.createTempFile(directory, "torc", ".conf"), settings);
+        ReplicatedServer surroundings = new ReplicatedServer() {
+            @Override
+            public String configFile() {
+                return file.toString();
+            }
+        };
+        return RunningServer.plain(directory, surroundings, settings);
+    }
 
     /** Returns what stands for {@code torc} in a command line, with these flags for the JVM. */
     public static List<String> command(List<String> flags) throws IOException {

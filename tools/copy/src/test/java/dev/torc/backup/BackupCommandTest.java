@@ -8,6 +8,8 @@ import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
 import dev.torc.objects.FolderStore;
 import dev.torc.peers.Large;
+import dev.torc.replication.ReplicationNode;
+import dev.torc.server.RunningServer;
 import dev.torc.terminal.CommandRunner;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -23,12 +25,12 @@ class BackupCommandTest {
     @TempDir
     Path directory;
 
-    private FeedServers servers = new FeedServers(Path.of(""));
+    private LocalServers servers = new LocalServers(Path.of(""));
     private String place = "";
 
     @BeforeEach
     void start() {
-        servers = new FeedServers(directory);
+        servers = new LocalServers(directory, RunningServer.replicating(ReplicationNode::new));
         place = directory.resolve("backups").toString();
     }
 

@@ -14,6 +14,8 @@ import dev.torc.objects.ObjectStore;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
+import dev.torc.replication.ReplicationNode;
+import dev.torc.server.RunningServer;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.terminal.CommandRunner;
 import dev.torc.terminal.ProgressLine;
@@ -44,14 +46,14 @@ class BackupContentsTest {
     @TempDir
     Path directory;
 
-    private FeedServers servers;
+    private LocalServers servers;
     private Node source;
     private Node target;
     private String login = "";
 
     @BeforeEach
     void start() throws IOException {
-        servers = new FeedServers(directory);
+        servers = new LocalServers(directory, RunningServer.replicating(ReplicationNode::new));
         source = servers.start();
         target = servers.start();
     }

@@ -13,6 +13,8 @@ import dev.torc.objects.S3Store;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.S3Server;
+import dev.torc.replication.ReplicationNode;
+import dev.torc.server.RunningServer;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.topology.Node;
@@ -44,11 +46,11 @@ class BackupTest {
     @TempDir
     Path directory;
 
-    private FeedServers servers = new FeedServers(Path.of(""));
+    private LocalServers servers = new LocalServers(Path.of(""));
 
     @BeforeEach
     void start() {
-        servers = new FeedServers(directory);
+        servers = new LocalServers(directory, RunningServer.replicating(ReplicationNode::new));
     }
 
     @AfterEach

@@ -17,6 +17,8 @@ import dev.torc.objects.ObjectStore;
 import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.text.Digests;
+import dev.torc.replication.ReplicationNode;
+import dev.torc.server.RunningServer;
 import dev.torc.snapshot.EntryFileWriter;
 import dev.torc.snapshot.SnapshotSink;
 import dev.torc.store.Change;
@@ -75,13 +77,13 @@ class ChangesDuringBackupTest {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final PageHeap pages = new PageHeap(PageHeap.RANGE);
-    private FeedServers servers;
+    private LocalServers servers;
     private EntryFileWriter writer;
     private ObjectStore folder;
 
     @BeforeEach
     void start() throws IOException {
-        servers = new FeedServers(directory);
+        servers = new LocalServers(directory, RunningServer.replicating(ReplicationNode::new));
         writer = new EntryFileWriter(pages, SnapshotSink.of(bytes), Map.of(), true);
         folder = new FolderStore(directory.resolve("saved"));
     }

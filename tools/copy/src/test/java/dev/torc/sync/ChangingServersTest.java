@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
 import dev.torc.nodes.ClusterClient;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
@@ -80,7 +81,7 @@ class ChangingServersTest {
         int source = source().port();
         int successor = lab.port("redis7");
         AtomicInteger writes = new AtomicInteger();
-        try (Relay target = new Relay(lab.port("redis7"))) {
+        try (Forwarder target = new Forwarder(lab.port("redis7"))) {
             target.changeRequests(text -> {
                 if (text.contains("ABSTTL") && writes.incrementAndGet() == 2) {
                     target.failOver(successor);
@@ -96,7 +97,7 @@ class ChangingServersTest {
     void aTargetThatKeepsFailingEndsTheCopy() throws IOException {
         int[] ports = {lab.port("redis7"), lab.port("redis7")};
         AtomicInteger writes = new AtomicInteger();
-        try (Relay target = new Relay(ports[0])) {
+        try (Forwarder target = new Forwarder(ports[0])) {
             target.changeRequests(text -> {
                 if (text.contains("key:1") && writes.incrementAndGet() % 2 == 1) {
                     target.failOver(ports[(writes.get() / 2 + 1) % 2]);
@@ -110,8 +111,8 @@ class ChangingServersTest {
     @Test
     void warmFailsIfItsSourceFailsOver() throws IOException {
         int successor = lab.port("redis7");
-        try (Relay source = new Relay(source().port());
-                Relay target = new Relay(lab.port("redis7"))) {
+        try (Forwarder source = new Forwarder(source().port());
+                Forwarder target = new Forwarder(lab.port("redis7"))) {
             target.changeRequests(text -> {
                 if (text.contains("key:1")) {
                     source.failOver(successor);
@@ -157,7 +158,7 @@ class ChangingServersTest {
     @Test
     void aRestartOfTheSourceInThePausePreventsTheSwitch() throws IOException {
         int successor = source().port();
-        try (Relay source = new Relay(source().port())) {
+        try (Forwarder source = new Forwarder(source().port())) {
             AtomicInteger pauses = new AtomicInteger();
             source.changeRequests(text -> {
                 if (text.contains("PAUSE") || pauses.get() == 1 && text.contains("replication")) {

@@ -10,6 +10,7 @@ import dev.torc.copy.Audit;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
@@ -102,7 +103,7 @@ class DisturbancesTest {
         source.command("XADD", "s", "2-2", "f", "v");
         source.command("XGROUP", "CREATE", "s", "g", "0");
         source.command("XREADGROUP", "GROUP", "g", "reader", "COUNT", "1", "STREAMS", "s", ">");
-        try (Relay relay = new Relay(source.port());
+        try (Forwarder relay = new Forwarder(source.port());
                 RespConnection writer = new RespConnection("127.0.0.1", target)) {
             relay.changeRequests(text -> {
                 if (text.contains("\nPAUSE")) {

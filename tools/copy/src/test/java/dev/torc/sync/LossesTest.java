@@ -12,6 +12,7 @@ import dev.torc.copy.Definitions;
 import dev.torc.copy.Losses;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import java.io.IOException;
@@ -342,7 +343,7 @@ class LossesTest {
         source.command("SELECT", "3");
         source.command("SET", "a", "1");
         RedisServer target = lab.start("redis7");
-        try (Relay hiding = new Relay(source.port())) {
+        try (Forwarder hiding = new Forwarder(source.port())) {
             hiding.changeRequests(text -> text.replace("\nkeyspace\r", "\nkeyspacx\r"));
             assertThat(run(hiding.port(), target.port(), "--switch=60")).startsWith("0 ");
         }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.copy.Audit;
 import dev.torc.copy.Losses;
 import dev.torc.copy.scan.Filter;
-import dev.torc.links.SocketConnector;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.RateLimit;
@@ -77,7 +76,7 @@ final class SyncLab implements AutoCloseable {
         TorcServer.Surroundings withJournal = new TorcServer.Surroundings() {
             @Override
             public ServerReplication replication(TorcServer server) {
-                return new ReplicationNode(server, new SocketConnector(server));
+                return new ReplicationNode(server);
             }
         };
         int port = FreePort.find();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
@@ -59,7 +58,7 @@ class FeedReaderTest {
 
         @Override
         public ServerReplication replication(TorcServer server) {
-            return new ReplicationNode(server, new SocketConnector(server));
+            return new ReplicationNode(server);
         }
 
         NodeClient connect(NodeAccess access) throws IOException {

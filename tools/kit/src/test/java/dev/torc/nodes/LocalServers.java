@@ -1,9 +1,7 @@
 package dev.torc.nodes;
 
-import dev.torc.commands.execution.CommandGroups;
-import dev.torc.peers.FreePort;
+import dev.torc.server.RunningServer;
 import dev.torc.server.TorcServer;
-import dev.torc.settings.Settings;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,24 +15,25 @@ public final class LocalServers implements AutoCloseable {
     public static final NodeAccess ACCESS = new NodeAccess(null, null);
 
     private final Path directory;
-    private final List<TorcServer> servers = new ArrayList<>();
+    private final List<RunningServer> servers = new ArrayList<>();
+
+    private final TorcServer.Surroundings surroundings;
 
     public LocalServers(Path directory) {
-        this.directory = directory;
+        this(directory, TorcServer.Surroundings.none());
     }
 
-    /** Starts one more. */
-    public Node start() throws IOException {
-        Settings settings = new Settings("/");
+    public LocalServers(Path directory, TorcServer.Surroundings surroundings) {
+        this.directory = directory;
+        this.surroundings = surroundings;
+    }
+
+    /** Starts one more, with these lines of redis.conf. */
+    public Node start(String... lines) throws IOException {
         Path home = Files.createDirectories(directory.resolve("server" + servers.size()));
-        settings.load(
-                "bind 127.0.0.1\nport " + FreePort.find()
-                        + "\nevent-loops 1\nsave \"\"\nadmin-port 0\nenable-debug-command local\ndir " + home,
-                pattern -> "",
-                name -> true);
-        TorcServer server = new TorcServer(settings, CommandGroups.all(), TorcServer.Surroundings.none());
+        RunningServer server =
+                RunningServer.plain(home, surroundings, "enable-debug-command local", String.join("\n", lines));
         servers.add(server);
-        server.start();
         return new Node(Integer.toString(servers.size()).repeat(40), 1, "127.0.0.1", server.port(), 0, "", "");
     }
 
@@ -52,6 +51,6 @@ public final class LocalServers implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(TorcServer::close);
+        servers.forEach(RunningServer::close);
     }
 }

@@ -7,7 +7,6 @@ import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
-import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
@@ -82,7 +81,7 @@ final class FollowingNode implements Membership, ServerCluster {
             @Override
             public ServerReplication replication(TorcServer created) {
                 return start.hasFeed
-                        ? new ReplicationNode(created, new SocketConnector(created))
+                        ? new ReplicationNode(created)
                         : TorcServer.Surroundings.super.replication(created);
             }
         });

@@ -8,6 +8,7 @@ import dev.torc.follow.TestPostgres;
 import dev.torc.follow.apply.DatabaseFollower;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.nodes.Cluster;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Signals;
@@ -239,8 +240,8 @@ class RecoveryTest {
     /** The pause is longer than the five seconds after which the driver would give a stream up. */
     @Test
     void aPauseOfTheNetworkCostsNeitherTheSlotNorTheTables() throws Exception {
-        try (Forwarder network = new Forwarder(postgres)) {
-            following.database = network.database();
+        try (Forwarder network = new Forwarder(TestPostgres.port(postgres))) {
+            following.database = TestPostgres.through(network, postgres);
             following.start();
             cache.set(KEYS);
             network.pause();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.follow.TestCache;
 import dev.torc.follow.TestPostgres;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Signals;
@@ -145,8 +146,8 @@ class StandbysTest {
 
     @Test
     void aStandbyThatLagsDoesNotWaitForOneThatIsSilent() throws Exception {
-        try (Forwarder network = new Forwarder(standby)) {
-            following.standbys.addFirst(network.database());
+        try (Forwarder network = new Forwarder(TestPostgres.port(standby))) {
+            following.standbys.addFirst(TestPostgres.through(network, standby));
             following.start();
             network.pause();
             pause(standby);

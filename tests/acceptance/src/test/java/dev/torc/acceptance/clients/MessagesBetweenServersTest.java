@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Large;
+import dev.torc.server.RunningServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -104,9 +106,9 @@ class MessagesBetweenServersTest {
 
     @Test
     void aReplicaPassesOnWhatItsPrimaryPublishes(@TempDir Path directory) throws Exception {
-        try (LocalServer primary = new LocalServer(directory);
-                LocalServer replica = new LocalServer(directory, "replicaof 127.0.0.1 " + primary.port());
-                LocalServer second = new LocalServer(directory, "replicaof 127.0.0.1 " + replica.port())) {
+        try (RunningServer primary = TestedTorc.inThisJvm(directory);
+                RunningServer replica = TestedTorc.inThisJvm(directory, "replicaof 127.0.0.1 " + primary.port());
+                RunningServer second = TestedTorc.inThisJvm(directory, "replicaof 127.0.0.1 " + replica.port())) {
             awaitMessages(primary.port(), List.of(subscribe(replica.port(), false), subscribe(second.port(), false)));
         }
     }

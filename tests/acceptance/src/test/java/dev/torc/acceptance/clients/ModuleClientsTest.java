@@ -3,9 +3,11 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.proxy.ProxyServer;
+import dev.torc.server.RunningServer;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -45,7 +47,7 @@ class ModuleClientsTest {
     @TempDir
     static Path directory;
 
-    private static LocalServer server;
+    private static RunningServer server;
     private static ThreeNodes nodes;
     private static ProxyServer proxy;
 
@@ -80,7 +82,7 @@ class ModuleClientsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        server = new LocalServer(directory);
+        server = TestedTorc.inThisJvm(directory);
         nodes = new ThreeNodes();
         proxy = nodes.proxy();
     }

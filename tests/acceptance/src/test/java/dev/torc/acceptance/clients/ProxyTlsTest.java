@@ -2,6 +2,7 @@ package dev.torc.acceptance.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.proxy.ProxyServer;
@@ -13,6 +14,7 @@ import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.AskedNodes;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;
+import dev.torc.server.RunningServer;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
@@ -40,7 +42,7 @@ class ProxyTlsTest {
                 .withClients(TlsConfig.ClientCertificates.NO, certificates.certificate());
         LinkSettings links = new LinkSettings(null, "nodes", true, 30_000, 60_000);
         Tenants tenants = new Tenants(List.of(new Tenant.Settings("default", "clients", 0, 0)));
-        try (LocalServer _ = new LocalServer(
+        try (RunningServer _ = TestedTorc.inThisJvm(
                         folder,
                         "requirepass nodes",
                         "tls-port " + tlsPort,

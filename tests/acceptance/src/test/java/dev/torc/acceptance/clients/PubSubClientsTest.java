@@ -3,8 +3,10 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
+import dev.torc.server.RunningServer;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.TrackingArgs;
@@ -40,12 +42,12 @@ import redis.clients.jedis.csc.CacheFactory;
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class PubSubClientsTest {
-    private LocalServer server;
+    private RunningServer server;
     private Jedis other;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
-        server = new LocalServer(directory);
+        server = TestedTorc.inThisJvm(directory);
         other = PatientJedis.connect(server.port());
     }
 

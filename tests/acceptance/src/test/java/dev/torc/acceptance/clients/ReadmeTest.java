@@ -3,8 +3,10 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
+import dev.torc.server.RunningServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -37,7 +39,7 @@ class ReadmeTest {
                 .toList();
         assertThat(lines).anyMatch(line -> line.startsWith(PROMPT + oneOfItsCommands));
 
-        try (LocalServer server = new LocalServer(folder, "search-timeout 60000")) {
+        try (RunningServer server = TestedTorc.inThisJvm(folder, "search-timeout 60000")) {
             Process cli = new ProcessBuilder("redis-cli", "--no-raw", "-h", "127.0.0.1", "-p", "" + server.port())
                     .redirectErrorStream(true)
                     .start();

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Large;
+import dev.torc.server.RunningServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -53,7 +55,7 @@ class RecordedSearchesTest {
         ObjectMapper json = new ObjectMapper();
         Map<String, Integer> verdicts = new TreeMap<>();
         Map<String, String> firstFaults = new TreeMap<>();
-        try (LocalServer server = new LocalServer(directory, "search-timeout 60000");
+        try (RunningServer server = TestedTorc.inThisJvm(directory, "search-timeout 60000");
                 Jedis jedis = PatientJedis.connect(server.port());
                 BufferedReader lines = new BufferedReader(
                         new InputStreamReader(new GZIPInputStream(Files.newInputStream(Path.of(file))), UTF_8))) {

@@ -3,10 +3,12 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.proxy.ProxyServer;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +53,7 @@ class SearchBesideTrafficTest {
         List<String> words = IntStream.range(0, 100).mapToObj(i -> "w" + i).toList();
         String text = (String.join(" gap ", words) + " gap ").repeat(20);
         String phrases = words.stream().map(word -> "\"w0 " + word + "\"").collect(Collectors.joining("|"));
-        try (LocalServer server = new LocalServer(home, PATIENT);
+        try (RunningServer server = TestedTorc.inThisJvm(home, PATIENT);
                 ProxyServer proxy = TestProxies.asking(server.port(), 0, false);
                 RespConnection client = connect(server.port());
                 RespConnection behindProxy = connect(proxy.port());
@@ -83,14 +85,14 @@ class SearchBesideTrafficTest {
 
     @Test
     void aRestartedServerAndItsNewReplicaGiveNoShortListWhileTheyBuild(@TempDir Path other) throws IOException {
-        try (LocalServer server = new LocalServer(home, PATIENT);
+        try (RunningServer server = TestedTorc.inThisJvm(home, PATIENT);
                 RespConnection client = connect(server.port())) {
             client.expect("FT.CREATE", "i", "PREFIX", "1", "doc:", "SCHEMA", "text", "TEXT");
             write(client, DOCUMENTS, "cats and dogs");
             client.expect("SAVE");
         }
-        try (LocalServer primary = new LocalServer(home, PATIENT);
-                LocalServer replica = new LocalServer(other, PATIENT);
+        try (RunningServer primary = TestedTorc.inThisJvm(home, PATIENT);
+                RunningServer replica = TestedTorc.inThisJvm(other, PATIENT);
                 RespConnection ofPrimary = connect(primary.port());
                 RespConnection ofReplica = connect(replica.port())) {
             ofReplica.expect("REPLICAOF", "127.0.0.1", String.valueOf(primary.port()));

@@ -9,6 +9,7 @@ import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.server.RunningServer;
 import dev.torc.store.hashing.Slots;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,7 @@ class SearchDefinitionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"appendonly no", "appendonly yes"})
     void anIndexOutlivesReloadsAndRestartsUntilItIsFlushed(String journal) throws IOException {
-        try (LocalServer server = new LocalServer(home, journal, PATIENT, "enable-debug-command yes")) {
+        try (RunningServer server = TestedTorc.inThisJvm(home, journal, PATIENT, "enable-debug-command yes")) {
             write(server.port(), IntStream.range(0, 300));
             assertThat(ask(server.port(), CREATE).text()).isEqualTo("OK");
             assertThat(ask(server.port(), "DEBUG RELOAD").text()).isEqualTo("OK");
@@ -67,20 +68,20 @@ class SearchDefinitionsTest {
             write(server.port(), IntStream.range(300, 400));
             assertThat(ask(server.port(), "SAVE").text()).isEqualTo("OK");
         }
-        try (LocalServer server = new LocalServer(home, journal, PATIENT)) {
+        try (RunningServer server = TestedTorc.inThisJvm(home, journal, PATIENT)) {
             assertThat(documents(server.port())).isEqualTo("400");
             ask(server.port(), "FLUSHALL");
             assertThat(ask(server.port(), "SAVE").text()).isEqualTo("OK");
         }
-        try (LocalServer server = new LocalServer(home, journal, PATIENT)) {
+        try (RunningServer server = TestedTorc.inThisJvm(home, journal, PATIENT)) {
             assertThat(documents(server.port())).contains("no such index");
         }
     }
 
     @Test
     void aReplicaHasThePrimarysIndexesInPlaceOfItsOwn(@TempDir Path other) throws IOException {
-        try (LocalServer primary = new LocalServer(home, PATIENT);
-                LocalServer replica = new LocalServer(other, PATIENT)) {
+        try (RunningServer primary = TestedTorc.inThisJvm(home, PATIENT);
+                RunningServer replica = TestedTorc.inThisJvm(other, PATIENT)) {
             ask(primary.port(), CREATE);
             write(primary.port(), IntStream.range(0, 300));
             ask(replica.port(), "FT.CREATE own SCHEMA t TAG");
@@ -101,7 +102,7 @@ class SearchDefinitionsTest {
     @Test
     void ddDeletesTheDocumentsOnTheSsdAndNoStrings() throws IOException {
         String ssd = "ssd-dir " + Files.createDirectory(home.resolve("ssd"));
-        try (LocalServer server = new LocalServer(home, ssd, "ssd-size 64mb", "maxmemory-policy allkeys-lru");
+        try (RunningServer server = TestedTorc.inThisJvm(home, ssd, "ssd-size 64mb", "maxmemory-policy allkeys-lru");
                 RespConnection client = connect(server.port())) {
             for (int i = 0; i < 20; i++) {
                 client.expect("JSON.SET", "doc:" + i, "$", "{\"n\":1,\"text\":\"" + SsdValues.value(i) + "\"}");

@@ -3,9 +3,11 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,9 +55,9 @@ class SentinelTest {
         Programs.require("redis-sentinel", "redis-sentinel");
         List<Process> processes = new ArrayList<>();
         Set<HostAndPort> sentinels = new HashSet<>();
-        try (LocalServer primary = new LocalServer(directory);
-                LocalServer first = new LocalServer(directory, "replicaof 127.0.0.1 " + primary.port());
-                LocalServer second = new LocalServer(directory, "replicaof 127.0.0.1 " + primary.port())) {
+        try (RunningServer primary = TestedTorc.inThisJvm(directory);
+                RunningServer first = TestedTorc.inThisJvm(directory, "replicaof 127.0.0.1 " + primary.port());
+                RunningServer second = TestedTorc.inThisJvm(directory, "replicaof 127.0.0.1 " + primary.port())) {
             for (int i = 0; i < 3; i++) {
                 int port = FreePort.find();
                 processes.add(sentinel(directory, port, primary.port()));
@@ -83,9 +85,11 @@ class SentinelTest {
                         .until(() -> "OK".equals(client.set("other", "after")));
                 assertThat(client.get("key")).isEqualTo("before");
 
-                LocalServer next = client.getCurrentMaster().getPort() == first.port() ? first : second;
-                LocalServer follower = next == first ? second : first;
-                assertThat(Files.readString(next.configuration)).doesNotContain("replicaof 127");
+                RunningServer next = client.getCurrentMaster().getPort() == first.port() ? first : second;
+                RunningServer follower = next == first ? second : first;
+                assertThat(Files.readString(
+                                Path.of(next.server().state().process().configFile())))
+                        .doesNotContain("replicaof 127");
                 await().atMost(PATIENCE)
                         .until(() ->
                                 info(follower).contains("master_port:" + next.port() + "\r\nmaster_link_status:up"));
@@ -102,13 +106,13 @@ class SentinelTest {
         }
     }
 
-    private static boolean hasKey(LocalServer server) {
+    private static boolean hasKey(RunningServer server) {
         try (Jedis jedis = PatientJedis.connect(server.port())) {
             return jedis.exists("key");
         }
     }
 
-    private static String info(LocalServer server) {
+    private static String info(RunningServer server) {
         try (Jedis jedis = PatientJedis.connect(server.port())) {
             return jedis.info("replication");
         }

@@ -6,14 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.acceptance.Project;
 import dev.torc.acceptance.clients.FrameworkApplication.Worker;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.shield.ActiveRule.Figure;
 import dev.torc.commands.feature.shield.Shield;
-import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
+import dev.torc.server.RunningServer;
 import dev.torc.server.TorcServer;
-import dev.torc.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,15 +47,15 @@ class ShieldedFrameworksTest {
 
     @BeforeEach
     void start() throws IOException {
-        Settings settings = new Settings("/");
-        String text = "bind 127.0.0.1\nport " + FreePort.find() + "\nevent-loops 1\nsave \"\"\nadmin-port 0";
-        settings.load(text, _ -> "", _ -> true);
-        server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
-            @Override
-            public ServerState.World world() {
-                return new StillWorld(nowMs);
-            }
-        });
+        server = RunningServer.create(
+                Path.of("/"),
+                new TorcServer.Surroundings() {
+                    @Override
+                    public ServerState.World world() {
+                        return new StillWorld(nowMs);
+                    }
+                },
+                "event-loops 1");
         server.start();
         cache = new RespConnection("127.0.0.1", server.port(), 60_000);
     }

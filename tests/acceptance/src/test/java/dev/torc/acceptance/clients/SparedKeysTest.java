@@ -3,7 +3,9 @@ package dev.torc.acceptance.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.Large;
+import dev.torc.server.RunningServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +39,7 @@ class SparedKeysTest {
     @ParameterizedTest
     @ValueSource(strings = {"allkeys-tinylfu", "allkeys-lru", "allkeys-random", "volatile-ttl"})
     void eviction(String policy, @TempDir Path directory) throws Exception {
-        try (LocalServer server = new LocalServer(
+        try (RunningServer server = TestedTorc.inThisJvm(
                         directory,
                         "maxmemory 5mb",
                         "maxmemory-policy " + policy,

@@ -19,7 +19,6 @@ import dev.torc.commands.feature.server.info.InfoCommand;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.commands.feature.users.ClusterUsers;
-import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
@@ -84,7 +83,7 @@ final class ThreeNodes implements AutoCloseable {
 
                 @Override
                 public ServerReplication replication(TorcServer server) {
-                    return new ReplicationNode(server, new SocketConnector(server));
+                    return new ReplicationNode(server);
                 }
 
                 @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.RespConnection;
+import dev.torc.server.RunningServer;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Timeout;
@@ -23,8 +24,8 @@ class ClockSetBackTest {
     void keysLiveLongerAndNoneIsLost(String kept, @TempDir Path directory) throws Exception {
         String setting = kept.equals("a snapshot") ? "appendonly no" : "appendonly yes";
         Disk disk = new Disk();
-        try (EmbeddedServer server = new EmbeddedServer(directory, disk, HOUR_MS, setting);
-                RespConnection connection = server.connect()) {
+        try (RunningServer server = CrashServers.onDisk(directory, disk, HOUR_MS, setting);
+                RespConnection connection = server.newConnection()) {
             connection.expect("SET", "forever", "1");
             connection.expect("SET", "minutes", "1", "PX", Long.toString(HOUR_MS / 6));
             connection.expect("SET", "past", "1", "PX", "1");
@@ -40,8 +41,8 @@ class ClockSetBackTest {
             }
         }
         for (long clockMs : new long[] {0, -24 * HOUR_MS}) {
-            try (EmbeddedServer server = new EmbeddedServer(directory, disk, clockMs, setting);
-                    RespConnection connection = server.connect()) {
+            try (RunningServer server = CrashServers.onDisk(directory, disk, clockMs, setting);
+                    RespConnection connection = server.newConnection()) {
                 assertThat(connection.call("EXISTS", "forever", "minutes").text())
                         .isEqualTo("2");
                 assertThat(connection.call("EXISTS", "past").text()).isEqualTo("0");

@@ -1,132 +1,101 @@
 package dev.torc.acceptance.crash;
 
-import dev.torc.acceptance.TestedTorc;
+import dev.torc.acceptance.Build;
 import dev.torc.acceptance.launcher.Launcher;
-import dev.torc.peers.FreePort;
-import dev.torc.peers.RespConnection;
+import dev.torc.commands.call.ServerState;
+import dev.torc.peers.TestProcess;
+import dev.torc.server.RunningServer;
+import dev.torc.server.TorcServer;
+import dev.torc.storage.Storage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
+import java.util.concurrent.ThreadLocalRandom;
 
-/** {@code ./torc server} on a free port, to be killed. What it says goes to a file. */
-final class TorcProcess implements AutoCloseable {
-    private static final String HOST = "127.0.0.1";
+/** Starts the servers of the crash tests: processes to be killed, and servers in this JVM whose disk can fail. */
+final class CrashServers {
+    /** The servers live for seconds, so the optimizing compiler would only cost time. */
+    private static final String FIRST_COMPILER = "-XX:TieredStopAtLevel=1";
 
-    private final int port;
-    private final Path log;
-    private final Process process;
+    private CrashServers() {}
 
-    /** Starts a server that lives for seconds, with the JVM's first compiler alone. Does not wait for anything. */
-    TorcProcess(Path directory, Path log, List<String> settings) throws IOException {
-        this(directory, log, settings, "-XX:TieredStopAtLevel=1");
+    /** Starts {@code ./torc server}, and waits until it has loaded its data. */
+    static TestProcess start(Path directory, Path log, List<String> settings) throws IOException {
+        return start(directory, log, settings, FIRST_COMPILER);
     }
 
-    /** @param flags for the JVM, after the launcher's own */
-    TorcProcess(Path directory, Path log, List<String> settings, String flags) throws IOException {
-        this(directory, log, settings, line -> {
-            ProcessBuilder builder = Launcher.prepare(line);
-            builder.environment().put("TORC_JAVA_OPTS", flags);
-            return builder;
-        });
+    static TestProcess start(Path directory, Path log, List<String> settings, String jvmFlags) throws IOException {
+        return serving(launch(launcher(jvmFlags), directory, log, settings));
     }
 
-    /** Starts a server from the classes under test, so that nothing has to be built for the launcher. */
-    static TorcProcess withoutLauncher(Path directory, Path log, List<String> settings) throws IOException {
-        List<String> torc = TestedTorc.command(List.of("-Xmx128m"));
-        return new TorcProcess(
-                directory,
-                log,
-                settings,
-                line -> new ProcessBuilder(
-                        Stream.concat(torc.stream(), line.stream()).toList()));
+    static TestProcess serving(TestProcess server) {
+        server.awaitServing();
+        return server;
     }
 
-    private TorcProcess(Path directory, Path log, List<String> settings, Function<List<String>, ProcessBuilder> torc)
+    /** Starts the classes under test, so that nothing has to be built for the launcher. Does not wait. */
+    static TestProcess withoutLauncher(Path directory, Path log, List<String> settings) throws IOException {
+        return launch(Build.TODAY.command(List.of()), directory, log, settings);
+    }
+
+    /** Starts {@code ./torc server}, and does not wait. */
+    static TestProcess launch(Path directory, Path log, List<String> settings) throws IOException {
+        return launch(launcher(FIRST_COMPILER), directory, log, settings);
+    }
+
+    private static TestProcess launch(ProcessBuilder torc, Path directory, Path log, List<String> settings)
             throws IOException {
-        this.port = FreePort.find();
-        this.log = log;
-        List<String> line = new ArrayList<>(List.of("server"));
-        line.addAll(List.of("--bind", HOST, "--port", Integer.toString(port), "--dir", directory.toString()));
-        line.addAll(List.of("--event-loops", "2", "--enable-debug-command", "yes"));
+        TestProcess server = new TestProcess(log);
+        List<String> line = torc.command();
+        line.addAll(List.of("server", "--bind", TestProcess.HOST, "--port", Integer.toString(server.port)));
+        line.addAll(List.of("--dir", directory.toString(), "--event-loops", "2", "--enable-debug-command", "yes"));
         line.addAll(settings);
-        process = torc.apply(line)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        server.execute(torc);
+        return server;
     }
 
-    int port() {
-        return port;
+    private static ProcessBuilder launcher(String jvmFlags) {
+        ProcessBuilder launcher = Launcher.prepare(List.of());
+        launcher.environment().put("TORC_JAVA_OPTS", jvmFlags);
+        return launcher;
     }
 
-    /** Waits until it takes connections, which it does before it loads. */
-    void awaitListening() {
-        Awaitility.await("the server listens, see " + log)
-                .atMost(60, TimeUnit.SECONDS)
-                .pollInterval(2, TimeUnit.MILLISECONDS)
-                .until(() -> {
-                    try (RespConnection _ = new RespConnection(HOST, port)) {
-                        return true;
-                    } catch (IOException _) {
-                        return false;
-                    }
-                });
+    /**
+     * Starts a server in this JVM.
+     *
+     * @param directory exists, and stays empty because the files are on the disk
+     * @param clockMs how far the server's wall clock is ahead of the system's
+     */
+    static RunningServer onDisk(Path directory, Disk disk, long clockMs, String... lines) throws IOException {
+        return RunningServer.plain(directory, new Around(disk, clockMs), "event-loops 2", String.join("\n", lines));
     }
 
-    /** Waits until it has loaded everything and serves. */
-    TorcProcess awaitServing() {
-        Awaitility.await("the server serves, see " + log)
-                .atMost(60, TimeUnit.SECONDS)
-                .pollInterval(5, TimeUnit.MILLISECONDS)
-                .until(() -> {
-                    if (!process.isAlive()) {
-                        throw new AssertionError("the server did not start: " + lastLines());
-                    }
-                    try (RespConnection connection = new RespConnection(HOST, port)) {
-                        return connection.call("PING").text().equals("PONG");
-                    } catch (IOException _) {
-                        return false;
-                    }
-                });
-        return this;
-    }
-
-    RespConnection connect() throws IOException {
-        return new RespConnection(HOST, port);
-    }
-
-    /** kill -9; returns when it has taken effect. */
-    void kill() {
-        process.destroyForcibly().onExit().join();
-    }
-
-    /** Waits until it ends by itself. */
-    int awaitExit() throws InterruptedException {
-        if (!process.waitFor(60, TimeUnit.SECONDS)) {
-            throw new AssertionError("the server did not end: " + lastLines());
+    private record Around(Disk disk, long clockMs) implements TorcServer.Surroundings {
+        @Override
+        public Storage openStorage(Path directory, boolean alone) {
+            return disk.open(directory);
         }
-        return process.exitValue();
-    }
 
-    /** The end of what all servers with this log have said. */
-    String lastLines() {
-        try {
-            List<String> lines = Files.readAllLines(log);
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
-        } catch (IOException e) {
-            return "(no log: " + e.getMessage() + ")";
+        @Override
+        public ServerState.World world() {
+            return new ShiftedWorld(clockMs);
         }
     }
 
-    @Override
-    public void close() {
-        kill();
+    private record ShiftedWorld(long clockMs) implements ServerState.World {
+        @Override
+        public long nanoTime() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public long wallMs() {
+            return System.currentTimeMillis() + clockMs;
+        }
+
+        @Override
+        public long random() {
+            return ThreadLocalRandom.current().nextLong();
+        }
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.peers.TestProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +53,7 @@ class EvictionKillTest {
         Path log = directory.resolve("server.log");
         String digest = "";
         for (int kill = 0; kill < KILLS; kill++) {
-            try (TorcProcess server = new TorcProcess(directory, log, settings).awaitServing();
+            try (TestProcess server = CrashServers.start(directory, log, settings);
                     RespConnection connection = server.connect()) {
                 if (!digest.isEmpty()) {
                     assertThat(connection.expect("DEBUG", "DIGEST").text()).isEqualTo(digest);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,8 +61,8 @@ class FailingDiskTest {
         List<Integer> floors;
         long failedNs;
         Disk after;
-        try (EmbeddedServer server = new EmbeddedServer(directory, disk, 0, settings);
-                RespConnection probe = server.connect()) {
+        try (RunningServer server = CrashServers.onDisk(directory, disk, 0, settings);
+                RespConnection probe = server.newConnection()) {
             probe.expect("SET", "before", "1");
             load.start(server.port());
             awaitAcknowledged(load, 300);
@@ -82,7 +83,7 @@ class FailingDiskTest {
             load.stop();
             floors = fsync.equals("always") ? load.acknowledgedBefore(failedNs) : beforeRecovery;
         }
-        try (EmbeddedServer server = new EmbeddedServer(directory, after, 0, settings)) {
+        try (RunningServer server = CrashServers.onDisk(directory, after, 0, settings)) {
             load.settle(server.port(), failedNs, floors);
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\nseed " + SEED, e);
@@ -92,13 +93,13 @@ class FailingDiskTest {
     @Test
     void whoseWriteTheDiskDoesNotTakeIsDisconnected() throws Exception {
         Disk disk = new Disk();
-        try (EmbeddedServer server = new EmbeddedServer(directory, disk, 0, "appendonly yes", "appendfsync always");
-                RespConnection probe = server.connect()) {
+        try (RunningServer server = CrashServers.onDisk(directory, disk, 0, "appendonly yes", "appendfsync always");
+                RespConnection probe = server.newConnection()) {
             // Only now is the journal's first file certainly written. If that failed, SET would be refused at once.
             probe.expect("SET", "before", "1");
             disk.full(true);
             assertThat(probe.call("SET", "open", "1").kind()).isEqualTo(RespReply.CLOSED);
-            try (RespConnection other = server.connect()) {
+            try (RespConnection other = server.newConnection()) {
                 assertThat(other.call("GET", "open").text()).isEqualTo("1");
             }
             disk.full(false);
@@ -110,15 +111,15 @@ class FailingDiskTest {
         await().until(() -> load.acknowledged() >= count);
     }
 
-    private static String writeStatus(EmbeddedServer server) throws IOException {
-        try (RespConnection connection = server.connect()) {
+    private static String writeStatus(RunningServer server) throws IOException {
+        try (RespConnection connection = server.newConnection()) {
             String info = connection.expect("INFO", "persistence").text();
             return info.replaceAll("(?s).*aof_last_write_status:(\\w+)\r.*", "$1");
         }
     }
 
-    private static String set(EmbeddedServer server) throws IOException {
-        try (RespConnection connection = server.connect()) {
+    private static String set(RunningServer server) throws IOException {
+        try (RespConnection connection = server.newConnection()) {
             return connection.call("SET", "probe", "x").text();
         }
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
+import dev.torc.peers.TestProcess;
 import dev.torc.persistence.DirectoryCheck;
 import dev.torc.persistence.DirectoryReport;
 import dev.torc.persistence.DirectoryReport.Outcome;
@@ -114,7 +115,7 @@ class KillTest {
         Path log = directory.resolve("server.log");
         Load load = new Load(CONNECTIONS, random.nextLong(), LARGE_SHARE, PIPELINE_MAX, PAUSE_NS);
         prepare(mode, log);
-        TorcProcess server = start(mode, log);
+        TestProcess server = start(mode, log);
         try {
             while (kills < mode.share(KILLS)) {
                 load.start(server.port());
@@ -169,7 +170,7 @@ class KillTest {
 
     /** A directory with the ballast, which is safe before the first kill. */
     private void prepare(Mode mode, Path log) throws Exception {
-        try (TorcProcess server = new TorcProcess(directory, log, mode.settings()).awaitServing();
+        try (TestProcess server = CrashServers.start(directory, log, mode.settings());
                 RespConnection connection = server.connect()) {
             connection.expect("CONFIG", "SET", "auto-aof-rewrite-percentage", "0");
             connection.expect("DEBUG", "POPULATE", Integer.toString(BALLAST), "ballast", "100");
@@ -184,9 +185,9 @@ class KillTest {
         }
     }
 
-    private TorcProcess start(Mode mode, Path log) throws IOException {
+    private TestProcess start(Mode mode, Path log) throws IOException {
         long startNs = System.nanoTime();
-        TorcProcess server = new TorcProcess(directory, log, mode.settings()).awaitServing();
+        TestProcess server = CrashServers.start(directory, log, mode.settings());
         startsMs.add((System.nanoTime() - startNs) / 1_000_000);
         return server;
     }
@@ -195,7 +196,7 @@ class KillTest {
      * Returns of each connection the number of writes that have to be there: what was acknowledged when they were made
      * safe.
      */
-    private List<Integer> killUnderLoad(Mode mode, TorcProcess server, Load load, Random random) throws Exception {
+    private List<Integer> killUnderLoad(Mode mode, TestProcess server, Load load, Random random) throws Exception {
         pause(random, 400);
         List<Integer> floors = List.of();
         begunAnew = false;
@@ -247,7 +248,7 @@ class KillTest {
 
     private void killWhileItStarts(Mode mode, Path log, Random random) throws Exception {
         long usualMs = startsMs.getLast();
-        try (TorcProcess server = new TorcProcess(directory, log, mode.settings())) {
+        try (TestProcess server = CrashServers.launch(directory, log, mode.settings())) {
             if (random.nextBoolean()) {
                 server.awaitListening(); // it begins to load
                 pause(random, LOADING_MS);
@@ -274,7 +275,7 @@ class KillTest {
     }
 
     /** Ballast and what was found are all there is, but for keys that have expired meanwhile. */
-    private static void checkSize(TorcProcess server, long found) throws IOException {
+    private static void checkSize(TestProcess server, long found) throws IOException {
         try (RespConnection connection = server.connect()) {
             long size = KEYS.matcher(connection.expect("INFO", "keyspace").text())
                     .results()

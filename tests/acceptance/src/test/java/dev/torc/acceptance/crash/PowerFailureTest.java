@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,13 +36,13 @@ class PowerFailureTest {
         Load load = new Load(3, random.nextLong(), 0.002, 16, 3_000_000);
         Disk disk = new Disk();
         long longestLossMs = 0;
-        EmbeddedServer server = start(disk, fsync);
+        RunningServer server = start(disk, fsync);
         try {
             for (int i = 0; i < failures; i++) {
                 load.start(server.port());
                 Thread.sleep(random.nextInt(loadMs));
                 if (random.nextBoolean()) {
-                    try (RespConnection connection = server.connect()) {
+                    try (RespConnection connection = server.newConnection()) {
                         connection.call("BGREWRITEAOF"); // an error says that one is under way already
                     }
                     Thread.sleep(random.nextInt(100));
@@ -70,13 +71,13 @@ class PowerFailureTest {
                 fsync, failures, load.acknowledged(), longestLossMs);
     }
 
-    private EmbeddedServer start(Disk disk, String fsync) throws IOException {
-        return new EmbeddedServer(
+    private RunningServer start(Disk disk, String fsync) throws IOException {
+        return CrashServers.onDisk(
                 directory, disk, 0, "appendonly yes", "appendfsync " + fsync, "auto-aof-rewrite-min-size 1mb");
     }
 
     private Disk crashedWhileItStarts(Disk disk, String fsync, Random random) throws Exception {
-        CompletableFuture<EmbeddedServer> starting = CompletableFuture.supplyAsync(() -> {
+        CompletableFuture<RunningServer> starting = CompletableFuture.supplyAsync(() -> {
             try {
                 return start(disk, fsync);
             } catch (IOException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
+import dev.torc.peers.TestProcess;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -53,7 +54,7 @@ class ResidentMemoryTest {
     void theProcessStaysWithinWhatIsStated() throws IOException {
         List<String> settings =
                 List.of("--maxmemory", MAXMEMORY_MB + "mb", "--maxmemory-policy", "allkeys-lru", "--save", "");
-        try (TorcProcess server = new TorcProcess(directory, directory.resolve("log"), settings, "").awaitServing();
+        try (TestProcess server = CrashServers.start(directory, directory.resolve("log"), settings, "");
                 RespConnection client = server.connect()) {
             Path status = Path.of("/proc", field(client, "server", "process_id"), "status");
             long most = 0;

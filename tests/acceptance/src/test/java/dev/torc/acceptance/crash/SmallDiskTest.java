@@ -8,6 +8,7 @@ import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.peers.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class SmallDiskTest {
         disk.fill(4 << 20);
         Path log = directory.resolve("server.log");
         int written = 0;
-        try (TorcProcess server = new TorcProcess(disk.path(), log, SETTINGS).awaitServing();
+        try (TestProcess server = CrashServers.start(disk.path(), log, SETTINGS);
                 RespConnection connection = server.connect()) {
             assertThat(set(connection, "first")).isEqualTo("OK");
             String reply = "OK";
@@ -64,7 +65,7 @@ class SmallDiskTest {
             await().until(() -> connection.call("INFO", "persistence").text().contains("aof_buffer_length:0\r\n"));
             server.kill();
         }
-        try (TorcProcess server = new TorcProcess(disk.path(), log, SETTINGS).awaitServing();
+        try (TestProcess server = CrashServers.start(disk.path(), log, SETTINGS);
                 RespConnection connection = server.connect()) {
             for (int i = 0; i < written; i++) {
                 assertThat(connection.call("GET", "key:" + i).text())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.ssd.SsdValues;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
+import dev.torc.peers.TestProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ class SsdKillTest {
         settings.addAll(SsdValues.options(directory.resolve("ssd")));
         Path log = directory.resolve("server.log");
         for (int kills = 0; kills <= KILLS; kills++) {
-            try (TorcProcess server = new TorcProcess(directory, log, settings).awaitServing();
+            try (TestProcess server = CrashServers.start(directory, log, settings);
                     RespConnection connection = server.connect()) {
                 if (kills == 0) {
                     SsdValues.fill(connection);

@@ -2,6 +2,7 @@ package dev.torc.acceptance.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.TestProcess;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,9 +15,9 @@ class TwoServersTest {
 
     @Test
     void aSecondServerOnTheSameJournalIsRefusedAndTheFirstGoesOn(@TempDir Path directory) throws Exception {
-        try (TorcProcess first = TorcProcess.withoutLauncher(directory, directory.resolve("1.log"), JOURNAL)
-                .awaitServing()) {
-            try (TorcProcess second = TorcProcess.withoutLauncher(directory, directory.resolve("2.log"), JOURNAL)) {
+        try (TestProcess first =
+                CrashServers.serving(CrashServers.withoutLauncher(directory, directory.resolve("1.log"), JOURNAL))) {
+            try (TestProcess second = CrashServers.withoutLauncher(directory, directory.resolve("2.log"), JOURNAL)) {
                 assertThat(second.awaitExit()).isEqualTo(1);
                 assertThat(second.lastLines())
                         .contains("Cannot start: directory '" + directory.resolve("appendonlydir") + "' is in use");
@@ -26,8 +27,8 @@ class TwoServersTest {
             }
             first.kill();
         }
-        try (TorcProcess third = TorcProcess.withoutLauncher(directory, directory.resolve("3.log"), JOURNAL)
-                        .awaitServing();
+        try (TestProcess third = CrashServers.serving(
+                        CrashServers.withoutLauncher(directory, directory.resolve("3.log"), JOURNAL));
                 var connection = third.connect()) {
             assertThat(connection.call("GET", "a").text()).isEqualTo("1");
         }

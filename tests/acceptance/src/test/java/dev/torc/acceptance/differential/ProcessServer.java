@@ -1,21 +1,16 @@
 package dev.torc.acceptance.differential;
 
-import dev.torc.peers.FreePort;
-import dev.torc.peers.RespConnection;
+import dev.torc.peers.Directories;
+import dev.torc.peers.TestProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /** A server in a process of its own, on a free port, in a fresh directory, with nothing saved to disk. */
-public final class ProcessServer implements ServerUnderTest {
-    private static final String HOST = "127.0.0.1";
+public final class ProcessServer extends TestProcess implements ServerUnderTest {
 
     /** What the scripts rely on: DEBUG's subcommands, and commands that keep their places in INFO and SLOWLOG. */
     private static final List<String> SETTINGS = List.of(
@@ -34,20 +29,17 @@ public final class ProcessServer implements ServerUnderTest {
             "0");
 
     private final String name;
-    private final int port;
     private final Path directory;
     private final ProcessBuilder line;
-    private volatile Process process;
 
-    private ProcessServer(String name, int port, Path directory, ProcessBuilder line) throws IOException {
+    private ProcessServer(String name, Path directory, ProcessBuilder line) throws IOException {
+        super(directory.resolve("server.log"));
         this.name = name;
-        this.port = port;
         this.directory = directory;
         this.line = line;
-        this.process = line.start();
-        // Also where a test fails before it holds the server.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> process.destroy()));
-        awaitAnswer();
+        line.command().addAll(List.of("--port", Integer.toString(port), "--dir", directory.toString()));
+        line.command().addAll(SETTINGS);
+        restart();
     }
 
     /** Starts {@code ./torc server} with these settings. It lives for seconds, so it uses only the first compiler. */
@@ -62,35 +54,10 @@ public final class ProcessServer implements ServerUnderTest {
     static ProcessServer start(String name, Path workingDirectory, String... command) {
         try {
             Path directory = Files.createTempDirectory("torc-differential");
-            int port = FreePort.find();
-            List<String> line = new ArrayList<>(List.of(command));
-            line.addAll(List.of("--port", Integer.toString(port), "--dir", directory.toString()));
-            line.addAll(SETTINGS);
-            ProcessBuilder builder = new ProcessBuilder(line)
-                    .directory(workingDirectory.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(directory.resolve("server.log").toFile());
-            return new ProcessServer(name, port, directory, builder);
+            return new ProcessServer(name, directory, new ProcessBuilder(command).directory(workingDirectory.toFile()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private void awaitAnswer() {
-        Awaitility.await(name + " answers, see " + directory.resolve("server.log"))
-                .atMost(60, TimeUnit.SECONDS)
-                .pollInterval(20, TimeUnit.MILLISECONDS)
-                .until(() -> {
-                    if (!process.isAlive()) {
-                        throw new IllegalStateException(name + " ended, see " + directory.resolve("server.log"));
-                    }
-                    try (RespConnection connection = new RespConnection(HOST, port)) {
-                        String reply = connection.call("PING").text();
-                        return reply.equals("PONG") || reply.startsWith("NOAUTH");
-                    } catch (IOException _) {
-                        return false;
-                    }
-                });
     }
 
     @Override
@@ -103,38 +70,19 @@ public final class ProcessServer implements ServerUnderTest {
         return HOST;
     }
 
-    @Override
-    public int port() {
-        return port;
-    }
-
-    /** Stops the process, and starts another on the same port; what it held is gone. */
+    /** Kills the process, and starts another on the same port; what it held is gone. */
     public void restart() throws IOException {
-        stop();
-        process = line.start();
-        awaitAnswer();
+        execute(line);
+        awaitServing();
     }
 
     @Override
     public void close() {
-        stop();
-        try (Stream<Path> files = Files.walk(directory)) {
-            files.sorted(Comparator.reverseOrder())
-                    .forEach(file -> file.toFile().delete());
+        kill();
+        try {
+            Directories.delete(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private void stop() {
-        process.destroy();
-        try {
-            if (!process.waitFor(10, TimeUnit.SECONDS)) {
-                process.destroyForcibly().waitFor();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            process.destroyForcibly();
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
-import dev.torc.acceptance.clients.LocalServer;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.acceptance.clients.NpmFolder;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.peers.Large;
@@ -15,6 +15,7 @@ import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.WatchedManagers;
+import dev.torc.server.RunningServer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ class AiLibrariesTest {
     @TempDir
     static Path home;
 
-    private static LocalServer server;
+    private static RunningServer server;
     private static TestCluster cluster;
     private static ProxyServer proxy;
 
@@ -73,7 +74,7 @@ class AiLibrariesTest {
 
     @BeforeAll
     static void start() throws IOException {
-        server = new LocalServer(home, "search-timeout " + PATIENCE_MS);
+        server = TestedTorc.inThisJvm(home, "search-timeout " + PATIENCE_MS);
         cluster = TestCluster.calm(home, 2, 0, "--search-timeout", PATIENCE_MS);
         LinkSettings links = new LinkSettings(null, null, false, 30_000, 60_000);
         boolean splitsMulti = true; // LangChain stores documents of many slots in one transaction

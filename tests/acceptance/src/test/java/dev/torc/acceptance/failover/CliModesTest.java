@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
@@ -34,7 +35,7 @@ class CliModesTest {
     private static final String LIBRARY = "#!lua name=v\nserver.register_function('answer', function() return 42 end)";
 
     private static TestCluster cluster;
-    private static TorcJvm server;
+    private static TorcProcess server;
     private static int serverPort;
 
     /** The port of the node that has the keys with the hash tag {@code {k}}. */
@@ -69,7 +70,7 @@ class CliModesTest {
     @BeforeAll
     static void start(@TempDir Path home) throws IOException {
         serverPort = FreePort.find();
-        server = new TorcJvm(home.resolve("server.log"), serverLine(serverPort, home));
+        server = TorcProcess.launched(home.resolve("server.log"), serverLine(serverPort, home));
         cluster = TestCluster.calm(Files.createDirectory(home.resolve("cluster")), 2, 0);
         try (RespConnection first = cluster.connect(0)) {
             nodePort =
@@ -174,7 +175,7 @@ class CliModesTest {
             valkey.command("SAVE");
         }
         int port = FreePort.find();
-        try (TorcJvm _ = new TorcJvm(folder.resolve("log"), serverLine(port, folder))) {
+        try (TorcProcess _ = TorcProcess.launched(folder.resolve("log"), serverLine(port, folder))) {
             TestCluster.await("the file is loaded")
                     .ignoreExceptions()
                     .until(() -> call(port, "DBSIZE").equals("0"));

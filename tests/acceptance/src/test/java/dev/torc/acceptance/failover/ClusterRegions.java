@@ -1,5 +1,6 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -31,7 +32,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
 
     private final Path home;
     private final Map<String, TestCluster> clusters = new LinkedHashMap<>();
-    private final Map<String, TorcJvm> relays = new HashMap<>();
+    private final Map<String, TorcProcess> relays = new HashMap<>();
     private final Map<Integer, RespConnection> connections = new HashMap<>();
     private final Map<Place, Integer> owners = new HashMap<>();
     private @Nullable LocalBroker broker;
@@ -73,7 +74,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
                 home.resolve("kafka.properties"),
                 "metadata.max.age.ms=1000\nsession.timeout.ms=6000\nheartbeat.interval.ms=500\n");
         for (String region : NAMES) {
-            relays.put(region, new TorcJvm(home.resolve(region + "-relay.log"), relayArguments(region)));
+            relays.put(region, TorcProcess.launched(home.resolve(region + "-relay.log"), relayArguments(region)));
         }
     }
 
@@ -94,12 +95,12 @@ final class ClusterRegions implements Regions, AutoCloseable {
         return clusters.get(region);
     }
 
-    TorcJvm relay(String region) {
+    TorcProcess relay(String region) {
         return relays.get(region);
     }
 
     void startRelay(String region) throws IOException {
-        relay(region).start(relayArguments(region));
+        relay(region).restart(relayArguments(region));
     }
 
     @Override
@@ -191,7 +192,7 @@ final class ClusterRegions implements Regions, AutoCloseable {
     @Override
     public void close() {
         connections.values().forEach(RespConnection::close);
-        relays.values().forEach(TorcJvm::close);
+        relays.values().forEach(TorcProcess::close);
         clusters.values().forEach(TestCluster::close);
         if (broker != null) {
             broker.kill(); // an orderly end takes seconds

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
@@ -73,7 +74,7 @@ class ClusterStartTest {
         try (TestCluster cluster = new TestCluster(home, 0, false, "--appendfsync", "always");
                 TestCluster other = new TestCluster(otherHome, 0, false)) {
             Path log = home.resolve("second.log");
-            try (TorcJvm second = new TorcJvm(log, server(folder))) {
+            try (TorcProcess second = TorcProcess.launched(log, server(folder))) {
                 TestCluster.await("the second server ends").until(() -> !second.isRunning());
                 assertThat(Files.readString(log)).contains("is in use by a running node of a cluster");
             }
@@ -84,7 +85,7 @@ class ClusterStartTest {
             List<String> arguments = new ArrayList<>(server(folder));
             arguments.addAll(List.of("--cluster-managers", other.managerServers()));
             Path movedLog = home.resolve("moved.log");
-            try (TorcJvm moved = new TorcJvm(movedLog, arguments)) {
+            try (TorcProcess moved = TorcProcess.launched(movedLog, arguments)) {
                 TestCluster.await("it says what is wrong")
                         .until(() -> Files.readString(movedLog).contains("the data of another cluster"));
                 assertThat(other.topology().nodes()).hasSize(1);

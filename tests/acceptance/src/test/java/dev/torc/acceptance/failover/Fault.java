@@ -1,5 +1,6 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.acceptance.TorcProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -186,7 +187,7 @@ enum Fault {
         };
     }
 
-    private static Repair stop(TorcJvm process) throws Exception {
+    private static Repair stop(TorcProcess process) throws Exception {
         process.pause();
         return process::resume;
     }

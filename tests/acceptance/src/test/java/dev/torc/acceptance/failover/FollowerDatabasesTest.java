@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.FreePort;
@@ -42,7 +43,7 @@ class FollowerDatabasesTest {
             String node = TestCluster.HOST + ":"
                     + cluster.clientPorts().get(cluster.members(0).getFirst());
             List<String> follow = List.of("follow", "--database", postgres.url(), "--nodes", node, rules.toString());
-            try (TorcJvm _ = new TorcJvm(home.resolve("follower.log"), follow)) {
+            try (TorcProcess _ = TorcProcess.launched(home.resolve("follower.log"), follow)) {
                 catchUp(shards);
                 for (String database : List.of("0", "1", "16")) {
                     fill(shards, database);

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.peers.Large;
 import dev.torc.peers.MysqlServer.Kind;
@@ -66,7 +67,7 @@ class FollowerFaultsTest {
                     .toList();
             List<String> follow =
                     List.of("follow", "--database", table.url(), "--nodes", String.join(",", nodes), rules.toString());
-            try (TorcJvm follower = new TorcJvm(log, follow);
+            try (TorcProcess follower = TorcProcess.launched(log, follow);
                     VersionedRows rows = new VersionedRows(table, cluster.clientPorts(), SEED)) {
                 for (Blow blow : blows()) {
                     rows.awaitWork();
@@ -94,13 +95,13 @@ class FollowerFaultsTest {
             Blow blow,
             TestCluster cluster,
             VersionedTable table,
-            TorcJvm follower,
+            TorcProcess follower,
             List<String> follow,
             VersionedRows rows)
             throws Exception {
         int shard = random.nextInt(2);
         switch (blow) {
-            case FOLLOWER_KILLED -> follower.start(follow);
+            case FOLLOWER_KILLED -> follower.restart(follow);
             case TABLE_REWRITTEN -> rows.rewriteAll();
             case DATABASE_KILLED -> table.restart();
             case PRIMARY_KILLED -> {

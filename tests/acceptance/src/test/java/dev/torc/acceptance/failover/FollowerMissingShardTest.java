@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.peers.FreePort;
@@ -36,7 +37,7 @@ class FollowerMissingShardTest {
             Shard weak = new Shard(cluster, cluster.members(1).getFirst());
             String node = TestCluster.HOST + ":" + cluster.clientPorts().get(healthy.node);
             List<String> follow = List.of("follow", "--database", postgres.url(), "--nodes", node, rules.toString());
-            try (TorcJvm follower = new TorcJvm(log, follow)) {
+            try (TorcProcess follower = TorcProcess.launched(log, follow)) {
                 List<Shard> both = List.of(healthy, weak);
 
                 fill(both);
@@ -61,7 +62,7 @@ class FollowerMissingShardTest {
                 fill(both);
                 weak.call("WAITAOF", "1", "0", "0");
                 cluster.node(weak.node).kill();
-                follower.start(follow);
+                follower.restart(follow);
                 changeRows(postgres, both, healthy);
                 cluster.startMissing();
                 weak.assertRowEnded();

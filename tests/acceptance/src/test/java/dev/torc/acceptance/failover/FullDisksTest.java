@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.crash.SmallDisk;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.coordination.CoordinationSettings;
@@ -56,7 +57,7 @@ class FullDisksTest {
             String address = server + ":" + FreePort.find() + ":" + FreePort.find();
             List<String> arguments = List.of(
                     "manager", "--managers", address, "--dir", disk.path().toString());
-            try (TorcJvm manager = new TorcJvm(log, arguments)) {
+            try (TorcProcess manager = TorcProcess.launched(log, arguments)) {
                 TestCluster.await("the manager is active")
                         .until(() -> Files.readString(log).contains("this manager is active"));
                 disk.fill(Long.MAX_VALUE);
@@ -72,13 +73,13 @@ class FullDisksTest {
                 assertThat(Files.readString(log)).contains("No space left on device. This manager ends");
                 long lines = Files.readAllLines(log).size();
 
-                manager.start(arguments);
+                manager.restart(arguments);
                 TestCluster.await("it does not start").until(() -> !manager.isRunning());
                 assertThat(Files.readAllLines(log)).hasSizeLessThan((int) lines + 10);
 
                 disk.empty();
                 Files.delete(log);
-                manager.start(arguments);
+                manager.restart(arguments);
                 TestCluster.await("it is active again")
                         .ignoreExceptions()
                         .until(() -> Files.readString(log).contains("this manager is active"));

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.peers.Large;
 import java.nio.file.Files;
@@ -157,7 +158,7 @@ class KilledMovesTest {
                 case TARGET -> TestCluster.nodeName(target);
                 case MANAGER -> TestCluster.managerName(i);
             };
-            TorcJvm victim = switch (played.victim) {
+            TorcProcess victim = switch (played.victim) {
                 case SOURCE -> cluster.node(source);
                 case TARGET -> cluster.node(target);
                 case MANAGER -> cluster.manager(played.at == Party.MANAGER ? i : random.nextInt(managers));

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.clients.NpmFolder;
 import dev.torc.app.logging.Logging;
 import dev.torc.peers.FreePort;
@@ -197,7 +198,7 @@ class MaintenanceNoticesTest {
         cluster.awaitComplete();
     }
 
-    private static void shutDown(RespConnection last, TorcJvm process) {
+    private static void shutDown(RespConnection last, TorcProcess process) {
         try (last) {
             assertThat(last.call("SHUTDOWN").kind()).isEqualTo(RespReply.CLOSED);
         }
@@ -211,14 +212,14 @@ class MaintenanceNoticesTest {
     }
 
     /** A server outside a cluster. */
-    private record Server(TorcJvm process, List<String> arguments, String host, int port) {
+    private record Server(TorcProcess process, List<String> arguments, String host, int port) {
         static Server start(Path home, String name, String host, int port, String... more) throws IOException {
             String directory = Files.createDirectory(home.resolve(name)).toString();
             List<String> arguments = new ArrayList<>(List.of("server", "--bind", host, "--dir", directory));
             arguments.addAll(List.of("--port", Integer.toString(port), "--admin-port", "0"));
             arguments.addAll(List.of("--event-loops", "1", "--maxmemory", "100mb"));
             arguments.addAll(List.of(more));
-            return new Server(new TorcJvm(home.resolve(name + ".log"), arguments), arguments, host, port);
+            return new Server(TorcProcess.launched(home.resolve(name + ".log"), arguments), arguments, host, port);
         }
 
         String call(String... words) throws IOException {
@@ -248,7 +249,7 @@ class MaintenanceNoticesTest {
 
         void restart() throws IOException {
             shutDown(new RespConnection(host, port), process);
-            process.start(arguments);
+            process.restart(arguments);
         }
     }
 }

@@ -18,9 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MovingSsdValuesTest {
     @Test
     void valuesMoveFromOneSsdToTheOther(@TempDir Path home) throws IOException {
-        List<List<String>> options =
-                List.of(SsdValues.options(home.resolve("ssd-0")), SsdValues.options(home.resolve("ssd-1")));
-        try (GrowingCluster cluster = new GrowingCluster(home, 1, 1, options::get);
+        String[] options = SsdValues.options(TestCluster.OWN_DIRECTORY).toArray(String[]::new);
+        try (GrowingCluster cluster = new GrowingCluster(home, 1, 1, options);
                 RespConnection source = new RespConnection(TestCluster.HOST, cluster.port(0), 60_000);
                 RespConnection target = new RespConnection(TestCluster.HOST, cluster.port(1), 60_000)) {
             SsdValues.fill(source);

@@ -1,13 +1,9 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.BindException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -32,26 +28,18 @@ final class Network implements AutoCloseable {
     /** Everybody's name for the proxies. */
     static final String HOST = "localhost";
 
-    private static final int ATTEMPTS = 20;
     private static final long LOOK_AGAIN_MS = 5;
 
     /** One direction between two places. */
     private record Way(String from, String to) {}
 
-    private record Connection(String opener, Socket client, String target, Socket server) {
-        boolean isBetween(String one, String other) {
-            return opener.equals(one) && target.equals(other) || opener.equals(other) && target.equals(one);
-        }
-    }
-
     /** Addresses of places. */
     private final Map<String, String> places = new LinkedHashMap<>();
 
-    private final List<ServerSocket> listeners = new CopyOnWriteArrayList<>();
-    private final List<Connection> connections = new CopyOnWriteArrayList<>();
+    /** The forwarder for the connections that one place opens to a port of another. */
+    private record Route(Way way, Forwarder forwarder) {}
 
-    /** One side of each has ended, and the other one does not know. */
-    private final List<Connection> halfOpen = new CopyOnWriteArrayList<>();
+    private final List<Route> routes = new CopyOnWriteArrayList<>();
 
     /** Milliseconds that bytes take on a way; {@link Long#MAX_VALUE}: they wait until it has healed. */
     private final Map<Way, Long> delays = new ConcurrentHashMap<>();
@@ -78,23 +66,14 @@ final class Network implements AutoCloseable {
 
     /** Returns a port on which everybody else can reach this one. */
     int before(String place, int port) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            int proxy = FreePort.find();
-            Map<String, ServerSocket> opened = new LinkedHashMap<>();
-            try {
-                for (Map.Entry<String, String> from : places.entrySet()) {
-                    opened.put(from.getKey(), new ServerSocket(proxy, 200, InetAddress.getByName(from.getValue())));
-                }
-                listeners.addAll(opened.values());
-                opened.forEach((from, listener) -> Thread.ofVirtual().start(() -> accept(listener, from, place, port)));
-                return proxy;
-            } catch (BindException e) {
-                opened.values().forEach(Network::closeQuietly);
-                if (attempt == ATTEMPTS) {
-                    throw e;
-                }
-            }
+        int proxy = FreePort.find();
+        for (Map.Entry<String, String> from : places.entrySet()) {
+            Way there = new Way(from.getKey(), place);
+            Way back = new Way(place, from.getKey());
+            Forwarder forwarder = new Forwarder(port, from.getValue(), proxy);
+            routes.add(new Route(there, forwarder.filter(bytes -> travel(there, bytes), bytes -> travel(back, bytes))));
         }
+        return proxy;
     }
 
     // ---- faults
@@ -114,95 +93,27 @@ final class Network implements AutoCloseable {
     }
 
     /** Ends their connections for one of two places; the other one hears nothing of it. */
-    void halfClose(String one, String other) throws IOException {
-        for (Connection connection : connections) {
-            if (connection.isBetween(one, other)) {
-                halfOpen.add(connection);
-                connections.remove(connection); // first, so that the end is not passed on
-                (connection.opener.equals(one) ? connection.client : connection.server).close();
+    void halfClose(String one, String other) {
+        for (Route route : routes) {
+            boolean isOpener = route.way.equals(new Way(one, other));
+            if (isOpener || route.way.equals(new Way(other, one))) {
+                route.forwarder.halfClose(isOpener);
             }
         }
     }
 
-    // ---- connections
-
-    private void accept(ServerSocket listener, String opener, String target, int port) {
-        try {
-            while (true) {
-                Socket client = listener.accept();
-                Thread.ofVirtual().start(() -> connect(client, opener, target, port));
-            }
-        } catch (IOException _) {
-            // Closed.
-        }
-    }
-
-    private void connect(Socket client, String opener, String target, int port) {
-        try {
-            travel(opener, target);
-            Socket server = new Socket(TestCluster.HOST, port);
-            client.setTcpNoDelay(true);
-            server.setTcpNoDelay(true);
-            Connection connection = new Connection(opener, client, target, server);
-            connections.add(connection);
-            Thread.ofVirtual().start(() -> pass(connection, opener, client, target, server));
-            pass(connection, target, server, opener, client);
-        } catch (IOException _) {
-            closeQuietly(client); // the target does not run
-        }
-    }
-
-    private void pass(Connection connection, String from, Socket source, String to, Socket destination) {
-        try {
-            InputStream in = source.getInputStream();
-            OutputStream out = destination.getOutputStream();
-            byte[] buffer = new byte[1 << 16];
-            int count;
-            while ((count = in.read(buffer)) >= 0) {
-                travel(from, to);
-                out.write(buffer, 0, count);
-            }
-            travel(from, to); // the other side does not hear of the end either
-        } catch (IOException _) {
-            // One side has closed; the other one follows.
-        }
-        if (closed || connections.remove(connection)) {
-            closeQuietly(source);
-            closeQuietly(destination);
-        }
-    }
-
-    /** Returns when something that was sent now has arrived. */
-    private void travel(String from, String to) {
-        Way way = new Way(from, to);
+    /** Returns bytes that are sent now when they have arrived. */
+    private byte[] travel(Way way, byte[] bytes) throws InterruptedException {
         long sentNs = System.nanoTime();
         while (!closed && System.nanoTime() - sentNs < TimeUnit.MILLISECONDS.toNanos(delays.getOrDefault(way, 0L))) {
-            try {
-                TimeUnit.MILLISECONDS.sleep(LOOK_AGAIN_MS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
+            TimeUnit.MILLISECONDS.sleep(LOOK_AGAIN_MS);
         }
-    }
-
-    private static void closeQuietly(AutoCloseable socket) {
-        try {
-            socket.close();
-        } catch (Exception _) {
-            // It is not used any more.
-        }
+        return bytes;
     }
 
     @Override
     public void close() {
         closed = true;
-        listeners.forEach(Network::closeQuietly);
-        for (List<Connection> open : List.of(connections, halfOpen)) {
-            for (Connection connection : open) {
-                closeQuietly(connection.client);
-                closeQuietly(connection.server);
-            }
-        }
+        routes.forEach(route -> route.forwarder.close());
     }
 }

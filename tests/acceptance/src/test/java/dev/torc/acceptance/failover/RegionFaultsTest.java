@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -232,7 +233,7 @@ class RegionFaultsTest {
         us.awaitComplete(); // a replica lags while it computes its digest
         List<Integer> members = us.members(index);
         int node = members.getFirst();
-        TorcJvm replica = us.node(members.getLast());
+        TorcProcess replica = us.node(members.getLast());
         rule.valuesMayGo();
         rule.note("node " + node + " of us loses its replica, and is killed");
         replica.pause();

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Large;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
@@ -78,7 +79,7 @@ class SyncFaultsTest {
             CompletableFuture<Void> writer = CompletableFuture.runAsync(
                     () -> count(source.port(), isOver),
                     task -> Thread.ofPlatform().start(task));
-            try (TorcJvm _ = new TorcJvm(home.resolve("sync.log"), sync)) {
+            try (TorcProcess _ = TorcProcess.launched(home.resolve("sync.log"), sync)) {
                 TestCluster.await("it follows, see " + home)
                         .until(() -> Files.readString(home.resolve("sync.log")).contains("\"follows\""));
                 cluster.node(first).kill();
@@ -100,7 +101,7 @@ class SyncFaultsTest {
             List<String> sync = List.of(
                     "sync", "--from", url(source.port(0)), "--to", url(target.port()), "--state", state.toString());
             write(source, "old");
-            try (TorcJvm running = new TorcJvm(home.resolve("sync.log"), sync)) {
+            try (TorcProcess running = TorcProcess.launched(home.resolve("sync.log"), sync)) {
                 TestCluster.await("both positions are stored, see " + home)
                         .ignoreExceptions()
                         .until(() -> Files.readAllLines(state).size() == 3);
@@ -108,7 +109,7 @@ class SyncFaultsTest {
                 running.kill();
                 write(source, "new");
                 target.command("SET", "witness", "a new copy would delete this");
-                running.start(sync);
+                running.restart(sync);
                 TestCluster.await("changes arrive, see " + home)
                         .until(() -> target.text("MGET", "a", "b", "c", "d").equals("[new, new, new, new]"));
                 assertThat(target.command("EXISTS", "witness")).isEqualTo(1L);
@@ -125,7 +126,7 @@ class SyncFaultsTest {
             fill(source, 5);
             List<String> sync = List.of("sync", "--from", url(source.port()), "--to", url(target.port(0)), "--json");
             Path log = home.resolve("sync.log");
-            try (TorcJvm running = new TorcJvm(log, sync)) {
+            try (TorcProcess running = TorcProcess.launched(log, sync)) {
                 TestCluster.await("it is refused").until(() -> !running.isRunning());
                 assertThat(log).content().contains("the target has no database 5", "cluster-databases");
                 source.command("FLUSHDB");
@@ -138,7 +139,7 @@ class SyncFaultsTest {
                         node.expect("FLUSHALL");
                     }
                 }
-                running.start(sync);
+                running.restart(sync);
                 TestCluster.await("it follows, see " + home)
                         .until(() -> Files.readString(log).contains("\"follows\""));
                 source.command("SET", "late", "1");

@@ -2,6 +2,8 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.Build;
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.crash.SmallDisk;
 import dev.torc.app.logging.Logging;
 import dev.torc.coordination.CoordinationSettings;
@@ -9,7 +11,9 @@ import dev.torc.coordination.Managers;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.peers.Directories;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Patience;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
@@ -30,20 +34,20 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster, each manager and node a process. Nodes and managers are numbered from 0. */
-final class TestCluster implements AutoCloseable {
+public class TestCluster implements AutoCloseable {
     static final String HOST = "127.0.0.1";
 
     /** Stands for each node's directory in the settings. */
     static final String OWN_DIRECTORY = "<directory>";
 
-    /** A machine with two cores that builds something else needs this long for nine seconds' work. */
-    private static final int PATIENCE_S = Integer.getInteger("torc.patience", 120);
+    private static final int PATIENCE_S = (int) Patience.FOR_PROCESSES.toSeconds();
 
     /**
      * The node timeout for tests that expect no error and no unplanned failover. With the default, a process that
@@ -58,9 +62,6 @@ final class TestCluster implements AutoCloseable {
     private static final int SESSION_MS = 10_000;
 
     private static final int DISK_MB = 256;
-
-    /** How many lines of each log are shown when a cluster does not heal. */
-    private static final int LAST_LINES = 40;
 
     /**
      * What there is.
@@ -82,24 +83,22 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    private final Path home;
+    protected final Path home;
     private final Shape shape;
     private final List<String> managerSettings;
     private final List<String> settings;
-    private final List<TorcJvm> managers = new ArrayList<>();
-    private final List<Integer> managerPorts = new ArrayList<>();
+    private final List<TorcProcess> managers = new ArrayList<>();
 
     /** What managers are told, and what nodes are told. */
     private final String managerList;
 
     private final String managersForNodes;
-    private final List<TorcJvm> nodes = new ArrayList<>();
-    private final List<Integer> ports = new ArrayList<>();
+    private final List<TorcProcess> nodes = new ArrayList<>();
     private final List<Integer> clientPorts = new ArrayList<>();
     private final List<Integer> adminPorts = new ArrayList<>();
     private final List<SmallDisk> disks = new ArrayList<>();
     private final Network network;
-    private final ClusterObserver observer;
+    protected final ClusterObserver observer;
 
     /**
      * One manager and one shard.
@@ -128,6 +127,22 @@ final class TestCluster implements AutoCloseable {
     /** @param password of the managers; null: none */
     TestCluster(Path home, Shape shape, List<String> managerSettings, List<String> settings, @Nullable String password)
             throws IOException {
+        this(home, shape, managerSettings, settings, password, Build.TODAY);
+    }
+
+    /** Starts a cluster with one manager and the node timeout {@link #CALM_MS}, whose processes run a given version. */
+    protected TestCluster(Path home, Build build, int shards, int replicas, List<String> settings) throws IOException {
+        this(home, new Shape(1, shards, replicas, false, false), CALM, settings, null, build);
+    }
+
+    private TestCluster(
+            Path home,
+            Shape shape,
+            List<String> managerSettings,
+            List<String> settings,
+            @Nullable String password,
+            Build build)
+            throws IOException {
         this.home = home;
         this.shape = shape;
         this.managerSettings = managerSettings;
@@ -137,34 +152,44 @@ final class TestCluster implements AutoCloseable {
         List<String> all = new ArrayList<>();
         List<String> forNodes = new ArrayList<>();
         for (int i = 0; i < shape.managers; i++) {
-            int port = FreePort.find();
-            managerPorts.add(port);
+            managers.add(new TorcProcess(home, managerName(i)).withJvmFlags(flags(managerName(i))));
+            int port = manager(i).port;
             all.add(HOST + ":" + port + ":" + FreePort.find() + ":" + FreePort.find());
             forNodes.add(shape.proxied ? Network.HOST + ":" + network.before(managerName(i), port) : HOST + ":" + port);
         }
         managerList = String.join(",", all);
         managersForNodes = String.join(",", forNodes);
         for (int i = 0; i < shape.managers; i++) {
-            managers.add(
-                    new TorcJvm(home.resolve(managerName(i) + ".log"), flags(managerName(i)), managerArguments(i)));
+            manager(i).with(managerArguments(i).toArray(String[]::new)).restart(build, List.of());
         }
         for (int i = 0; i < shape.nodes(); i++) {
-            Path directory = Files.createDirectories(home.resolve(nodeName(i)));
-            if (shape.smallDisks) {
-                disks.add(SmallDisk.mount(directory, DISK_MB));
-            }
-            ports.add(FreePort.find());
-            clientPorts.add(shape.proxied ? network.before(nodeName(i), ports.get(i)) : ports.get(i));
-            adminPorts.add(FreePort.find());
-            nodes.add(new TorcJvm(home.resolve(nodeName(i) + ".log"), flags(nodeName(i)), nodeArguments(i)));
+            addNode(build);
         }
         observer = observe(managerServers(), password);
-        awaitComplete();
+        try {
+            awaitComplete();
+        } catch (IOException | AssertionError e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Starts one more node. After the cluster has formed, it becomes a spare. */
+    final void addNode(Build build) throws IOException {
+        int number = nodes.size();
+        TorcProcess node = new TorcProcess(home, nodeName(number)).withJvmFlags(flags(nodeName(number)));
+        nodes.add(node);
+        if (shape.smallDisks) {
+            disks.add(SmallDisk.mount(node.folder, DISK_MB));
+        }
+        clientPorts.add(shape.proxied ? network.before(nodeName(number), node.port) : node.port);
+        adminPorts.add(FreePort.find());
+        node.with(nodeArguments(number).toArray(String[]::new)).restart(build, List.of());
     }
 
     /** Starts a cluster with the node timeout {@link #CALM_MS}. */
     static TestCluster calm(Path home, int shards, int replicas, String... settings) throws IOException {
-        return new TestCluster(home, new Shape(1, shards, replicas, false, false), CALM, List.of(settings));
+        return new TestCluster(home, Build.TODAY, shards, replicas, List.of(settings));
     }
 
     /** Returns an observer that waits for managers that stand still. */
@@ -223,7 +248,7 @@ final class TestCluster implements AutoCloseable {
 
     private List<String> nodeArguments(int node) {
         List<String> arguments = new ArrayList<>(List.of("server", "--bind", HOST, "--maxmemory", "100mb"));
-        arguments.addAll(List.of("--port", ports.get(node).toString()));
+        arguments.addAll(List.of("--port", Integer.toString(node(node).port)));
         arguments.addAll(List.of("--admin-port", adminPorts.get(node).toString()));
         arguments.addAll(List.of("--dir", directory(node).toString()));
         arguments.addAll(List.of("--event-loops", "1", "--enable-debug-command", "yes", "--appendonly", "yes"));
@@ -244,7 +269,7 @@ final class TestCluster implements AutoCloseable {
         return shape;
     }
 
-    TorcJvm manager() {
+    public TorcProcess manager() {
         return manager(0);
     }
 
@@ -252,7 +277,7 @@ final class TestCluster implements AutoCloseable {
         return home.resolve(managerName(0));
     }
 
-    TorcJvm manager(int manager) {
+    TorcProcess manager(int manager) {
         return managers.get(manager);
     }
 
@@ -264,15 +289,13 @@ final class TestCluster implements AutoCloseable {
         return disks.get(node);
     }
 
-    TorcJvm node(int node) {
+    public TorcProcess node(int node) {
         return nodes.get(node);
     }
 
     /** @param more settings for this start, as options */
     void startNode(int node, String... more) throws IOException {
-        List<String> arguments = nodeArguments(node);
-        arguments.addAll(List.of(more));
-        nodes.get(node).start(arguments);
+        node(node).restart(List.of(more));
     }
 
     /**
@@ -281,7 +304,7 @@ final class TestCluster implements AutoCloseable {
      * @param times that it comes there
      * @return a file that is there until then
      */
-    Path killAt(String place, String step, int times, TorcJvm victim) throws IOException {
+    Path killAt(String place, String step, int times, TorcProcess victim) throws IOException {
         Path order = steps(place).resolve(step);
         Path draft = Files.writeString(steps(place).resolve("draft"), victim.pid() + " " + times);
         return Files.move(draft, order, StandardCopyOption.ATOMIC_MOVE);
@@ -298,10 +321,8 @@ final class TestCluster implements AutoCloseable {
     }
 
     private static void copy(Path from, Path to) throws Exception {
-        for (List<String> command :
-                List.of(List.of("rm", "-rf", to.toString()), List.of("cp", "-r", from.toString(), to.toString()))) {
-            assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
-        }
+        Directories.delete(to);
+        Directories.copy(from, to);
     }
 
     /** Copies a running node's directory, and starts another server on the copy. */
@@ -315,11 +336,11 @@ final class TestCluster implements AutoCloseable {
         arguments.replaceAll(argument -> argument.equals(from.toString()) ? to.toString() : argument);
         arguments.addAll(List.of("--port", Integer.toString(port), "--admin-port", "0"));
         Path log = home.resolve("copy-of-" + node + ".log");
-        return new Copy(new TorcJvm(log, arguments), port, log);
+        return new Copy(TorcProcess.launched(log, arguments), port, log);
     }
 
     /** A server that runs on a copy of a node's directory. */
-    record Copy(TorcJvm process, int port, Path log) implements AutoCloseable {
+    record Copy(TorcProcess process, int port, Path log) implements AutoCloseable {
         @Override
         public void close() {
             process.close();
@@ -331,7 +352,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     void startManager(int manager) throws IOException {
-        managers.get(manager).start(managerArguments(manager));
+        manager(manager).restart(List.of());
     }
 
     /** Nothing reaches the node any more, nor does it reach anybody; connections stay open. */
@@ -351,7 +372,7 @@ final class TestCluster implements AutoCloseable {
         failOver(0);
     }
 
-    void failOver(int index) throws IOException {
+    public void failOver(int index) throws IOException {
         String shard = beginFailover(index);
         assertThat(observer.awaitRequest(shard, TimeUnit.SECONDS.toNanos(PATIENCE_S)))
                 .as("the managers dealt with the request")
@@ -386,7 +407,8 @@ final class TestCluster implements AutoCloseable {
 
     /** Whether all nodes and managers run. */
     boolean isRunning() {
-        return managers.stream().allMatch(TorcJvm::isRunning) && nodes.stream().allMatch(TorcJvm::isRunning);
+        return managers.stream().allMatch(TorcProcess::isRunning)
+                && nodes.stream().allMatch(TorcProcess::isRunning);
     }
 
     /** Starts what has ended, nodes and managers. */
@@ -429,7 +451,7 @@ final class TestCluster implements AutoCloseable {
 
     // ---- how it is
 
-    Topology topology() throws IOException {
+    public Topology topology() throws IOException {
         return observer.look().topology();
     }
 
@@ -443,7 +465,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Numbers of a shard's nodes by what the managers have decided, the primary first. */
-    List<Integer> members(int index) throws IOException {
+    public List<Integer> members(int index) throws IOException {
         ClusterReport report = observer.look();
         return report.members(report.topology().shards().get(index)).stream()
                 .map(node -> clientPorts.indexOf(node.port()))
@@ -479,13 +501,13 @@ final class TestCluster implements AutoCloseable {
 
     /** Where the managers serve: {@code host:port,…}. */
     String managerServers() {
-        return managerPorts.stream().map(port -> HOST + ":" + port).collect(Collectors.joining(","));
+        return managers.stream().map(TorcProcess::address).collect(Collectors.joining(","));
     }
 
     /** All that nodes and managers listen on. */
     List<Integer> allPorts() {
-        List<Integer> all = new ArrayList<>(ports);
-        all.addAll(adminPorts);
+        List<Integer> all = new ArrayList<>(adminPorts);
+        nodes.forEach(node -> all.add(node.port));
         for (Managers.Address address : Managers.parse(managerList).addresses()) {
             all.addAll(List.of(address.clientPort(), address.quorumPort(), address.electionPort()));
         }
@@ -513,7 +535,7 @@ final class TestCluster implements AutoCloseable {
             awaitLasting("every replica is in sync").ignoreExceptions().until(() -> {
                 ClusterReport report = observer.look();
                 // Slow nodes may have come after the managers had formed the cluster without them.
-                return report.isComplete() && report.spares().isEmpty();
+                return report.isComplete() && report.spares().size() <= nodes.size() - shape.nodes();
             });
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(e.getMessage() + "\n" + story(), e);
@@ -530,18 +552,13 @@ final class TestCluster implements AutoCloseable {
             story.append(node).append(' ').append(report.state(node)).append(' ');
             story.append(report.pulses().get(node.id())).append('\n');
         }
-        for (String place : shape.places()) {
-            List<String> lines = Files.readAllLines(home.resolve(place + ".log"));
-            story.append("--- ").append(place).append('\n');
-            lines.stream()
-                    .skip(Math.max(0, lines.size() - LAST_LINES))
-                    .forEach(line -> story.append(line).append('\n'));
-        }
+        Stream.concat(managers.stream(), nodes.stream())
+                .forEach(process -> story.append("--- %s%n%s%n".formatted(process.logFile, process.lastLines())));
         return story.toString();
     }
 
     /** Waits until no slot has to move, and every replica is in sync. */
-    void awaitBalance() throws IOException {
+    public void awaitBalance() throws IOException {
         awaitLasting("all slots have moved, see " + home)
                 .ignoreExceptions()
                 .until(() -> topology().isBalanced());
@@ -551,7 +568,7 @@ final class TestCluster implements AutoCloseable {
     /** Waits until no slot has to move, and all nodes of each shard have the same data. */
     void awaitEqualData() throws IOException {
         awaitBalance();
-        for (int shard = 0; shard < shape.shards; shard++) {
+        for (int shard = 0; shard < topology().shards().size(); shard++) {
             List<Integer> members = members(shard);
             awaitLasting("nodes " + members + " have the same digest, see " + home)
                     .until(() -> members.stream().map(this::digest).distinct().count() == 1);
@@ -561,7 +578,7 @@ final class TestCluster implements AutoCloseable {
     /** Keys that the shards show to clients. */
     long size() throws IOException {
         long size = 0;
-        for (int shard = 0; shard < shape.shards; shard++) {
+        for (int shard = 0; shard < topology().shards().size(); shard++) {
             try (RespConnection connection = connect(members(shard).getFirst())) {
                 size += Long.parseLong(connection.expect("DBSIZE").text());
             }
@@ -580,8 +597,8 @@ final class TestCluster implements AutoCloseable {
     @Override
     public void close() {
         observer.close();
-        nodes.forEach(TorcJvm::close);
-        managers.forEach(TorcJvm::close);
+        nodes.forEach(TorcProcess::close);
+        managers.forEach(TorcProcess::close);
         network.close();
         disks.forEach(SmallDisk::close);
     }

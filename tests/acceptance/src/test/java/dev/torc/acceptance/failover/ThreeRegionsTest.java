@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.client.Cache;
 import dev.torc.client.Torc;
 import dev.torc.peers.FreePort;
@@ -38,8 +39,8 @@ class ThreeRegionsTest {
     private static final int AP = 2;
 
     private final List<Integer> ports = List.of(FreePort.find(), FreePort.find(), FreePort.find());
-    private final List<TorcJvm> servers = new ArrayList<>();
-    private final List<TorcJvm> relays = new ArrayList<>();
+    private final List<TorcProcess> servers = new ArrayList<>();
+    private final List<TorcProcess> relays = new ArrayList<>();
     private Path home;
     private Path authority;
     private SecuredKafka kafka;
@@ -49,7 +50,7 @@ class ThreeRegionsTest {
         home = temporary;
         authority = TestCertificates.shared().get("ca").certificateFile();
         for (String region : REGIONS) {
-            servers.add(new TorcJvm(
+            servers.add(TorcProcess.launched(
                     home.resolve(region + ".log"),
                     List.of(
                             "server",
@@ -76,14 +77,14 @@ class ThreeRegionsTest {
         kafka.addUsers(REGIONS);
         for (int port : ports) {
             awaitReply("PONG", port, "PING");
-            relays.add(new TorcJvm(home.resolve("relays.log"), relay(relays.size())));
+            relays.add(TorcProcess.launched(home.resolve("relays.log"), relay(relays.size())));
         }
     }
 
     @AfterAll
     void stop() {
-        relays.forEach(TorcJvm::close);
-        servers.forEach(TorcJvm::close);
+        relays.forEach(TorcProcess::close);
+        servers.forEach(TorcProcess::close);
         if (kafka != null) {
             kafka.close();
         }
@@ -143,7 +144,7 @@ class ThreeRegionsTest {
         ask(ports.get(AP), "DEL deleted");
         kafka.kill();
         writes.write(100);
-        relays.get(US).start(relay(US));
+        relays.get(US).restart(relay(US));
         kafka.start();
         writes.write(100);
 
@@ -165,7 +166,7 @@ class ThreeRegionsTest {
                 "--next-region=" + address(US),
                 "--region-timeout=1500");
         Callable<Boolean> isHome = () -> ask(port, "INFO").contains(address(EU));
-        try (TorcJvm _ = new TorcJvm(home.resolve("proxy.log"), proxy);
+        try (TorcProcess _ = TorcProcess.launched(home.resolve("proxy.log"), proxy);
                 Torc torc = Torc.builder("redis://" + address(EU))
                         .nextRegion("redis://" + address(US))
                         .regionTimeout(Duration.ofMillis(1_500))

@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static dev.torc.acceptance.failover.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
@@ -27,7 +28,7 @@ class UsersAndFunctionsTest {
 
     private static Path home;
     private static TestCluster cluster;
-    private static TorcJvm spare;
+    private static TorcProcess spare;
     private static int sparePort;
 
     @BeforeAll
@@ -48,7 +49,7 @@ class UsersAndFunctionsTest {
             first.expect("ACL", "SETUSER", "default", "off");
         }
         sparePort = FreePort.find();
-        spare = new TorcJvm(home.resolve("spare.log"), spareArguments("spare"));
+        spare = TorcProcess.launched(home.resolve("spare.log"), spareArguments("spare"));
         await("the spare has joined").until(() -> !cluster.report().spares().isEmpty());
     }
 
@@ -199,7 +200,7 @@ class UsersAndFunctionsTest {
         cluster.node(replica).kill();
         spare.kill();
         cluster.startNode(replica);
-        spare.start(spareArguments("empty"));
+        spare.restart(spareArguments("empty"));
 
         assertThat(firstReply(sparePort, "PING")).startsWith("-LOADING this node does not know the users");
         assertThat(firstReply(port, "PING")).matches("-(NOAUTH|LOADING) .*");

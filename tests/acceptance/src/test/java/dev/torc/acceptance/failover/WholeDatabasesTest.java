@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
 import dev.torc.coordination.CoordinationSettings;
@@ -249,8 +250,8 @@ class WholeDatabasesTest {
                             Files.createDirectory(home.resolve("redis")), "--save", "", "--databases", "32");
                     RespConnection copy = connect(other.port(), 21)) {
                 String otherUrl = TestCluster.HOST + ":" + other.port();
-                try (TorcJvm _ =
-                        new TorcJvm(home.resolve("sync.log"), List.of("sync", "--from", url, "--to", otherUrl))) {
+                try (TorcProcess _ = TorcProcess.launched(
+                        home.resolve("sync.log"), List.of("sync", "--from", url, "--to", otherUrl))) {
                     TestCluster.await("the copy, see " + home).until(() -> size(copy) == KEYS);
                     client.expect("MSET", "a", "1", "b", "1", "c", "1", "d", "1");
                     TestCluster.await("the changes").until(() -> size(copy) == KEYS + 4);

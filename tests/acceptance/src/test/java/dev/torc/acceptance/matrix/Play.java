@@ -3,6 +3,7 @@ package dev.torc.acceptance.matrix;
 import dev.torc.acceptance.matrix.Client.Turn;
 import dev.torc.acceptance.matrix.DataPath.Arrival;
 import dev.torc.acceptance.matrix.Exemption.Outcome;
+import dev.torc.peers.Forwarder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -120,8 +121,9 @@ final class Play {
     }
 
     /** Returns a port for copies from a source. Clients do this share of their writes while the first half passes. */
-    Gate gate(Server source, double share) throws IOException {
-        return keep(new Gate(source, bytes -> write(source, share * Math.min(1, 2.0 * bytes / story.bytes))));
+    Forwarder gate(Server source, double share) throws IOException {
+        return keep(new Forwarder(source.port)
+                .countReplies(bytes -> write(source, share * Math.min(1, 2.0 * bytes / story.bytes))));
     }
 
     /** Runs a {@code torc} command to its end. */

@@ -3,6 +3,7 @@ package dev.torc.acceptance.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.matrix.DataPath.Arrival;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.RespReader;
 import dev.torc.peers.RespReply;
 import java.io.ByteArrayInputStream;
@@ -97,7 +98,8 @@ final class ServerPaths {
         Server primary = play.fill(play.server());
         primary.expect(PADDING);
         double total = play.story.bytes + PADDING_BYTES;
-        Gate gate = play.keep(new Gate(primary, bytes -> play.write(primary, 0.7 * Math.min(1, bytes / total))));
+        Forwarder gate = play.keep(new Forwarder(primary.port)
+                .countReplies(bytes -> play.write(primary, 0.7 * Math.min(1, bytes / total))));
         Server replica = play.server("event-loops 2", "replicaof " + Server.HOST + " " + gate.port());
         Arrival arrival = new Arrival(primary, replica);
         arrival.awaitReader();
@@ -111,7 +113,7 @@ final class ServerPaths {
     static Arrival catchUp(Play play) throws IOException {
         Server primary = play.server("repl-backlog-size 256mb", "repl-timeout 900");
         Lock passage = new ReentrantLock();
-        Gate gate = play.keep(new Gate(primary, _ -> {
+        Forwarder gate = play.keep(new Forwarder(primary.port).countReplies(_ -> {
             passage.lock();
             passage.unlock();
         }));
@@ -131,7 +133,7 @@ final class ServerPaths {
         return arrival;
     }
 
-    private static void assertLanes(Gate toPrimary) {
+    private static void assertLanes(Forwarder toPrimary) {
         if (Runtime.getRuntime().availableProcessors() > 1) {
             assertThat(Thread.getAllStackTraces().keySet())
                     .as("the replica's workers")

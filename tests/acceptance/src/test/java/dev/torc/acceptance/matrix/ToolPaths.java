@@ -3,6 +3,7 @@ package dev.torc.acceptance.matrix;
 import dev.torc.acceptance.Project;
 import dev.torc.acceptance.matrix.DataPath.Arrival;
 import dev.torc.follow.postgres.LocalPostgres;
+import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
 import dev.torc.relay.LocalBroker;
@@ -15,7 +16,7 @@ final class ToolPaths {
     private ToolPaths() {}
 
     static Arrival backup(Play play) throws Exception {
-        Gate source = play.gate(play.fill(play.server()), 1);
+        Forwarder source = play.gate(play.fill(play.server()), 1);
         Server target = play.usedServer();
         play.torc("backup --from " + source.address() + " --to '" + play.folder("backups") + "'");
         play.torc("restore --from '" + play.folder("backups") + "' --to " + target.address());
@@ -24,14 +25,14 @@ final class ToolPaths {
 
     /** The target is new, because its own recent invalidations rightly end a key that RESTORE brings. */
     static Arrival warm(Play play) throws Exception {
-        Gate source = play.gate(play.fill(play.server()), 1);
+        Forwarder source = play.gate(play.fill(play.server()), 1);
         Server target = play.server();
         play.torc("warm --users --from " + source.address() + " --to " + target.address());
         return Arrival.at(target);
     }
 
     static Arrival sync(Play play) throws Exception {
-        Gate source = play.gate(play.fill(play.server()), 1);
+        Forwarder source = play.gate(play.fill(play.server()), 1);
         Server target = play.usedServer();
         play.torc("sync --users --from redis://" + source.address() + " --to redis://" + target.address()
                 + " --switch 600 -q");

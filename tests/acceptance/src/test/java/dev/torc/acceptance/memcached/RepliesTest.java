@@ -2,10 +2,11 @@ package dev.torc.acceptance.memcached;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.acceptance.clients.LocalServer;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.MemcachedServer;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ class RepliesTest {
     private static final Pattern UNIQUE =
             Pattern.compile("(?<=VALUE \\S{1,250} \\d{1,10} \\d{1,10} )\\d+|(?<= c)\\d+(?=[ \r])");
 
-    private static LocalServer torc;
+    private static RunningServer torc;
     private static MemcachedServer memcached;
     private static int torcPort;
 
@@ -41,7 +42,7 @@ class RepliesTest {
     static void start(@TempDir Path directory) throws IOException {
         memcached = MemcachedServer.start();
         torcPort = FreePort.find();
-        torc = new LocalServer(directory, "memcached-port " + torcPort);
+        torc = TestedTorc.inThisJvm(directory, "memcached-port " + torcPort);
     }
 
     @AfterAll

@@ -2,10 +2,11 @@ package dev.torc.acceptance.memcached;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.acceptance.clients.LocalServer;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.acceptance.clients.PatientJedis;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ class SharedDataTest {
     private Path directory;
 
     private int port;
-    private LocalServer server;
+    private RunningServer server;
     private TextConnection memcached;
     private Jedis redis;
 
@@ -42,7 +43,7 @@ class SharedDataTest {
 
     private void start(String... lines) throws IOException {
         port = FreePort.find();
-        server = new LocalServer(directory, String.join("\n", lines) + "\nmemcached-port " + port);
+        server = TestedTorc.inThisJvm(directory, String.join("\n", lines) + "\nmemcached-port " + port);
         memcached = new TextConnection(port);
         redis = PatientJedis.connect(server.port());
     }
@@ -167,7 +168,7 @@ class SharedDataTest {
         String unique = unique("k");
         int replicaPort = FreePort.find();
         Files.createDirectories(elsewhere);
-        try (LocalServer replica = new LocalServer(
+        try (RunningServer replica = TestedTorc.inThisJvm(
                         elsewhere, "replicaof 127.0.0.1 " + server.port() + "\nmemcached-port " + replicaPort);
                 TextConnection there = new TextConnection(replicaPort);
                 Jedis redisThere = PatientJedis.connect(replica.port())) {

@@ -2,8 +2,9 @@ package dev.torc.acceptance.memcached;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.acceptance.clients.LocalServer;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.FreePort;
+import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -26,13 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class SpymemcachedTest {
-    private LocalServer server;
+    private RunningServer server;
     private MemcachedClient client;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         int port = FreePort.find();
-        server = new LocalServer(directory, "memcached-port " + port, "memcached-item-size-max 2mb");
+        server = TestedTorc.inThisJvm(directory, "memcached-port " + port, "memcached-item-size-max 2mb");
         client = new MemcachedClient(
                 new ConnectionFactoryBuilder()
                         .setDaemon(true)

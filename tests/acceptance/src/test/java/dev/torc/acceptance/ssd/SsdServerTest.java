@@ -13,11 +13,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.torc.acceptance.clients.LocalServer;
+import dev.torc.acceptance.TestedTorc;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.server.RunningServer;
 import dev.torc.tier.FileDrive;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +62,7 @@ class SsdServerTest {
     }
 
     private RespConnection start(String name, String... lines) throws IOException {
-        LocalServer server = new LocalServer(Files.createDirectories(home.resolve(name)), lines);
+        RunningServer server = TestedTorc.inThisJvm(Files.createDirectories(home.resolve(name)), lines);
         open.add(server);
         RespConnection connection = new RespConnection(HOST, server.port(), 120_000);
         open.add(connection);

@@ -26,13 +26,17 @@ public final class SsdValues {
 
     /** Returns a server's options for an SSD in this directory, which is created. */
     public static List<String> options(Path directory) throws IOException {
+        return options(Files.createDirectories(directory).toString());
+    }
+
+    public static List<String> options(String directory) {
         return List.of(
                 "--maxmemory",
                 Integer.toString(MEMORY_BYTES),
                 "--maxmemory-policy",
                 "allkeys-tinylfu",
                 "--ssd-dir",
-                Files.createDirectories(directory).toString(),
+                directory,
                 "--ssd-size",
                 "64mb");
     }

@@ -5,6 +5,7 @@ import dev.torc.journal.Effects;
 import dev.torc.journal.FrameCheck;
 import dev.torc.journal.JournalScan;
 import dev.torc.memory.Memory;
+import dev.torc.server.RunningServer;
 import dev.torc.storage.FileStorage;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;
@@ -45,12 +46,12 @@ final class FormatDescription {
     /** @param home gets the folder of a server */
     static String ofToday(Path home) throws IOException, ReflectiveOperationException {
         Path folder = Files.createDirectories(home.resolve("described"));
-        try (LocalServer server = new LocalServer(folder, "appendonly yes")) {
-            Sample.write(server.client::call, FormatLevel.OPAQUE_VALUES - 1);
+        try (RunningServer server = RunningServer.plain(folder, "appendonly yes")) {
+            Sample.write(server.client()::call, FormatLevel.OPAQUE_VALUES - 1);
         }
         Path opaque = Files.createDirectories(home.resolve("described-opaque"));
-        try (LocalServer server = new LocalServer(opaque, "appendonly yes")) {
-            Sample.writeOnly(server.client::call, FormatLevel.OPAQUE_VALUES);
+        try (RunningServer server = RunningServer.plain(opaque, "appendonly yes")) {
+            Sample.writeOnly(server.client()::call, FormatLevel.OPAQUE_VALUES);
         }
         FormatDescription formats = new FormatDescription();
         formats.journal(folder.resolve("appendonlydir"));

@@ -2,6 +2,7 @@ package dev.torc.acceptance.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

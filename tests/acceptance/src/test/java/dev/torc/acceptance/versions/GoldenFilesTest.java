@@ -1,8 +1,13 @@
 package dev.torc.acceptance.versions;
 
+import static dev.torc.acceptance.versions.Sample.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.Build;
+import dev.torc.acceptance.TorcProcess;
+import dev.torc.peers.Directories;
 import dev.torc.peers.RespReply;
+import dev.torc.server.RunningServer;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.hashing.Slots;
 import dev.torc.topology.Lease;
@@ -35,14 +40,14 @@ class GoldenFilesTest {
     @ParameterizedTest
     @EnumSource
     void aJournalOpensAndGoesOn(Build build) throws IOException {
-        Program.copy(build.golden().resolve("appendonlydir"), home.resolve("appendonlydir"));
-        try (LocalServer server = new LocalServer(home, "appendonly yes")) {
+        Directories.copy(build.golden().resolve("appendonlydir"), home.resolve("appendonlydir"));
+        try (RunningServer server = RunningServer.plain(home, "appendonly yes")) {
             verify(server, build);
-            server.ask("SET later 1");
+            ask(server, "SET later 1");
         }
-        try (LocalServer server = new LocalServer(home, "appendonly yes")) {
+        try (RunningServer server = RunningServer.plain(home, "appendonly yes")) {
             verify(server, build);
-            assertThat(server.ask("GET later")).isEqualTo("1");
+            assertThat(ask(server, "GET later")).isEqualTo("1");
         }
     }
 
@@ -50,65 +55,66 @@ class GoldenFilesTest {
     @EnumSource
     void aDumpOpens(Build build) throws IOException {
         Files.copy(build.golden().resolve("dump.rdb"), home.resolve("dump.rdb"));
-        try (LocalServer server = new LocalServer(home)) {
+        try (RunningServer server = RunningServer.plain(home)) {
             verify(server, build);
         }
     }
 
-    private static void verify(LocalServer server, Build build) throws IOException {
-        server.ask("SELECT 1");
-        Sample.verify(server.client::call, build.level);
+    private static void verify(RunningServer server, Build build) throws IOException {
+        ask(server, "SELECT 1");
+        Sample.verify(server.client()::call, build.level);
         if (build.level >= FormatLevel.ANNOUNCED) {
-            assertThat(server.ask("KEYS page:*"))
+            assertThat(ask(server, "KEYS page:*"))
                     .as("keys around a waiting pattern")
                     .isEqualTo("page:after");
         }
-        server.ask("SELECT 0");
-        Sample.verify(server.client::call, build.level);
+        ask(server, "SELECT 0");
+        Sample.verify(server.client()::call, build.level);
         if (build.level >= FormatLevel.STREAMS) {
-            assertThat(server.ask("XPENDING stream group")).isEqualTo("1 1-1 1-1 ann 1");
-            assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
+            assertThat(ask(server, "XPENDING stream group")).isEqualTo("1 1-1 1-1 ann 1");
+            assertThat(ask(server, "FCALL answer 0")).isEqualTo("42");
             verifyShared(server);
         }
         verifyDefinitions(server, build);
     }
 
-    private static void verifyDefinitions(LocalServer server, Build build) {
+    private static void verifyDefinitions(RunningServer server, Build build) {
         if (build.level >= FormatLevel.SHIELD) {
-            assertThat(server.ask("SHIELD LIST"))
+            assertThat(ask(server, "SHIELD LIST"))
                     .contains(
                             "product:* source stored within 2000 strict 0",
                             "report:* source stored within 500 strict 1");
         }
         if (build.level >= FormatLevel.SEARCH) {
-            assertThat(server.ask("FT._LIST DEFINITIONS"))
+            assertThat(ask(server, "FT._LIST DEFINITIONS"))
                     .isEqualTo("early PREFIX 1 doc: SCHEMA t TAG late PREFIX 1 doc: SCHEMA t TAG");
         }
     }
 
-    private static void verifyShared(LocalServer server) {
-        assertThat(server.ask("MGET shared:text shared:count")).isEqualTo("v 7");
-        assertThat(server.ask("HGETALL shared:hash")).isEqualTo("f 1");
-        assertThat(server.ask("SMEMBERS shared:set")).isEqualTo("a");
-        assertThat(server.ask("ZSCORE shared:zset a")).isEqualTo("2.5");
-        assertThat(server.ask("LRANGE shared:list 0 -1")).isEqualTo("a b");
+    private static void verifyShared(RunningServer server) {
+        assertThat(ask(server, "MGET shared:text shared:count")).isEqualTo("v 7");
+        assertThat(ask(server, "HGETALL shared:hash")).isEqualTo("f 1");
+        assertThat(ask(server, "SMEMBERS shared:set")).isEqualTo("a");
+        assertThat(ask(server, "ZSCORE shared:zset a")).isEqualTo("2.5");
+        assertThat(ask(server, "LRANGE shared:list 0 -1")).isEqualTo("a b");
     }
 
     @ParameterizedTest
     @EnumSource(names = "STRINGS", mode = EnumSource.Mode.EXCLUDE)
     void aBackupIsRestored(Build build) throws Exception {
-        try (LocalServer server = new LocalServer(home)) {
-            Program.run(home, Build.TODAY, "restore", "--from", build.golden() + "/backup", "--to", server.address());
+        try (RunningServer server = RunningServer.plain(home)) {
+            TorcProcess.run(
+                    home, Build.TODAY, "restore", "--from", build.golden() + "/backup", "--to", server.address());
 
-            Sample.verify(server.client::call, build.level);
-            server.ask("INVALIDATE TAG kept");
-            assertThat(server.ask("EXISTS tagged"))
+            Sample.verify(server.client()::call, build.level);
+            ask(server, "INVALIDATE TAG kept");
+            assertThat(ask(server, "EXISTS tagged"))
                     .as("a key whose tag was invalidated")
                     .isEqualTo("0");
             if (build.level >= FormatLevel.ANNOUNCED) {
-                assertThat(server.ask("FCALL answer 0")).isEqualTo("42");
+                assertThat(ask(server, "FCALL answer 0")).isEqualTo("42");
                 verifyDefinitions(server, build);
-                assertThat(server.ask("AUTH shop secret")).isEqualTo("OK");
+                assertThat(ask(server, "AUTH shop secret")).isEqualTo("OK");
             }
         }
     }
@@ -134,21 +140,21 @@ class GoldenFilesTest {
 
     /** Regions are upgraded one after the other, so the bytes must be the same. */
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "TODAY"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "TODAY"})
     void eventsOfRegionsAreMergedAndWrittenAlike(Build build) throws Exception {
-        try (LocalServer server = new LocalServer(home, REGION_US)) {
-            server.ask("MSET text Jello! gone stale");
+        try (RunningServer server = RunningServer.plain(home, REGION_US)) {
+            ask(server, "MSET text Jello! gone stale");
             for (String line : Files.readAllLines(build.golden().resolve("region-events.txt"))) {
                 String key = line.substring(0, line.indexOf(' '));
                 String event = RespReply.latin1(HexFormat.of().parseHex(line.substring(key.length() + 1)));
-                server.client.expect("REGION", "MERGE", key, event);
+                server.client().expect("REGION", "MERGE", key, event);
                 String told = key.startsWith("shared:")
-                        ? server.ask("REGION EVENTS " + Slots.of(RespReply.bytes(key)) + " 0")
-                        : "0 " + key + " " + server.ask("REGION CHANGED " + key);
+                        ? ask(server, "REGION EVENTS " + Slots.of(RespReply.bytes(key)) + " 0")
+                        : "0 " + key + " " + ask(server, "REGION CHANGED " + key);
                 assertThat(told).isEqualTo("0 " + key + " " + event);
             }
             verifyShared(server);
-            assertThat(server.ask("EXISTS text gone")).isEqualTo("1");
+            assertThat(ask(server, "EXISTS text gone")).isEqualTo("1");
         }
         assertThat(RelayRecords.writtenBy(getClass().getClassLoader()))
                 .isEqualTo(Files.readAllLines(build.golden().resolve("relay-records.txt")));

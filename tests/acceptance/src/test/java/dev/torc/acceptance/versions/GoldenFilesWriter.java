@@ -1,9 +1,12 @@
 package dev.torc.acceptance.versions;
 
-import static dev.torc.acceptance.versions.Program.await;
+import static dev.torc.acceptance.TorcProcess.await;
 
+import dev.torc.acceptance.Build;
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.ZooKeeperCoordination;
+import dev.torc.peers.Directories;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.store.FormatLevel;
@@ -41,7 +44,7 @@ class GoldenFilesWriter {
     @ParameterizedTest
     @MethodSource("builds")
     void write(Build build) throws Exception {
-        Program.delete(build.golden());
+        Directories.delete(build.golden());
         Files.createDirectories(build.golden());
         writeServer(build);
         if (build.level >= FormatLevel.FIRST) {
@@ -58,7 +61,7 @@ class GoldenFilesWriter {
     /** Puts the sample of database 0 into the base, and that of database 1 into the journal behind it. */
     private void writeServer(Build build) throws Exception {
         boolean hasRegions = build.level >= FormatLevel.STREAMS;
-        try (Program server = Program.server(home, "server")) {
+        try (TorcProcess server = TorcProcess.server(home, "server")) {
             if (hasRegions) {
                 server.with("--regions", "eu=1 us=2", "--region", "eu", "--region-replicate", "shared:*");
                 server.with("--region-homes", "shared:list eu");
@@ -89,9 +92,10 @@ class GoldenFilesWriter {
                 client.expect("SAVE");
             }
             server.stop();
-            Program.copy(server.folder.resolve("dump.rdb"), build.golden().resolve("dump.rdb"));
+            Directories.copy(server.folder.resolve("dump.rdb"), build.golden().resolve("dump.rdb"));
             Files.deleteIfExists(server.folder.resolve("appendonlydir/torc.lock"));
-            Program.copy(server.folder.resolve("appendonlydir"), build.golden().resolve("appendonlydir"));
+            Directories.copy(
+                    server.folder.resolve("appendonlydir"), build.golden().resolve("appendonlydir"));
         }
     }
 
@@ -140,8 +144,7 @@ class GoldenFilesWriter {
     }
 
     private void writeCluster(Build build) throws Exception {
-        try (MixedCluster cluster = new MixedCluster(home)) {
-            cluster.start(build);
+        try (MixedCluster cluster = new MixedCluster(home, build)) {
             Sample.write(cluster::call, build.level);
             if (build.level >= FormatLevel.ANNOUNCED) {
                 try (RespConnection client = cluster.primary(0).connect()) {
@@ -152,8 +155,8 @@ class GoldenFilesWriter {
                     addIndex(client, build, "late");
                 }
             }
-            String managers = cluster.manager.address();
-            Program.run(home, build, "cluster", "backup", "--managers", managers, build.golden() + "/backup");
+            String managers = cluster.manager().address();
+            TorcProcess.run(home, build, "cluster", "backup", "--managers", managers, build.golden() + "/backup");
 
             Shard shard = cluster.topology().shards().getFirst();
             Map<String, String> paths = Map.of(
@@ -190,7 +193,7 @@ class GoldenFilesWriter {
             Files.write(file, RelayRecords.writtenBy(getClass().getClassLoader()));
             return;
         }
-        URL jar = Path.of(build.command().getFirst())
+        URL jar = Path.of(build.command(List.of()).command().getFirst())
                 .resolveSibling("app/target/runtime/torc.jar")
                 .toUri()
                 .toURL();

@@ -1,14 +1,12 @@
 package dev.torc.acceptance.versions;
 
-import static dev.torc.acceptance.versions.Program.HOST;
-import static dev.torc.acceptance.versions.Program.await;
+import static dev.torc.acceptance.TorcProcess.HOST;
+import static dev.torc.acceptance.TorcProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.app.logging.Logging;
-import dev.torc.coordination.CoordinationSettings;
-import dev.torc.manager.ClusterObserver;
-import dev.torc.manager.ClusterReport;
-import dev.torc.peers.FreePort;
+import dev.torc.acceptance.Build;
+import dev.torc.acceptance.TorcProcess;
+import dev.torc.acceptance.failover.TestCluster;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.topology.Node;
@@ -24,68 +22,19 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** One manager and two shards with a replica each. Each process may run another version. */
-final class MixedCluster implements AutoCloseable {
+final class MixedCluster extends TestCluster {
     static final int SHARDS = 2;
 
-    /** The node timeout. With the default, a node loses its lease while a busy machine starts a release beside it. */
-    private static final int CALM_MS = 10_000;
-
-    /** The longest session that the managers grant. A request has an unknown outcome if its session ends. */
-    private static final int SESSION_MS = 10_000;
-
-    final Program manager;
-    private final Path home;
-    private final List<Program> nodes = new ArrayList<>();
-    private final ClusterObserver observer;
-
-    MixedCluster(Path home) throws IOException {
-        this.home = home;
-        Logging.setLevel("nothing"); // ZooKeeper's client tells of each connection that fails
-        manager = new Program(home, "manager");
-        manager.with("manager", "--managers", manager.address() + ":" + FreePort.find() + ":" + FreePort.find())
-                .with("--dir", manager.folder.toString(), "--shards", Integer.toString(SHARDS), "--replicas", "1")
-                .with("--node-timeout", Integer.toString(CALM_MS));
-        for (int i = 0; i < 2 * SHARDS; i++) {
-            nodes.add(Program.server(home, "node-" + i, "--cluster-managers", manager.address()));
-        }
-        observer =
-                new ClusterObserver(new CoordinationSettings(manager.address(), "torc", null, null, SESSION_MS), null);
-        observer.waitAtLeast(Program.PATIENCE_S / 2);
+    MixedCluster(Path home, Build build) throws IOException {
+        super(home, build, SHARDS, 1, List.of("--save", "", "--admin-port", "0"));
     }
 
-    void start(Build build) throws Exception {
-        manager.launch(build);
-        for (Program node : nodes) {
-            node.launch(build);
-        }
-        awaitComplete();
+    TorcProcess primary(int shard) throws IOException {
+        return node(members(shard).get(0));
     }
 
-    /** Waits until each shard has a primary, and a replica that is in sync. */
-    void awaitComplete() {
-        await("every replica is in sync, see " + home).until(() -> {
-            ClusterReport report = observer.look();
-            return report.isComplete()
-                    && report.spares().isEmpty()
-                    && report.topology().isBalanced();
-        });
-    }
-
-    Topology topology() throws IOException {
-        return observer.look().topology();
-    }
-
-    Program primary(int shard) throws IOException {
-        return member(shard, 0);
-    }
-
-    Program replica(int shard) throws IOException {
-        return member(shard, 1);
-    }
-
-    private Program member(int shard, int index) throws IOException {
-        int port = node(shard, index).port();
-        return nodes.stream().filter(node -> node.port == port).findFirst().orElseThrow();
+    TorcProcess replica(int shard) throws IOException {
+        return node(members(shard).get(1));
     }
 
     private Node node(int shard, int index) throws IOException {
@@ -103,17 +52,18 @@ final class MixedCluster implements AutoCloseable {
             NodeFormats formats = observer.formats();
             return formats != null && formats.level(node(shard, 1).id()) == build.level;
         });
-        awaitComplete();
+        awaitBalance();
     }
 
     /** Lets a shard's primary and replica change places. */
-    void failOver(int shard) throws IOException {
-        Program next = replica(shard);
+    @Override
+    public void failOver(int shard) throws IOException {
+        TorcProcess next = replica(shard);
         observer.request(
                 topology().shards().get(shard).id(),
                 new Request(Request.Kind.FAILOVER, node(shard, 1).id()));
         await("the failover, see " + home).until(() -> primary(shard).equals(next));
-        awaitComplete();
+        awaitBalance();
     }
 
     /** Begins to move the slots of some keys to a shard. */
@@ -133,8 +83,8 @@ final class MixedCluster implements AutoCloseable {
 
     /** Sends a command to the node that has its key. */
     RespReply call(String... words) throws IOException {
-        int port = nodes.getFirst().port;
-        for (int attempt = 0; attempt < nodes.size(); attempt++) {
+        int port = node(0).port;
+        for (int attempt = 0; attempt < 2 * SHARDS; attempt++) {
             try (RespConnection connection = new RespConnection(HOST, port)) {
                 RespReply reply = connection.call(words);
                 if (!reply.isError() || !reply.text().startsWith("MOVED ")) {
@@ -154,12 +104,5 @@ final class MixedCluster implements AutoCloseable {
                         .isEqualTo(primary(shard).call("DBSIZE"));
             }
         });
-    }
-
-    @Override
-    public void close() {
-        observer.close();
-        nodes.forEach(Program::close);
-        manager.close();
     }
 }

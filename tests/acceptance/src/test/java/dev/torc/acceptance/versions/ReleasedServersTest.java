@@ -1,11 +1,13 @@
 package dev.torc.acceptance.versions;
 
-import static dev.torc.acceptance.versions.Build.FIRST;
-import static dev.torc.acceptance.versions.Build.TODAY;
-import static dev.torc.acceptance.versions.Program.HOST;
-import static dev.torc.acceptance.versions.Program.await;
+import static dev.torc.acceptance.Build.FIRST;
+import static dev.torc.acceptance.Build.TODAY;
+import static dev.torc.acceptance.TorcProcess.HOST;
+import static dev.torc.acceptance.TorcProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.Build;
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Single servers of the releases meet today's servers and files. */
 @Large
@@ -31,27 +34,27 @@ class ReleasedServersTest {
     }
 
     /** A release answers before its start has ended, and would make two links for a REPLICAOF in that time. */
-    private static void replicaOf(Program replica, Program primary) throws IOException {
+    private static void replicaOf(TorcProcess replica, TorcProcess primary) throws IOException {
         await("the end of the start").until(() -> replica.log().contains("Ready to accept connections"));
         replica.call("REPLICAOF", HOST, Integer.toString(primary.port));
     }
 
-    private static void follow(Program replica, Program primary) throws IOException {
+    private static void follow(TorcProcess replica, TorcProcess primary) throws IOException {
         replicaOf(replica, primary);
         awaitFollows(replica, primary);
     }
 
-    private static void awaitFollows(Program replica, Program primary) {
+    private static void awaitFollows(TorcProcess replica, TorcProcess primary) {
         await("the replica has everything")
                 .until(() -> replica.info("master_link_status").equals("up")
                         && replica.info("master_repl_offset").equals(primary.info("master_repl_offset")));
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST", "SECOND", "THIRD"})
+    @MethodSource("dev.torc.acceptance.Build#releasesToRun")
     void aReleaseFollowsTodaysPrimaryAndLeadsTodaysReplica(Build release) throws Exception {
-        try (Program today = Program.server(home, "today").start(TODAY);
-                Program old = Program.server(home, "old").start(release)) {
+        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
+                TorcProcess old = TorcProcess.server(home, "old").start(release)) {
             follow(old, today);
             today.call("FLUSHALL");
             Sample.write(today::call, release.level);
@@ -78,11 +81,12 @@ class ReleasedServersTest {
         }
     }
 
+    @NeedsOlderRelease
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "SECOND"})
     void aReleaseCopiesAPatternThatSparesKeysAndFinishesIt(Build release) throws Exception {
-        try (Program today = Program.server(home, "today").start(TODAY);
-                Program old = Program.server(home, "old").start(release);
+        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
+                TorcProcess old = TorcProcess.server(home, "old").start(release);
                 RespConnection client = today.connect()) {
             client.expect("MSET", "page:old", "v", "user:1", "v");
             client.expect("MULTI");
@@ -103,10 +107,11 @@ class ReleasedServersTest {
     }
 
     /** The question for the level needs no login, so it does not depend on the replica's password. */
+    @NeedsOlderRelease
     @Test
     void theSecondReleaseIsRecognizedBehindItsOwnPassword() throws Exception {
-        try (Program today = Program.server(home, "today").start(TODAY);
-                Program old = Program.server(home, "old", "--requirepass", "secret")) {
+        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
+                TorcProcess old = TorcProcess.server(home, "old", "--requirepass", "secret")) {
             Sample.write(today::call, Build.SECOND.level);
             old.launch(Build.SECOND, "--replicaof", HOST, Integer.toString(today.port));
 
@@ -114,10 +119,11 @@ class ReleasedServersTest {
         }
     }
 
+    @NeedsOlderRelease
     @Test
     void aReplicaThatCannotHoldTheDataKeepsItsOwn() throws Exception {
-        try (Program today = Program.server(home, "today").start(TODAY);
-                Program old = Program.server(home, "old").start(FIRST)) {
+        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
+                TorcProcess old = TorcProcess.server(home, "old").start(FIRST)) {
             today.call("XADD", "stream", "1-1", "f", "v");
             old.call("SET", "own", "1");
             replicaOf(old, today);
@@ -128,10 +134,11 @@ class ReleasedServersTest {
         }
     }
 
+    @NeedsOlderRelease
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "SECOND"})
     void aReleaseRefusesTodaysJournalAndLoadsTodaysDump(Build release) throws Exception {
-        try (Program server = Program.server(home, "server").start(release)) {
+        try (TorcProcess server = TorcProcess.server(home, "server").start(release)) {
             server.call("SET", "before", "1");
             server.start(TODAY);
             Sample.write(server::call, release.level);
@@ -151,9 +158,10 @@ class ReleasedServersTest {
         }
     }
 
+    @NeedsOlderRelease
     @Test
     void theThirdReleaseOpensTodaysJournal() throws Exception {
-        try (Program server = Program.server(home, "server").start(TODAY)) {
+        try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
             Sample.write(server::call, Build.THIRD.level);
             server.start(Build.THIRD);
 
@@ -161,9 +169,10 @@ class ReleasedServersTest {
         }
     }
 
+    @NeedsOlderRelease
     @Test
     void theThirdReleaseRefusesFilesWithOpaqueValuesAndHarmsNone() throws Exception {
-        try (Program server = Program.server(home, "server").start(TODAY)) {
+        try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
             Sample.write(server::call, TODAY.level);
             assertRefuses(server, Build.THIRD, "(expected: one that this version knows)");
             server.start(TODAY);
@@ -181,10 +190,11 @@ class ReleasedServersTest {
         }
     }
 
+    @NeedsOlderRelease
     @Test
     void theThirdReleaseNeverGetsAnOpaqueValue() throws Exception {
-        try (Program today = Program.server(home, "today").start(TODAY);
-                Program old = Program.server(home, "old").start(Build.THIRD)) {
+        try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
+                TorcProcess old = TorcProcess.server(home, "old").start(Build.THIRD)) {
             today.call("JSON.SET", "document", "$", "[1]");
             String payload = today.call("DUMP", "document").text();
             String effect =
@@ -207,9 +217,10 @@ class ReleasedServersTest {
         }
     }
 
+    @NeedsOlderRelease
     @Test
     void theFirstReleaseRefusesADumpWithWhatItCannotHold() throws Exception {
-        try (Program server = Program.server(home, "server").start(TODAY)) {
+        try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
             Sample.write(server::call, TODAY.level);
             server.call("SAVE");
             server.dropJournal();
@@ -218,10 +229,11 @@ class ReleasedServersTest {
         }
     }
 
+    @NeedsOlderRelease
     @Test
     void aReleasedRegionTakesTodaysCounts() throws Exception {
-        try (Program today = region("eu").start(TODAY);
-                Program old = region("us").start(Build.SECOND)) {
+        try (TorcProcess today = region("eu").start(TODAY);
+                TorcProcess old = region("us").start(Build.SECOND)) {
             today.call("HINCRBY", "hash", "f", "5");
             today.call("ZINCRBY", "scores", "1.5", "m");
             today.call("INCRBYFLOAT", "fraction", "0.25");
@@ -244,11 +256,11 @@ class ReleasedServersTest {
         }
     }
 
-    private Program region(String name) throws IOException {
-        return Program.server(home, name, "--regions", "eu=1 us=2", "--region", name, "--region-replicate", "*");
+    private TorcProcess region(String name) throws IOException {
+        return TorcProcess.server(home, name, "--regions", "eu=1 us=2", "--region", name, "--region-replicate", "*");
     }
 
-    private static void tell(Program from, Program to, String... keys) throws IOException {
+    private static void tell(TorcProcess from, TorcProcess to, String... keys) throws IOException {
         for (String key : keys) {
             String event =
                     from.call("REGION", "CHANGED", key).items().getFirst().text();
@@ -258,9 +270,9 @@ class ReleasedServersTest {
         }
     }
 
-    private static void assertRefuses(Program server, Build release, String reason) throws Exception {
+    private static void assertRefuses(TorcProcess server, Build release, String reason) throws Exception {
         server.launch(release);
-        assertThat(server.awaitEnd()).isNotZero();
+        assertThat(server.awaitExit()).isNotZero();
         assertThat(server.log()).contains(reason);
     }
 }

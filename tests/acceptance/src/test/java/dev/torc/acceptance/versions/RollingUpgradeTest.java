@@ -1,11 +1,13 @@
 package dev.torc.acceptance.versions;
 
-import static dev.torc.acceptance.versions.Build.FIRST;
-import static dev.torc.acceptance.versions.Build.TODAY;
+import static dev.torc.acceptance.Build.FIRST;
+import static dev.torc.acceptance.Build.TODAY;
+import static dev.torc.acceptance.TorcProcess.await;
 import static dev.torc.acceptance.versions.MixedCluster.SHARDS;
-import static dev.torc.acceptance.versions.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.Build;
+import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespReply;
 import dev.torc.store.FormatLevel;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cluster of a release is upgraded and taken back as docs/install.md says, while a client writes. */
 @Large
@@ -41,10 +43,9 @@ class RollingUpgradeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST", "SECOND", "THIRD"})
+    @MethodSource("dev.torc.acceptance.Build#releasesToRun")
     void aClusterIsUpgradedAndTakenBackWithoutALoss(Build release) throws Exception {
-        try (MixedCluster cluster = new MixedCluster(home)) {
-            cluster.start(release);
+        try (MixedCluster cluster = new MixedCluster(home, release)) {
             Sample.write(cluster::call, release.level);
             boolean hasUsers = release.level >= FormatLevel.STREAMS;
             if (hasUsers) {
@@ -112,8 +113,8 @@ class RollingUpgradeTest {
 
     /** Leaves shard 0 with today's primary and an old replica, and shard 1 the other way round. */
     private static void upgradeHalf(MixedCluster cluster) throws Exception {
-        cluster.manager.launch(TODAY);
-        cluster.awaitComplete();
+        cluster.manager().launch(TODAY);
+        cluster.awaitBalance();
         cluster.restartReplica(0, TODAY);
         cluster.restartReplica(1, TODAY);
         cluster.failOver(0);
@@ -121,10 +122,10 @@ class RollingUpgradeTest {
 
     private void useMixed(MixedCluster cluster, Build release) throws Exception {
         cluster.move(MOVED, 0);
-        cluster.awaitComplete();
+        cluster.awaitBalance();
         Sample.verify(cluster::call, release.level);
         Sample.writeWithLease(cluster::call, "{text}leased");
-        try (Program proxy = new Program(home, "proxy")) {
+        try (TorcProcess proxy = new TorcProcess(home, "proxy")) {
             proxy.with(
                     "proxy",
                     "--port",
@@ -143,12 +144,18 @@ class RollingUpgradeTest {
             }
             assertThat(proxy.call("INVALIDATE", "TAG", "unused").text()).isEqualTo("OK");
         }
-        assertThat(cluster.primary(0).call("SHIELD", "ADD", "product:*").text()).startsWith("OLDNODE ");
-        assertThat(cluster.primary(0).call(CREATE_INDEX).text()).startsWith("OLDNODE ");
+        String reply = release.level < FormatLevel.SEARCH ? "OLDNODE " : "OK";
+        assertThat(cluster.primary(0).call("SHIELD", "ADD", "product:*").text()).startsWith(reply);
+        assertThat(cluster.primary(0).call(CREATE_INDEX).text()).startsWith(reply);
+        if (release.level >= FormatLevel.SEARCH) {
+            assertThat(cluster.primary(1).call("SHIELD", "REMOVE", "product:*").text())
+                    .isEqualTo("1");
+            assertThat(cluster.primary(1).call("FT.DROPINDEX", "idx").text()).isEqualTo("OK");
+        }
         cluster.awaitEqualSizes();
 
         cluster.move(MOVED, 1);
-        cluster.awaitComplete();
+        cluster.awaitBalance();
         Sample.verify(cluster::call, release.level);
         assertThat(cluster.call("GET", "{text}leased").text()).isEqualTo("loaded");
     }
@@ -157,7 +164,7 @@ class RollingUpgradeTest {
         cluster.restartReplica(0, TODAY);
         cluster.failOver(1);
         cluster.move(List.of("new"), 0);
-        cluster.awaitComplete();
+        cluster.awaitBalance();
         if (release == FIRST) { // the last old node is in the other shard
             assertThat(cluster.primary(0).call("XADD", "new", "*", "f", "v").text())
                     .startsWith("OLDNODE node " + cluster.replica(1).address());
@@ -169,14 +176,14 @@ class RollingUpgradeTest {
 
     private static void goBack(MixedCluster cluster, Build release) throws Exception {
         if (release == FIRST) {
-            Program late = cluster.replica(0);
+            TorcProcess late = cluster.replica(0);
             late.dropJournal();
             late.start(FIRST);
             await("the old node is told why it cannot follow")
                     .until(() -> late.info("master_link_problem").contains("cannot hold a stream"));
             assertThat(cluster.primary(0).call("XLEN", "new").text()).isEqualTo("1");
             cluster.primary(0).call("DEL", "new");
-            cluster.awaitComplete();
+            cluster.awaitBalance();
         }
         for (int shard = 0; shard < SHARDS; shard++) {
             cluster.replica(shard).dropJournal();
@@ -184,15 +191,20 @@ class RollingUpgradeTest {
             cluster.failOver(shard);
             cluster.replica(shard).dropJournal();
             cluster.restartReplica(shard, release);
-            if (shard == 0) {
+            if (shard == 0 && release.level >= FormatLevel.SEARCH) {
+                await("a search spans both versions")
+                        .until(() -> !cluster.primary(1)
+                                .call("FT.SEARCH", "idx", "*")
+                                .isError());
+            } else if (shard == 0) {
                 assertThat(cluster.primary(1).call("FT.SEARCH", "idx", "*").text())
                         .as("a search that meets an older primary")
                         .startsWith("CLUSTERDOWN ")
                         .contains(cluster.primary(0).address());
             }
         }
-        cluster.manager.launch(release);
-        cluster.awaitComplete();
+        cluster.manager().launch(release);
+        cluster.awaitBalance();
         cluster.failOver(0);
     }
 }

@@ -3,6 +3,7 @@ package dev.torc.acceptance.versions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.RespReply;
+import dev.torc.server.RunningServer;
 import dev.torc.store.FormatLevel;
 import java.io.IOException;
 import java.util.List;
@@ -106,5 +107,10 @@ final class Sample {
         return reply.isAggregate()
                 ? reply.items().stream().map(Sample::flat).collect(Collectors.joining(" "))
                 : reply.text();
+    }
+
+    /** Sends a command with spaces between its words, and returns the reply's texts in the same form. */
+    static String ask(RunningServer server, String command) {
+        return flat(server.client().call(command.split(" ")));
     }
 }
