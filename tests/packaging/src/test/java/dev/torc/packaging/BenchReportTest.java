@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Large
 class BenchReportTest {
     /** A row whose last cell is a command without its {@code bench/}. */
-    private static final Pattern FURTHER_FIGURE = Pattern.compile("(?m)\\| `([a-z-]+(?: [^`]+)?)` \\|$");
+    private static final Pattern FURTHER_FIGURE = Pattern.compile("(?m)\\| `(bench/[a-z-]+(?: [^`]+)?)` \\|$");
 
     private static final String LOSSES = "<!-- bench/report's losses -->\nthe old list\n<!-- end -->\n";
 
@@ -129,7 +129,7 @@ class BenchReportTest {
         List<String> further = FURTHER_FIGURE
                 .matcher(Files.readString(Commands.ROOT.resolve("docs/benchmarks.md")))
                 .results()
-                .map(row -> "bench/" + row.group(1))
+                .map(row -> row.group(1))
                 .toList();
 
         assertThat(reported).isNotEmpty();
