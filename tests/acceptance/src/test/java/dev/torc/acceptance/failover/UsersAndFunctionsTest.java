@@ -122,6 +122,19 @@ class UsersAndFunctionsTest {
     }
 
     @Test
+    void aReplicaRefusesChangesOfIndexesRulesAndFunctionsAlike() throws IOException {
+        int replica = cluster.clientPorts().get(cluster.members(0).getLast());
+        for (String change : List.of(
+                "FT.CREATE i SCHEMA t TAG",
+                "FT.DROPINDEX i",
+                "SHIELD ADD p:*",
+                "SHIELD REMOVE p:*",
+                "FUNCTION FLUSH")) {
+            assertThat(asAdmin(replica, change.split(" "))).as(change).startsWith("-READONLY ");
+        }
+    }
+
+    @Test
     void aDeletedUserStaysDeletedThroughAFailover() throws Exception {
         List<Integer> shard = cluster.members(0);
         int primary = cluster.clientPorts().get(shard.getFirst());
