@@ -22,20 +22,6 @@
           </compilerArgs>
         </configuration>
       </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>without-the-export</id>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <argLine>--enable-native-access=ALL-UNNAMED</argLine>
-              <includes><include>**/MemoryTest.java</include></includes>
-              <reportNameSuffix>segment</reportNameSuffix>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -7,9 +7,6 @@ import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,56 +14,51 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code ./torc test} does around Maven. It runs in a copy of its scripts, whose Maven prints what it gets. */
+/** What {@code ./torc test} and {@code lint} ask of Maven and the runner, which here only print their arguments. */
 @Large
-@SuppressWarnings("NullAway.Init")
 class TestCommandTest {
     private Path home;
 
     @BeforeEach
     void copyScripts(@TempDir Path folder) throws IOException {
         home = folder.toRealPath();
-        for (String script : List.of("torc", "scripts/build.sh", "scripts/test.sh", "scripts/programs.sh")) {
-            write(script, Files.readString(Commands.ROOT.resolve(script)));
+        for (String script : List.of("build.sh", "test.sh", "lint.sh", "programs.sh", "../torc")) {
+            write("scripts/" + script, Files.readString(Commands.ROOT.resolve("scripts/" + script)));
         }
         write("mvnw", """
                 #!/bin/sh
                 echo "maven $*"
-                env
-                case $* in *-Panalysis*) echo '[ERROR] a finding'; exit ${ANALYSIS-0} ;; *verify*) exit ${TESTS-0} ;; esac
+                mkdir -p lua/target && : >lua/target/test-class-path
+                case $* in *-Panalysis*) echo '[ERROR] a finding'; exit ${ANALYSIS-0} ;; *package*) exit ${BUILD-0} ;; esac
                 """);
-        write("app/target/runtime/torc.jar", "");
+        write("jdk/release", "JAVA_VERSION=\"25\"\n");
+        write("jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"\nenv\nexit ${TESTS-0}\n");
+        for (String program : List.of("javac", "shellcheck", "ruff")) {
+            write("jdk/bin/" + program, "#!/bin/sh\n");
+        }
     }
 
     @Test
     void theQuickRunLeavesOutTheLargeTestsAndSaysSoLast() throws Exception {
-        report("""
-                <testsuite xmlns:xsi="x" version="3" name="dev.torc.FastTest" time="2.5" tests="1">
-                <testcase name="a" classname="dev.torc.FastTest" time="2.5"/>
-                <testsuite xmlns:xsi="x" version="3" name="dev.torc.SlowTest" time="10.1" tests="2">
-                <testcase name="b" classname="dev.torc.SlowTest" time="10.1"/>
-                <testcase name="c" classname="dev.torc.SlowTest" time="0"><skipped message="disabled"/></testcase>
-                """);
-
         List<String> lines = run("CI=");
 
-        assertThat(lines)
-                .anyMatch(line -> line.contains("verify -DexcludedGroups=large -Dtorc.quick=true -pl !tests/"))
-                .containsSequence("    10  dev.torc.SlowTest", "     2  dev.torc.FastTest");
-        assertThat(lines.getLast()).startsWith("torc: 2 tests passed in ").contains("Left out: ", "./torc test --all");
-        assertThat(home.resolve(".torc/analysis.log")).content().contains("-Panalysis");
+        assertThat(lines).contains("--quick", "--modules=lua", "-Dtorc.quick=true");
+        assertThat(lines.getLast()).contains("./torc test --all");
+        assertThat(home.resolve(".torc/build.log")).content().contains("-pl !tests/");
+        assertThat(home.resolve(".torc/lint.log")).doesNotExist();
     }
 
     @Test
     void theLargeRunRepeatsNothingOfTheQuickOne() throws Exception {
-        assertThat(run("CI=", "--large")).anyMatch(line -> line.endsWith("verify -Dgroups=large"));
-        assertThat(home.resolve(".torc/analysis.log")).doesNotExist();
+        assertThat(run("CI=", "--large")).contains("--large").doesNotContain("-Dtorc.upgrades=all");
+        assertThat(home.resolve(".torc/lint.log")).doesNotExist();
     }
 
     @Test
-    void allHasBothSizesAndTheStaticChecks() throws Exception {
-        assertThat(run("CI=", "--all", "-Dtorc.seed=7")).anyMatch(line -> line.endsWith("verify -Dtorc.seed=7"));
-        assertThat(home.resolve(".torc/analysis.log")).content().contains("-Panalysis");
+    void allHasBothSizesAllUpgradesAndTheStaticChecks() throws Exception {
+        assertThat(run("CI=", "--all", "-Dtorc.steps=it's $a *"))
+                .contains("--all", "-Dtorc.upgrades=all", "-Dtorc.steps=it's $a *");
+        assertThat(home.resolve(".torc/lint.log")).content().contains("-Panalysis");
     }
 
     @Test
@@ -76,28 +68,23 @@ class TestCommandTest {
         }
         write("storage/store/src/test/java/dev/torc/store/ModelTest.java", "");
         write("lua/src/test/java/dev/torc/script/ModelTest.java", "");
-        report("<testcase name=\"a\" classname=\"dev.torc.store.ModelTest\"/>");
 
-        assertThat(run("CI=", "ModelTest#a*", "-Dtorc.seed=7"))
-                .anyMatch(line -> line.matches(".* -pl lua,storage/store -am -Dtest=ModelTest#a\\* .* -Dtorc.seed=7"));
-        assertThat(run("CI=", "dev.torc.script.ModelTest")).anyMatch(line -> line.contains(" -pl lua -am "));
-    }
-
-    @Test
-    void aNameThatMatchesNothingIsNoSuccess() throws Exception {
-        write("lua/pom.xml", "");
-        write("lua/src/test/java/ModelTest.java", "");
-
+        assertThat(run("CI=", "ModelTest#a*")).contains("--all", "--modules=lua,storage/store", "--name=ModelTest#a*");
+        assertThat(run("CI=", "dev.torc.script.ModelTest")).contains("--modules=lua");
+        assertThat(run("CI=", "-pl", "lua", "-am", "-Dtest=ModelTest")).contains("--modules=lua", "--name=ModelTest");
+        assertThat(run("CI=", "storage/store/")).contains("--quick", "--modules=storage/store");
         assertThatThrownBy(() -> run("CI=", "MotelTest")).hasMessageContaining("no test is named MotelTest");
-        assertThatThrownBy(() -> run("CI=", "ModelTest#b")).hasMessageContaining("no test matches ModelTest#b");
     }
 
     @Test
-    void aFindingOrAFailedTestFailsTheRun() {
-        assertThatThrownBy(() -> run("ANALYSIS=1"))
-                .hasMessageContainingAll("[ERROR] a finding", "NullAway has failed")
+    void aFindingAFailedBuildOrAFailedTestFailsTheRun() {
+        assertThatThrownBy(() -> run("ANALYSIS=1", "--all"))
+                .hasMessageContaining("[ERROR] a finding")
                 .hasMessageNotContaining("passed in");
-        assertThatThrownBy(() -> run("TESTS=1")).hasMessageContaining("verify").hasMessageNotContaining("passed in");
+        assertThatThrownBy(() -> run("BUILD=1")).hasMessageContaining("the build failed");
+        assertThatThrownBy(() -> run("TESTS=1"))
+                .hasMessageContaining("FAILED after")
+                .hasMessageNotContaining("passed in");
     }
 
     @Test
@@ -107,47 +94,17 @@ class TestCommandTest {
 
         assertThat(run("TORC_VALKEY=/my/valkey", "--all"))
                 .contains("TORC_NEWER_REDIS=" + redis, "TORC_VALKEY=/my/valkey")
-                .contains("PATH=%s:%2$s/.torc/programs/bin:%2$s/.torc/programs-kubernetes/bin"
+                .contains("PATH=%2$s/jdk/bin:%1$s:%2$s/.torc/programs/bin:%2$s/.torc/programs-kubernetes/bin"
                         .formatted(System.getenv("PATH"), home))
                 .noneMatch(line -> line.startsWith("TORC_REDIS_PY="));
-    }
-
-    /** Surefire writes these three forms for a skipped class, a skipped method, and a test that is disabled. */
-    @Test
-    void skippedClassesAndMethodsAreNamed() throws Exception {
-        report("""
-                <testcase name="a" classname="dev.torc.WholeTest" time="0.0">
-                  <skipped type="org.opentest4j.TestAbortedException"><![CDATA[%1$s
-                  at dev.torc.WholeTest.start(WholeTest.java:1)
-                ]]></skipped>
-                </testcase>
-                <testcase name="b" classname="dev.torc.PartTest" time="0.0">
-                  <skipped message="Assumption failed: it&apos;s missing" type="org.opentest4j.TestAbortedException"><![CDATA[%1$s
-                ]]></skipped>
-                </testcase>
-                <testcase name="c" classname="dev.torc.SlowTest" time="0.0">
-                  <skipped message="slow"/>
-                  <system-out><![CDATA[log: a line]]></system-out>
-                </testcase>
-                """.formatted("org.opentest4j.TestAbortedException: Assumption failed: it's missing"));
-
-        assertThat(run("CI="))
-                .filteredOn(line -> line.startsWith("torc: skipped"))
-                .containsExactly("torc: skipped, since it's missing: WholeTest PartTest");
-    }
-
-    /** Writes a report that counts as one of the next run. */
-    private void report(String xml) throws IOException {
-        Path report = write("lua/target/surefire-reports/TEST-all.xml", xml);
-        Files.setLastModifiedTime(report, FileTime.from(Instant.now().plus(Duration.ofHours(1))));
     }
 
     private List<String> run(String variable, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 "env",
                 "-i",
-                "PATH=" + System.getenv("PATH"),
-                "JAVA_HOME=" + System.getProperty("java.home"),
+                "PATH=" + home + "/jdk/bin:" + System.getenv("PATH"),
+                "JAVA_HOME=" + home.resolve("jdk"),
                 "TORC_NO_BUILD=1",
                 variable,
                 home.resolve("torc").toString(),
@@ -157,7 +114,7 @@ class TestCommandTest {
     }
 
     private Path write(String name, String text) throws IOException {
-        Path file = home.resolve(name);
+        Path file = home.resolve(name).normalize();
         Files.createDirectories(file.getParent());
         assertThat(Files.writeString(file, text).toFile().setExecutable(true)).isTrue();
         return file;
