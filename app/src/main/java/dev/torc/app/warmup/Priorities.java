@@ -2,6 +2,7 @@ package dev.torc.app.warmup;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.NativeCall;
+import dev.torc.memory.Platform;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -53,11 +54,7 @@ public final class Priorities {
 
     /** Number of the system call, or 0. Most C libraries have no function for it. */
     private static final long SCHED_SETATTR =
-            switch (System.getProperty("os.name") + " " + System.getProperty("os.arch")) {
-                case "Linux amd64" -> 314;
-                case "Linux aarch64" -> 274;
-                default -> 0;
-            };
+            !Platform.HAS_LINUX_CALLS ? 0 : Platform.IS_X86_64 ? 314 : Platform.IS_ARM_64 ? 274 : 0;
 
     private Priorities() {}
 

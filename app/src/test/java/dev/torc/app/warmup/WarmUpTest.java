@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.torc.peers.Large;
+import dev.torc.peers.OnLinux;
 import dev.torc.protocol.client.RespClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -19,8 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
@@ -102,7 +101,7 @@ class WarmUpTest {
 
     /** A compiler of a lower rank holds up an event loop that calls the code which it is replacing. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @OnLinux
     void theCompilersOfAWarmServerGiveWayButDoNotStarve() throws Exception {
         try (WarmUp warmUp = new WarmUp(1);
                 RealServer real = RealServer.start(folder, warmUp, "")) {

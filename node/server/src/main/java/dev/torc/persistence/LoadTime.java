@@ -3,14 +3,14 @@ package dev.torc.persistence;
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.NativeCall;
+import dev.torc.memory.Platform;
 
 /**
  * Times a part of a load, and the processor time of the one thread that hands out its work. More cores cannot make the
  * part shorter than that. Only this thread uses the object.
  */
 final class LoadTime {
-    private static final int CLOCK_THREAD_CPUTIME_ID =
-            System.getProperty("os.name", "").startsWith("Mac") ? 16 : 3;
+    private static final int CLOCK_THREAD_CPUTIME_ID = Platform.IS_MAC ? 16 : 3;
 
     private final long startNs = System.nanoTime();
     private final long threadStartNs = threadNs();

@@ -3,6 +3,7 @@ package dev.torc.server;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.torc.memory.NativeCall;
+import dev.torc.memory.Platform;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
@@ -13,9 +14,7 @@ import java.lang.foreign.MemorySegment;
 final class BootTimeClock {
     private static final int CLOCK_BOOTTIME = 7;
     private static final MemorySegment CLOCK_GETTIME =
-            System.getProperty("os.name").equals("Linux")
-                    ? NativeCall.functionIfPresent("clock_gettime")
-                    : MemorySegment.NULL;
+            Platform.HAS_LINUX_CALLS ? NativeCall.functionIfPresent("clock_gettime") : MemorySegment.NULL;
 
     /** Memory for the result: seconds and nanoseconds. */
     private static final ThreadLocal<MemorySegment> RESULT =

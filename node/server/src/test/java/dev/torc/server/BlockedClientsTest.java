@@ -28,7 +28,7 @@ class BlockedClientsTest extends PersistenceFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void aClientThatHangsUpTakesNothing(String transport) throws IOException {
         try (RunningServer server = new RunningServer("transport " + transport);
                 TestClient control = server.connect();

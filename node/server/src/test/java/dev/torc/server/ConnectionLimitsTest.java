@@ -79,7 +79,7 @@ class ConnectionLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void repliesOverTheHardLimitAreNotSentAtAll(String transport) throws IOException {
         start("transport " + transport, "client-output-buffer-limit normal 100000 0 0");
         control.ask("SETRANGE big 9999 x");
@@ -220,7 +220,7 @@ class ConnectionLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void theQueryBufferLimitIsForEachArgument(String transport) throws IOException {
         start("transport " + transport, "client-query-buffer-limit 1mb");
         int most = (1 << 20) - 2; // with the line's end it is the limit
@@ -277,7 +277,7 @@ class ConnectionLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void aClientThatHangsUpInAPauseIsForgottenWithItsCommand(String transport) throws IOException {
         start("transport " + transport);
         assertThat(control.ask("CLIENT PAUSE 60000 WRITE")).isEqualTo("+OK");
@@ -297,7 +297,7 @@ class ConnectionLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void keepAliveBeyondWhatTheSystemTakesIsItsMost(String transport) throws IOException {
         start("transport " + transport, "tcp-keepalive 100000");
         assertThat(control.ask("CONFIG SET tcp-keepalive 2147483647")).isEqualTo("+OK");
@@ -322,7 +322,7 @@ class ConnectionLimitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void portAndAddressChangeWhileRunning(String transport) throws IOException {
         start("transport " + transport);
         int first = running.server().port();

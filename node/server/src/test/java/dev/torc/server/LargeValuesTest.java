@@ -72,7 +72,7 @@ class LargeValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void slowReadersShareOneValueUntilTheLastHasGone(String transport) throws IOException {
         try (RunningServer server = new RunningServer("transport " + transport);
                 TestClient writer = server.connect();

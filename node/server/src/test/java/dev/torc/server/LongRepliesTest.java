@@ -74,7 +74,7 @@ class LongRepliesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void haveTheCollectionAsItWasWhenTheCommandRan(String transport) throws IOException {
         try (RunningServer server = new RunningServer("transport " + transport);
                 TestClient reader = server.connect();
@@ -220,7 +220,7 @@ class LongRepliesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     @SuppressWarnings("try") // closes a client in the middle
     void takeNoMemoryWhileTheirClientDoesNotRead(String transport) throws IOException {
         try (RunningServer server = new RunningServer("transport " + transport);

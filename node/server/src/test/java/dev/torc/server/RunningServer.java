@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A server in the test's JVM, on a free port. Settings are lines of redis.conf, and later lines override earlier ones.
  */
 public class RunningServer implements AutoCloseable {
+    /** All servers share the commands, because reading their specs takes longer than most tests. */
+    public static final CommandRegistry COMMANDS = CommandGroups.all();
+
     private static final String HOST = "127.0.0.1";
     private static final String FOR_TESTS =
             "enable-debug-command yes\nenable-protected-configs yes\nevent-loops 2\ndbfilename none.rdb\n";
@@ -76,15 +79,14 @@ public class RunningServer implements AutoCloseable {
     }
 
     private static TorcServer configure(Path directory, Surroundings surroundings, String lines) throws IOException {
-        CommandRegistry commands = CommandGroups.all();
         Settings settings = new Settings("/");
         settings.load(
                 "dir \"" + directory + "\"\n" + lines,
                 pattern -> {
                     throw new AssertionError("include " + pattern);
                 },
-                commands.table()::hasSpec);
-        return new TorcServer(settings, commands, surroundings);
+                COMMANDS.table()::hasSpec);
+        return new TorcServer(settings, COMMANDS, surroundings);
     }
 
     /** Starts a stopped server again on its port, with further settings for this start. */

@@ -70,7 +70,7 @@ class ShutdownAbortTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void aWriterThatWaitsAndHasEndedItsOutputIsAnsweredAfterTheAbort(String transport) throws Exception {
         try (RunningServer server = startSlow("transport " + transport);
                 TestClient client = server.connect();

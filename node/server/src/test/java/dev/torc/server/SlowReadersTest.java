@@ -19,7 +19,7 @@ class SlowReadersTest {
     private static final int ROUNDS = 40;
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void clientsThatReadAreServedWhileOthersDoNot(String transport) throws IOException {
         List<TestClient> slow = new ArrayList<>();
         List<TestClient> good = new ArrayList<>();

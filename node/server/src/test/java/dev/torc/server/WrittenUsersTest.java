@@ -2,7 +2,6 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.peers.FreePort;
 import dev.torc.settings.Settings;
@@ -38,7 +37,7 @@ class WrittenUsersTest {
                     "bind 127.0.0.1\nport " + FreePort.find() + "\nevent-loops 1\nsave \"\"\n" + options,
                     WrittenUsersTest.this::read,
                     _ -> true);
-            server = new TorcServer(settings, CommandGroups.all(), this);
+            server = new TorcServer(settings, RunningServer.COMMANDS, this);
             try {
                 server.start();
             } catch (IOException e) {

@@ -140,7 +140,7 @@ public final class PageHeap implements AutoCloseable {
     private long allocateRun(long bytes, int uncounted) {
         int pages = pages(bytes);
         long address = allocate(pages, uncounted, Regions.PLAIN);
-        long used = (bytes + SYSTEM_PAGE - 1) & -SYSTEM_PAGE;
+        long used = (bytes + SystemMemory.PAGE_BYTES - 1) & -SystemMemory.PAGE_BYTES;
         long tail = ((long) pages << Reservation.PAGE_SHIFT) - used;
         if (tail > 0) {
             SystemMemory.release(address + used, tail);

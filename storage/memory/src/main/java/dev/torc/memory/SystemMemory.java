@@ -1,7 +1,6 @@
 package dev.torc.memory;
 
 import java.lang.foreign.MemorySegment;
-import java.util.Locale;
 
 /**
  * The system calls behind the page heap. Nothing here throws on a refusal: the caller decides whether it can do
@@ -18,18 +17,18 @@ final class SystemMemory {
     private static final int MADV_COLLAPSE = 25;
     private static final MemorySegment MADVISE = NativeCall.function("madvise");
 
-    private static final boolean MAC;
-    private static final int MAP_FLAGS;
+    /** MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE. */
+    private static final int MAP_FLAGS = Platform.IS_MAC ? 0x1042 : 0x4022;
 
     static {
-        String os = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
-        MAC = os.startsWith("mac");
-        if (!MAC && !os.startsWith("linux")) {
+        String os = System.getProperty("os.name");
+        if (!Platform.IS_MAC && !os.equals("Linux")) {
             throw new UnsupportedOperationException("operating system '" + os + "' (expected: Linux or macOS)");
         }
-        // MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE
-        MAP_FLAGS = MAC ? 0x1042 : 0x4022;
     }
+
+    /** 4 KiB on x86-64, and up to 64 KiB on ARM. Memory can be released only in whole pages. */
+    static final int PAGE_BYTES = (int) call("getpagesize", 0, 0, 0, 0, 0);
 
     private SystemMemory() {}
 
@@ -46,27 +45,27 @@ final class SystemMemory {
 
     /** Gives the physical memory of the range back. The range stays readable; its content is lost. */
     static boolean release(long address, long bytes) {
-        return advise(address, bytes, MAC ? MADV_FREE_ON_MAC : MADV_DONTNEED);
+        return advise(address, bytes, Platform.IS_MAC ? MADV_FREE_ON_MAC : MADV_DONTNEED);
     }
 
     /** Lets the range be backed by 2 MiB pages. */
     static boolean allowHugePages(long address, long bytes) {
-        return !MAC && advise(address, bytes, MADV_HUGEPAGE);
+        return Platform.HAS_LINUX_CALLS && advise(address, bytes, MADV_HUGEPAGE);
     }
 
     /** Keeps the range on 4 KiB pages, so that the kernel's own daemon does not bring back what was released. */
     static boolean forbidHugePages(long address, long bytes) {
-        return !MAC && advise(address, bytes, MADV_NOHUGEPAGE);
+        return Platform.HAS_LINUX_CALLS && advise(address, bytes, MADV_NOHUGEPAGE);
     }
 
     /** Backs the whole range with memory now, so that no later access waits for it; overwrites nothing. */
     static boolean populate(long address, long bytes) {
-        return !MAC && advise(address, bytes, MADV_POPULATE_WRITE);
+        return Platform.HAS_LINUX_CALLS && advise(address, bytes, MADV_POPULATE_WRITE);
     }
 
     /** Replaces the 4 KiB pages behind an aligned 2 MiB range by one huge page, content kept. */
     static boolean collapse(long address, long bytes) {
-        return !MAC && advise(address, bytes, MADV_COLLAPSE);
+        return Platform.HAS_LINUX_CALLS && advise(address, bytes, MADV_COLLAPSE);
     }
 
     private static boolean advise(long address, long bytes, int advice) {

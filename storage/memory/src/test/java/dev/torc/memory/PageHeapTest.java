@@ -191,7 +191,7 @@ class PageHeapTest {
                 pages.prepareBulk(MIB);
                 long region = Region.address(Region.of(pages.allocate(1)));
                 byte[] entry = new byte[Long.BYTES];
-                map.seek(region / PageHeap.SYSTEM_PAGE * Long.BYTES);
+                map.seek(region / SystemMemory.PAGE_BYTES * Long.BYTES);
                 map.readFully(entry);
                 assertThat(entry[7] & 0xC0)
                         .as("in memory or swapped, page %d", i)
@@ -245,7 +245,8 @@ class PageHeapTest {
                     runs[i] = pages.allocateBytes(bytes);
                     Memory.fill(runs[i], bytes, 1);
                 }
-                assertThat(Resident.bytes() - before).isLessThan(runs.length * (8L * PAGE + 4096) + 8 * MIB);
+                assertThat(Resident.bytes() - before)
+                        .isLessThan(runs.length * (8L * PAGE + SystemMemory.PAGE_BYTES) + 8 * MIB);
                 for (long run : runs) {
                     pages.free(run, PageHeap.pages(bytes));
                 }

@@ -11,7 +11,7 @@ final class Resident {
 
     /** Whether this system tells. */
     static boolean isKnown() {
-        return Files.isReadable(Path.of("/proc/self/status"));
+        return Platform.HAS_LINUX_CALLS;
     }
 
     /** Bytes of anonymous memory that are backed now. */

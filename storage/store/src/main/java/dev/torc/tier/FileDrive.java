@@ -3,6 +3,7 @@ package dev.torc.tier;
 import dev.torc.filelock.LockedFile;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeCall;
+import dev.torc.memory.Platform;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -32,7 +33,7 @@ public final class FileDrive implements Drive {
     private static final int INTERRUPTED = 4;
 
     /** Flag of Linux for direct access. On other systems it has no meaning and is left out. */
-    private static final int DIRECT = direct();
+    private static final int DIRECT = !Platform.HAS_LINUX_CALLS ? 0 : Platform.IS_ARM_64 ? 0x10000 : 0x4000;
 
     private static final MemorySegment PREAD = NativeCall.function("pread");
     private static final MemorySegment PWRITE = NativeCall.function("pwrite");
@@ -65,13 +66,6 @@ public final class FileDrive implements Drive {
         if (!reserved) {
             file.channel().write(ByteBuffer.allocate(1), bytes - 1);
         }
-    }
-
-    private static int direct() {
-        if (!System.getProperty("os.name", "").startsWith("Linux")) {
-            return 0;
-        }
-        return System.getProperty("os.arch", "").equals("aarch64") ? 0x10000 : 0x4000;
     }
 
     /**
@@ -135,7 +129,8 @@ public final class FileDrive implements Drive {
     /** Reserves the file's space. Otherwise other files could take it, or this one could take theirs. */
     private boolean reserve() {
         MemorySegment fallocate = NativeCall.functionIfPresent("fallocate");
-        return !fallocate.equals(MemorySegment.NULL)
+        return Platform.HAS_LINUX_CALLS
+                && !fallocate.equals(MemorySegment.NULL)
                 && (int) NativeCall.callWithoutErrno(fallocate, descriptor, 0, 0, bytes, 0) == 0;
     }
 

@@ -3,6 +3,7 @@ package dev.torc.tier;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.NativeCall;
+import dev.torc.memory.Platform;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,7 @@ final class LinuxReadQueue implements ReadQueue {
     private record Calls(int setup, int destroy, int submit, int events) {}
 
     private static final @Nullable Calls CALLS =
-            switch (System.getProperty("os.name") + " " + System.getProperty("os.arch")) {
-                case "Linux amd64" -> new Calls(206, 207, 209, 208);
-                case "Linux aarch64" -> new Calls(0, 1, 2, 4);
-                default -> null;
-            };
+            Platform.IS_X86_64 ? new Calls(206, 207, 209, 208) : Platform.IS_ARM_64 ? new Calls(0, 1, 2, 4) : null;
 
     private static final MemorySegment SYSCALL = NativeCall.functionIfPresent("syscall");
 

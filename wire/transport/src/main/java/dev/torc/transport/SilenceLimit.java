@@ -2,6 +2,7 @@ package dev.torc.transport;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.NativeCall;
+import dev.torc.memory.Platform;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -36,9 +37,8 @@ final class SilenceLimit {
     private static final int IPPROTO_TCP = 6;
     private static final int TCP_USER_TIMEOUT = 18;
 
-    private static final boolean HAS_USER_TIMEOUT =
-            System.getProperty("os.name", "").equals("Linux")
-                    && Object.class.getModule().isExported("jdk.internal.misc", SilenceLimit.class.getModule());
+    private static final boolean HAS_USER_TIMEOUT = Platform.HAS_LINUX_CALLS
+            && Object.class.getModule().isExported("jdk.internal.misc", SilenceLimit.class.getModule());
 
     private SilenceLimit() {}
 

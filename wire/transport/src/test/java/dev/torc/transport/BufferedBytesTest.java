@@ -10,7 +10,7 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a transport holds for one connection: little, and it tells how much. */
 @Timeout(60)
@@ -19,7 +19,7 @@ class BufferedBytesTest {
 
     @Large
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.torc.transport.TransportKind#available")
     void aSlowReaderHoldsLittleOfItsReplies(TransportKind kind) throws IOException {
         boolean holdsNothing = kind == TransportKind.EPOLL || kind == TransportKind.EPOLL_PAUSING;
         try (LineServer server = new LineServer(kind, 1);
@@ -35,7 +35,7 @@ class BufferedBytesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TLS_EPOLL", "TLS_NIO"})
+    @MethodSource("dev.torc.transport.TransportKind#availableWithTls")
     void aRecordHalfInHoldsAboutWhatHasComeOfIt(TransportKind kind) throws IOException {
         try (LineServer server = new LineServer(kind, 1);
                 SocketChannel client = SocketChannel.open()) {

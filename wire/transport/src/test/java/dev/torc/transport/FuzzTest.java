@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * get every byte of their replies; the handlers watch that the transport keeps the contract with all of them.
  */
 @ParameterizedClass
-@EnumSource
+@MethodSource("dev.torc.transport.TransportKind#available")
 @Timeout(120)
 class FuzzTest {
     private static final int CLIENTS = 6;

@@ -3,6 +3,7 @@ package dev.torc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.memory.Platform;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -14,14 +15,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
 
 /** Binding, several listeners, and their end. */
 @ParameterizedClass
-@EnumSource
+@MethodSource("dev.torc.transport.TransportKind#available")
 @Timeout(60)
 class ListenersTest {
+    /** Only Linux answers on all of 127.0.0.0/8. Elsewhere the second listener differs by its port alone. */
+    private static final String SECOND_ADDRESS = Platform.HAS_LINUX_CALLS ? "127.0.0.2" : "127.0.0.1";
+
     private final TransportKind kind;
 
     ListenersTest(TransportKind kind) {
@@ -32,7 +36,7 @@ class ListenersTest {
     void severalListenersServeOneServer(@TempDir Path folder) throws IOException {
         try (LineServer server = new LineServer(kind, 2);
                 Peer one = server.connect(server.listen("127.0.0.1"));
-                Peer two = server.connect(server.listen("127.0.0.2"));
+                Peer two = server.connect(server.listen(SECOND_ADDRESS));
                 Peer three = server.connect(server.listen(folder.resolve("s")))) {
             assertThat(one.ask("echo 1")).isEqualTo("1");
             assertThat(two.ask("echo 2")).isEqualTo("2");

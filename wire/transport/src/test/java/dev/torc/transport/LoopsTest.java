@@ -15,12 +15,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Loops: their share of the connections, their tasks, their housekeeping. */
 @Large
 @ParameterizedClass
-@EnumSource
+@MethodSource("dev.torc.transport.TransportKind#available")
 @Timeout(60)
 class LoopsTest {
     private final TransportKind kind;

@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Connections that a loop opens to other servers. */
 @ParameterizedClass
-@EnumSource
+@MethodSource("dev.torc.transport.TransportKind#available")
 @Timeout(60)
 class OutgoingTest {
     private final TransportKind kind;

@@ -3,6 +3,7 @@ package dev.torc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.OnLinux;
 import dev.torc.transport.epoll.PausingEpoll;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 /** One loop that pauses to let requests come, under the load of so many connections that it would. */
 @Large
 @Timeout(60)
+@OnLinux
 class PausingLoopTest {
     private static final int CONNECTIONS = 24;
 

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
 
 /** Bytes in, bytes out: order, pieces, sizes, back-pressure, fairness. */
 @Large
 @ParameterizedClass
-@EnumSource
+@MethodSource("dev.torc.transport.TransportKind#available")
 @Timeout(180)
 class RequestsTest {
     private final TransportKind kind;

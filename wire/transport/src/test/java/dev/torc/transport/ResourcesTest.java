@@ -3,6 +3,7 @@ package dev.torc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.OnLinux;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,14 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A server that runs out of file descriptors. */
 @Large
-@EnabledOnOs(OS.LINUX)
+@OnLinux
 @Timeout(180)
 class ResourcesTest {
     private static final int DESCRIPTORS = 100;

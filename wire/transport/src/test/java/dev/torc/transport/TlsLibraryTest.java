@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.OnLinux;
 import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.netty.NettyTransport;
@@ -17,8 +18,6 @@ import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which library serves which settings, and that a policy holds in both directions. */
 @Timeout(180)
-@EnabledOnOs(OS.LINUX)
+@OnLinux
 class TlsLibraryTest {
     @AutoClose
     private final TlsTransport transport = new NettyTransport(TransportKind.config(1, _ -> new OneLine("secret\n")));

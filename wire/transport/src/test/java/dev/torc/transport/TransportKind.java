@@ -1,11 +1,13 @@
 package dev.torc.transport;
 
+import dev.torc.memory.Platform;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.epoll.EpollTransport;
 import dev.torc.transport.epoll.PausingEpoll;
 import dev.torc.transport.netty.NettySockets;
 import dev.torc.transport.netty.NettyTransport;
 import java.io.IOException;
+import java.util.List;
 
 /** The transports that the contract's suite runs on. The two with TLS each have another library. */
 public enum TransportKind {
@@ -15,6 +17,15 @@ public enum TransportKind {
     NETTY_NIO,
     TLS_EPOLL,
     TLS_NIO;
+
+    /** Returns the transports that this platform has. */
+    static List<TransportKind> available() {
+        return Platform.HAS_LINUX_CALLS ? List.of(values()) : List.of(NETTY_NIO, TLS_NIO);
+    }
+
+    static List<TransportKind> availableWithTls() {
+        return available().stream().filter(TransportKind::isTls).toList();
+    }
 
     Transport open(TransportConfig config) throws IOException {
         return switch (this) {

@@ -55,7 +55,7 @@ class MemcachedConnectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void eachUnixSocketSpeaksItsProtocol(String transport, @TempDir Path directory) throws IOException {
         try (RunningServer _ = new RunningServer(
                 "transport " + transport,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.OnLinux;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TorcServer;
 import java.io.IOException;
@@ -13,11 +14,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 @Large
-@EnabledOnOs(OS.LINUX)
+@OnLinux
 class RestingLoopsTest {
     private static final String SLEEPS = "voluntary_ctxt_switches:";
 

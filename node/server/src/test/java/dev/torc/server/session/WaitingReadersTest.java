@@ -40,7 +40,7 @@ class WaitingReadersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"epoll", "netty"})
+    @ValueSource(strings = {"auto", "netty"})
     void waitEndsWithTheValueTheNextRequestOrTheTime(String transport) throws IOException {
         try (RunningServer server = start(transport);
                 TestClient loader = server.connect();

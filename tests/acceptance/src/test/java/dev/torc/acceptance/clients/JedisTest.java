@@ -37,7 +37,7 @@ import redis.clients.jedis.params.SetParams;
 /** Jedis as applications use it, over each transport. */
 @Large
 @ParameterizedClass
-@ValueSource(strings = {"epoll", "netty"})
+@ValueSource(strings = {"auto", "netty"})
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class JedisTest {

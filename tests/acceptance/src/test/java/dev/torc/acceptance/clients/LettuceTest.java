@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lettuce as applications use it, over each transport. */
 @Large
 @ParameterizedClass
-@ValueSource(strings = {"epoll", "netty"})
+@ValueSource(strings = {"auto", "netty"})
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class LettuceTest {

@@ -12,7 +12,6 @@ import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.CurrentView;
 import dev.torc.commands.call.environment.Definitions;
 import dev.torc.commands.call.environment.Replication;
-import dev.torc.commands.execution.CommandGroups;
 import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.commands.feature.server.info.InfoCommand;
@@ -29,6 +28,7 @@ import dev.torc.proxy.topology.AskedNodes;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.replication.ReplicationNode;
+import dev.torc.server.RunningServer;
 import dev.torc.server.ServerCluster;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TorcServer;
@@ -75,7 +75,7 @@ final class ThreeNodes implements AutoCloseable {
             }
             Told cluster = new Told();
             told.add(cluster);
-            TorcServer server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
+            TorcServer server = new TorcServer(settings, RunningServer.COMMANDS, new TorcServer.Surroundings() {
                 @Override
                 public ServerState.World world() {
                     return world == null ? TorcServer.Surroundings.super.world() : world;

@@ -3,6 +3,7 @@ package dev.torc.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.OnLinux;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.TestProcess;
 import java.io.BufferedOutputStream;
@@ -14,13 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/limits.md says a process needs for its {@code maxmemory}, while the sizes of values change. */
 @Large
-@EnabledOnOs(OS.LINUX)
+@OnLinux
 class ResidentMemoryTest {
     private static final int MB = 1 << 20;
     private static final int MAXMEMORY_MB = 200;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.OnLinux;
 import dev.torc.transport.OpensslProgram;
 import dev.torc.transport.TestCertificates;
 import java.io.BufferedReader;
@@ -16,14 +17,12 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When {@code ./torc server} loads BoringSSL, and what it does where that fails. */
 @Large
 @Timeout(300)
-@EnabledOnOs(OS.LINUX)
+@OnLinux
 class NativeLibraryTest {
     private final List<Process> started = new ArrayList<>();
     private final int tlsPort = FreePort.find();

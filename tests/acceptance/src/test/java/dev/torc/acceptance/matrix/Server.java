@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.ssd.SsdValues;
 import dev.torc.app.process.ReplicatedServer;
-import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.server.RunningServer;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
@@ -64,7 +64,7 @@ final class Server implements AutoCloseable {
         Settings loaded = new Settings(folder.toString());
         String pressure = "\nmaxmemory 1" + (hasSsd ? "" : "\nmaxmemory-policy noeviction");
         loaded.load(settings + (isShortOfMemory ? pressure : ""), pattern -> "", name -> true);
-        TorcServer next = new TorcServer(loaded, CommandGroups.all(), new ReplicatedServer());
+        TorcServer next = new TorcServer(loaded, RunningServer.COMMANDS, new ReplicatedServer());
         // An SSD needs a policy that evicts. The hold keeps it from rightly evicting everything after the load.
         next.state().keyspace().hold(Hold.HANDOVER, isShortOfMemory && hasSsd);
         try {

@@ -11,6 +11,9 @@ final class Time {
     /** How long a quiet machine may take for what has no promised time, such as the start of a cluster. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
+    /** No load stretches a limit further, so that an overloaded machine cannot hide a missed bound. */
+    private static final int MAX_SLOWNESS = 4;
+
     private static final Duration POLL = Duration.ofMillis(100);
     private static final long START_NS = System.nanoTime();
     private static final OperatingSystemMXBean SYSTEM = ManagementFactory.getOperatingSystemMXBean();
@@ -30,9 +33,9 @@ final class Time {
         System.out.printf("%9s  %s%n", seconds(nowNs()), what);
     }
 
-    /** Returns how many processes have lately waited for each core, and at least 1. */
+    /** Returns how many processes have lately waited for each core, from 1 to {@value #MAX_SLOWNESS}. */
     static double slowness() {
-        return Math.max(1, SYSTEM.getSystemLoadAverage() / SYSTEM.getAvailableProcessors());
+        return Math.clamp(SYSTEM.getSystemLoadAverage() / SYSTEM.getAvailableProcessors(), 1, MAX_SLOWNESS);
     }
 
     /**

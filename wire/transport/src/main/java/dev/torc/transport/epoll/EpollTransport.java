@@ -1,6 +1,7 @@
 package dev.torc.transport.epoll;
 
 import dev.torc.memory.NativeBuffer;
+import dev.torc.memory.Platform;
 import dev.torc.transport.AbstractTransport;
 import dev.torc.transport.Attendant;
 import dev.torc.transport.Endpoint;
@@ -31,6 +32,9 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
 
     EpollTransport(TransportConfig config, Supplier<Coalescer> coalescers) throws IOException {
         super(config);
+        if (!Platform.HAS_LINUX_CALLS) {
+            throw new IOException("the transport epoll needs Linux (expected: auto or netty)");
+        }
         for (int i = config.firstLoop(); i < config.firstLoop() + config.loops(); i++) {
             loops.add(new EpollLoop(this, config, i, coalescers.get()));
         }
@@ -43,9 +47,8 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
      * start-up.
      */
     public static boolean isAvailable() {
-        String arch = System.getProperty("os.arch", "");
-        if (!System.getProperty("os.name", "").equals("Linux")
-                || !(arch.equals("amd64") || arch.equals("aarch64"))
+        if (!Platform.HAS_LINUX_CALLS
+                || !(Platform.IS_X86_64 || Platform.IS_ARM_64)
                 || !EpollTransport.class.getModule().isNativeAccessEnabled()) {
             return false;
         }

@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.NativeCall;
+import dev.torc.memory.Platform;
 import java.lang.foreign.Arena;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
@@ -118,7 +119,7 @@ final class Libc {
     private final NativeBuffer scratch = NativeBuffer.permanent(SCRATCH_BYTES);
 
     private static boolean isX86() {
-        return System.getProperty("os.arch", "").equals("amd64");
+        return Platform.IS_X86_64;
     }
 
     /** Whether the C library can wait with nanosecond precision. An old kernel may still refuse. */

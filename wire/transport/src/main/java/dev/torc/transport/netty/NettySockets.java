@@ -1,5 +1,6 @@
 package dev.torc.transport.netty;
 
+import dev.torc.memory.Platform;
 import dev.torc.transport.KeepAlive;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
@@ -38,7 +39,7 @@ public enum NettySockets {
 
     /** Returns Netty's native sockets if their library loads, else the JDK's. */
     public static NettySockets best() {
-        return Epoll.isAvailable() ? EPOLL : NIO;
+        return Platform.HAS_LINUX_CALLS && Epoll.isAvailable() ? EPOLL : NIO;
     }
 
     IoHandlerFactory ioHandler() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.torc.peers.OnLinux;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is special to this transport: that it costs so little. */
 @Timeout(120)
+@OnLinux
 class EpollTransportTest {
     private static Endpoint loopback(int keepAliveSeconds) throws IOException {
         return new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 511, keepAliveSeconds, false);

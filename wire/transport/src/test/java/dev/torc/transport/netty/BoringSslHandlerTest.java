@@ -3,6 +3,7 @@ package dev.torc.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.OnLinux;
 import dev.torc.transport.TestCertificates;
 import dev.torc.transport.TlsConfig;
 import io.netty.buffer.ByteBuf;
@@ -14,12 +15,10 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** The memory of a connection that BoringSSL serves. */
 @Large
-@EnabledOnOs(OS.LINUX)
+@OnLinux
 @SuppressWarnings("FutureReturnValueIgnored") // embedded channels do all at once
 class BoringSslHandlerTest {
     private final TlsHandler handler;
