@@ -37,11 +37,6 @@ public record TlsFiles(Path keys, Path trusted, SSLContext context) {
         return keys == null || trusted == null ? null : of(keys, trusted, () -> policy);
     }
 
-    /** @throws IOException if a file is invalid */
-    public static TlsFiles of(Path keys, Path trusted) throws IOException {
-        return of(keys, trusted, () -> TlsPolicy.DEFAULT);
-    }
-
     /**
      * @param policy is asked for each new connection
      * @throws IOException if a file or the policy is invalid

@@ -54,7 +54,8 @@ class ZooKeeperCiphersTest {
         MountedSecret secret = new MountedSecret(keys, "server", "ca");
         SSLSocketFactory node =
                 TlsClient.sockets(secret.settings().with(new TlsPolicy("TLSv1.3", "", "TLS_CHACHA20_POLY1305_SHA256")));
-        try (Ensemble managers = new Ensemble(1, folder, TlsFiles.of(keys, secret.authority()))) {
+        try (Ensemble managers =
+                new Ensemble(1, folder, TlsFiles.of(keys, secret.authority(), () -> TlsPolicy.DEFAULT))) {
             int port = Integer.parseInt(managers.servers().replaceFirst(".*:", ""));
             Awaitility.await()
                     .atMost(Duration.ofMillis(PATIENCE_MS))

@@ -12,6 +12,7 @@ import dev.torc.topology.Coordination.Outcome;
 import dev.torc.transport.MountedSecret;
 import dev.torc.transport.TestCertificates;
 import dev.torc.transport.TlsConfig;
+import dev.torc.transport.TlsPolicy;
 import dev.torc.transport.netty.TlsClient;
 import java.io.IOException;
 import java.net.Socket;
@@ -184,7 +185,7 @@ class ZooKeeperCoordinationTest {
                 directory.resolve("server.pem"),
                 Files.readString(server.keyFile()) + Files.readString(server.certificateFile()));
         Path trusted = Files.copy(TestCertificates.shared().get("ca").certificateFile(), directory.resolve("ca.crt"));
-        TlsFiles tls = TlsFiles.of(keys, trusted);
+        TlsFiles tls = TlsFiles.of(keys, trusted, () -> TlsPolicy.DEFAULT);
 
         try (Ensemble secure = new Ensemble(Integer.getInteger("torc.tls.servers", 1), directory, tls);
                 ZooKeeperCoordination client = Blocking.connect(
@@ -203,7 +204,10 @@ class ZooKeeperCoordinationTest {
         TestCertificates all = TestCertificates.shared();
         Path keys = directory.resolve("server.pem");
         write(all.get("server"), keys);
-        TlsFiles tls = TlsFiles.of(keys, Files.copy(all.get("ca").certificateFile(), directory.resolve("ca.crt")));
+        TlsFiles tls = TlsFiles.of(
+                keys,
+                Files.copy(all.get("ca").certificateFile(), directory.resolve("ca.crt")),
+                () -> TlsPolicy.DEFAULT);
         try (Ensemble secure = new Ensemble(1, directory, tls)) {
             Awaitility.await()
                     .until(() -> shown(secure).equals(all.get("server").certificate()));
@@ -219,7 +223,7 @@ class ZooKeeperCoordinationTest {
         TestCertificates.Identity nameless = TestCertificates.shared().get("ca");
         Path keys = directory.resolve("server.pem");
         write(nameless, keys);
-        TlsFiles tls = TlsFiles.of(keys, nameless.certificateFile());
+        TlsFiles tls = TlsFiles.of(keys, nameless.certificateFile(), () -> TlsPolicy.DEFAULT);
         try (Ensemble secure = new Ensemble(1, directory, tls)) {
             Awaitility.await()
                     .atMost(60, TimeUnit.SECONDS)
@@ -236,7 +240,7 @@ class ZooKeeperCoordinationTest {
     @Test
     void theCertificateOfTheClustersFounderDoesNotReplaceThePassword(@TempDir Path directory) throws Exception {
         MountedSecret secret = new MountedSecret(directory.resolve("tls"), "server", "ca");
-        TlsFiles tls = TlsFiles.of(directory.resolve("tls"), secret.authority());
+        TlsFiles tls = TlsFiles.of(directory.resolve("tls"), secret.authority(), () -> TlsPolicy.DEFAULT);
         try (Ensemble secure = new Ensemble(1, directory, tls);
                 ZooKeeperCoordination founder = Blocking.connect(
                         new CoordinationSettings(secure.servers(), "shop", "secret", tls, Blocking.SESSION_MILLIS),
@@ -256,7 +260,7 @@ class ZooKeeperCoordinationTest {
     @Test
     void aSwappedSecretIsTakenUpWithItsAuthority(@TempDir Path directory) throws Exception {
         MountedSecret secret = new MountedSecret(directory.resolve("tls"), "server", "ca");
-        TlsFiles tls = TlsFiles.of(directory.resolve("tls"), secret.authority());
+        TlsFiles tls = TlsFiles.of(directory.resolve("tls"), secret.authority(), () -> TlsPolicy.DEFAULT);
         int servers = Integer.getInteger("torc.tls.servers", 1);
         try (Ensemble secure = new Ensemble(servers, directory, tls)) {
             CoordinationSettings settings =
@@ -362,7 +366,7 @@ class ZooKeeperCoordinationTest {
     void unusableCertificatesAreNamed(@TempDir Path directory) throws IOException {
         Path empty = Files.createFile(directory.resolve("empty.crt"));
 
-        assertThatThrownBy(() -> TlsFiles.of(empty, empty))
+        assertThatThrownBy(() -> TlsFiles.of(empty, empty, () -> TlsPolicy.DEFAULT))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("empty.crt (expected: PEM, a certificate and its key)");
     }

@@ -38,11 +38,7 @@ final class Draft {
         this.expireAtMs = expireAtMs;
         this.replaces = replaces;
         this.pieces = pieces;
-        int slot = key.slot();
-        int tag = 0;
-        while (Slots.of(Integer.toString(tag).getBytes(StandardCharsets.US_ASCII)) != slot) {
-            tag++; // RENAME works only within a slot
-        }
+        String tag = Slots.tagFor(key.slot()); // RENAME works only within a slot
         this.name = ("{" + tag + "}torc:draft:" + UUID.randomUUID()).getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -101,7 +101,7 @@ final class HotCopies {
         ClusterView view = cluster.view();
         for (Notes.Note note : wanted) {
             String name = note.text().substring(WORD.length());
-            if (view.leads(slotOf(name))) {
+            if (view.leads(Slots.ofLatin1(name))) {
                 passedOn.remove(note.text());
                 look(note.text(), name, view, nowMs);
             } else {
@@ -113,7 +113,7 @@ final class HotCopies {
     /** Asks the shard that a key has moved to for copies of it, once a second until it agrees. */
     private void passOn(Notes.Note note, String name, ClusterView view, long nowMs) {
         Sent last = sent.get(note.text());
-        ClusterView.Shard owner = view.owner(slotOf(name));
+        ClusterView.Shard owner = view.owner(Slots.ofLatin1(name));
         CompletableFuture<?> before = passedOn.get(note.text());
         if (last == null || owner == null || owner.equals(view.myShard())) {
             return;
@@ -139,7 +139,7 @@ final class HotCopies {
             String value = now.value;
             byte[] command = Login.command(
                     value == null ? List.of("DEL", copy) : List.of("SET", copy, value, "PXAT", Long.toString(endMs)));
-            ClusterView.Shard shard = view.owner(slotOf(copy));
+            ClusterView.Shard shard = view.owner(Slots.ofLatin1(copy));
             if (shard != null) {
                 links.to(view, shard, 0).send(command); // a failed command is sent again in a second
             }
@@ -168,9 +168,5 @@ final class HotCopies {
                 partition.unlock();
             }
         }
-    }
-
-    private static int slotOf(String name) {
-        return Slots.of(name.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -20,9 +20,11 @@ import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Stream;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -320,6 +322,11 @@ public final class Call implements Arguments {
     public String text(int i) {
         takeText(i);
         return Memory.toLatin1(address(i), length(i));
+    }
+
+    /** Returns the arguments from a position on, each as {@link #text} does. */
+    public List<String> texts(int first) {
+        return IntStream.range(first, count()).mapToObj(this::text).toList();
     }
 
     private void takeText(int i) {

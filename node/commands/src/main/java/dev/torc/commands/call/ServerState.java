@@ -58,6 +58,7 @@ public final class ServerState {
     private final MailBudget mail = new MailBudget();
     private final Pause pause;
     private final WaitList waitingForRoom = new WaitList();
+    private final WaitList waitingForSsd = new WaitList();
     private final LongSupplier random;
     private final States<ServerState> states = new States<>(this);
     private final List<Consumer<Client>> whenForgotten = new CopyOnWriteArrayList<>();
@@ -192,6 +193,10 @@ public final class ServerState {
     /** Returns the clients whose next command waits for room in the journal or in a snapshot's buffer. */
     public WaitList waitingForRoom() {
         return waitingForRoom;
+    }
+
+    public WaitList waitingForSsd() {
+        return waitingForSsd;
     }
 
     public long nanoTime() {

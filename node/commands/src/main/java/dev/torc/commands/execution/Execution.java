@@ -18,7 +18,6 @@ import dev.torc.commands.feature.caching.OutdatedKeys;
 import dev.torc.commands.feature.events.KeyWatch;
 import dev.torc.commands.feature.interest.BlockedCommand;
 import dev.torc.commands.feature.interest.LockSet;
-import dev.torc.commands.feature.interest.ValueFetches;
 import dev.torc.commands.feature.interest.WaitQueue;
 import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.region.LocalRegion;
@@ -298,7 +297,7 @@ final class Execution {
             case TextTooLongException _ -> reply.error(Errors.ARGUMENTS_TOO_LONG);
             case ValueOffloadedException offloaded -> {
                 SsdTier tier = Objects.requireNonNull(keyspace.ssd());
-                ValueFetches.of(server).fetch(tier, call.client(), List.of(offloaded.place()));
+                ValuesAhead.await(server, tier, call.client(), List.of(offloaded.place()));
             }
             default -> {
                 reply.error("ERR internal error");

@@ -3,16 +3,17 @@ package dev.torc.commands.execution;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.commands.feature.interest.ValueFetches;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Fetches the values of several keys from the SSD before a command with these keys runs. A command with one key needs
@@ -80,7 +81,21 @@ final class ValuesAhead {
         if (places.isEmpty() || !client.mayAwaitValues()) {
             return false;
         }
-        ValueFetches.of(server).fetch(tier, client, List.copyOf(places));
+        await(server, tier, client, List.copyOf(places));
         return true;
+    }
+
+    /** Postpones a client until all these values were read or lost. */
+    static void await(ServerState server, SsdTier tier, Client client, List<SsdTier.Place> places) {
+        Wait<?> wait = server.waitingForSsd().add(client);
+        AtomicInteger left = new AtomicInteger(places.size());
+        boolean mayOffloadSoon = tier.mayOffloadSoon(places);
+        for (SsdTier.Place place : places) {
+            client.connection().fetcher(tier).fetch(place, mayOffloadSoon, () -> {
+                if (left.decrementAndGet() == 0) {
+                    wait.wake();
+                }
+            });
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.follow.mysql;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.torc.follow.apply.MissingSetup;
 import dev.torc.follow.mysql.WatchedTable.Action;
 import dev.torc.follow.mysql.WatchedTable.Name;
 import dev.torc.follow.rules.Rule;

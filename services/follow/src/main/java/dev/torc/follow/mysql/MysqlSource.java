@@ -4,6 +4,7 @@ import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.ChangedException;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.LogName;
+import dev.torc.follow.apply.MissingSetup;
 import dev.torc.follow.rules.Rule;
 import dev.torc.store.marks.Marks;
 import dev.torc.terminal.Problem;

@@ -1,6 +1,7 @@
 package dev.torc.follow.mysql;
 
 import com.github.shyiko.mysql.binlog.network.ServerException;
+import dev.torc.follow.apply.MissingSetup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package dev.torc.follow.postgres;
 import static dev.torc.follow.postgres.Database.ask;
 import static dev.torc.follow.postgres.Database.is;
 
+import dev.torc.follow.apply.MissingSetup;
 import java.sql.Connection;
 import java.sql.SQLException;
 

@@ -1,6 +1,7 @@
 package dev.torc.follow.postgres;
 
-import dev.torc.follow.postgres.MissingSetup.Step;
+import dev.torc.follow.apply.MissingSetup;
+import dev.torc.follow.apply.MissingSetup.Step;
 import dev.torc.follow.rules.Row;
 import dev.torc.follow.rules.Rule;
 import java.sql.Connection;

@@ -1,5 +1,6 @@
 package dev.torc.follow.postgres;
 
+import dev.torc.follow.apply.MissingSetup;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

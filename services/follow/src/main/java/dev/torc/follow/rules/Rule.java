@@ -31,17 +31,6 @@ public record Rule(
     /** For INVALIDATE FAMILY, this stands for all tags. */
     public static final String ALL_FAMILIES = "*";
 
-    /** Creates a rule for keys in the {@link #DEFAULT_DATABASE}. */
-    public Rule(
-            String table,
-            List<Template> keys,
-            List<Template> tags,
-            List<String> tableTags,
-            List<String> tablePatterns,
-            @Nullable Template query) {
-        this(table, keys, tags, tableTags, tablePatterns, query, DEFAULT_DATABASE);
-    }
-
     /** Returns the families that have the tags of all rows, as INVALIDATE FAMILY takes them. */
     public List<String> tagFamilies() {
         return tags.stream()

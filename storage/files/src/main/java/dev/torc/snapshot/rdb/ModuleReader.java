@@ -70,12 +70,6 @@ public final class ModuleReader implements AutoCloseable {
         }
 
         @Override
-        public double real() {
-            expect(ModuleData.DOUBLE, "a real number");
-            return Double.longBitsToDouble(from.fixedLong());
-        }
-
-        @Override
         public OpaqueBytes string() {
             expect(ModuleData.STRING, "a string");
             from.string(string, Record.VALUE_MAX);

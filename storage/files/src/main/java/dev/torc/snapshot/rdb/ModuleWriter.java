@@ -71,20 +71,6 @@ public final class ModuleWriter implements ModuleOutput, AutoCloseable {
     }
 
     @Override
-    public void unsigned(long number) {
-        begin(0).oneByte(ModuleData.UNSIGNED);
-        rdb.number(number);
-        end();
-    }
-
-    @Override
-    public void real(double number) {
-        begin(0).oneByte(ModuleData.DOUBLE);
-        rdb.word(Double.doubleToRawLongBits(number));
-        end();
-    }
-
-    @Override
     public void string(OpaqueBytes from, int offset, int length) {
         long address = from.address(offset, length);
         Sink to = sink;

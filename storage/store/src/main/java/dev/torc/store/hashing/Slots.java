@@ -2,6 +2,9 @@ package dev.torc.store.hashing;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Computes the hash slots of Redis Cluster: CRC16 of the key, or of its <code>{tag}</code>, modulo 16384. The CRC is
@@ -40,6 +43,42 @@ public final class Slots {
     public static int of(byte[] key) {
         try (NativeBuffer copy = NativeBuffer.copyOf(key)) {
             return of(copy.address(), key.length);
+        }
+    }
+
+    /** Returns the slot of a key with one character for each byte. */
+    public static int ofLatin1(String key) {
+        return of(key.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Returns a short hash tag that puts a key into a slot. */
+    public static String tagFor(int slot) {
+        return Tags.BY_SLOT[slot];
+    }
+
+    /** For each slot the first of the shortest texts of letters and digits that hash to it. Made at its first use. */
+    private static final class Tags {
+        private static final String LETTERS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+        static final String[] BY_SLOT = find();
+
+        private static String[] find() {
+            String[] tags = new String[COUNT];
+            List<String> shorter = List.of("");
+            int missing = tags.length;
+            while (missing > 0) {
+                List<String> texts = new ArrayList<>();
+                for (int i = 0; i < shorter.size() * LETTERS.length() && missing > 0; i++) {
+                    String text = shorter.get(i / LETTERS.length()) + LETTERS.charAt(i % LETTERS.length());
+                    texts.add(text);
+                    int slot = ofLatin1(text);
+                    if (tags[slot] == null) {
+                        tags[slot] = text;
+                        missing--;
+                    }
+                }
+                shorter = texts;
+            }
+            return tags;
         }
     }
 

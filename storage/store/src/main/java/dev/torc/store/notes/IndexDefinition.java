@@ -26,11 +26,6 @@ public record IndexDefinition(List<String> words) {
         return text.toString();
     }
 
-    /** Returns the text of its note. */
-    public String note() {
-        return Notes.INDEX + text();
-    }
-
     /** Reads a {@link #text}. Returns null if it is malformed. */
     public static @Nullable IndexDefinition of(String text) {
         List<String> words = new ArrayList<>();

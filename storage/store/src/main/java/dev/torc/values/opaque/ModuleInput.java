@@ -10,8 +10,6 @@ public interface ModuleInput {
 
     long unsigned();
 
-    double real();
-
     /** Returns a string's bytes, which are valid until the next call. */
     OpaqueBytes string();
 }

@@ -2,9 +2,6 @@ package dev.torc.values.opaque;
 
 /** Takes the items of a module value in RDB: numbers and strings, one after the other. */
 public interface ModuleOutput {
-    void unsigned(long number);
-
-    void real(double number);
 
     void string(OpaqueBytes from, int offset, int length);
 

@@ -1,6 +1,7 @@
 package dev.torc.protocol.memcached;
 
 import dev.torc.memory.Memory;
+import dev.torc.protocol.text.QuotedWords;
 
 /** Splits a command line at its blanks, and reads numbers as memcached does. A flyweight. */
 final class RequestLine {
@@ -100,7 +101,7 @@ final class RequestLine {
     /** Reads the number in an entry's value. Blanks may precede the digits, and anything may follow behind a blank. */
     boolean readUnsigned(long address, int bytes) {
         int at = 0;
-        while (at < bytes && isBlank(Memory.getByte(address + at))) {
+        while (at < bytes && QuotedWords.isSpace(Memory.getByte(address + at))) {
             at++;
         }
         if (at < bytes && Memory.getByte(address + at) == '+') {
@@ -121,7 +122,7 @@ final class RequestLine {
             value = 10 * value + digit;
         }
         number = value;
-        return at > first && (at == bytes || isBlank(Memory.getByte(address + at)));
+        return at > first && (at == bytes || QuotedWords.isSpace(Memory.getByte(address + at)));
     }
 
     /** Whether a word, without its first {@code skip} bytes, is a signed number. If so, {@link #number} returns it. */
@@ -138,9 +139,5 @@ final class RequestLine {
 
     long number() {
         return number;
-    }
-
-    private static boolean isBlank(int b) {
-        return b == ' ' || b >= '\t' && b <= '\r';
     }
 }

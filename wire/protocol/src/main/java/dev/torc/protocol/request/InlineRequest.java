@@ -44,7 +44,7 @@ final class InlineRequest {
         int count = 0;
         long p = line;
         while (true) {
-            while (p < end && isSpace(Memory.getByte(p))) {
+            while (p < end && QuotedWords.isSpace(Memory.getByte(p))) {
                 p++;
             }
             if (p == end) {
@@ -99,11 +99,6 @@ final class InlineRequest {
 
     private static boolean isQuote(byte c) {
         return c == '"' || c == '\'';
-    }
-
-    /** Whether C's {@code isspace} accepts the byte. */
-    private static boolean isSpace(byte c) {
-        return c == ' ' || (c >= '\t' && c <= '\r');
     }
 
     /**

@@ -100,7 +100,7 @@ public final class QuotedWords {
         return quoted.append('"').toString();
     }
 
-    private static boolean isSpace(char c) {
+    public static boolean isSpace(int c) {
         return c == ' ' || (c >= '\t' && c <= '\r');
     }
 }

@@ -11,12 +11,16 @@ public final class MailBudget {
     private static final long PUBLISHERS_WAIT_BYTES = 16L << 20;
 
     private final AtomicLong held = new AtomicLong();
-    private volatile Runnable relieved = () -> {};
+    private final WaitList publishers = new WaitList();
     private volatile Runnable full = () -> {};
 
-    /** Sets a task that lets publishers continue. It must be cheap if none waits. */
-    public void whenRelieved(Runnable action) {
-        relieved = action;
+    /** Returns whether a client may publish now. Otherwise it is postponed until the event loops have caught up. */
+    public boolean admitPublisher(Client client) {
+        if (!isBehind() || client.inExec()) {
+            return true;
+        }
+        Wait<?> wait = publishers.add(client);
+        return !isBehind() && wait.takeBack();
     }
 
     /** Sets a task that hears of each message without room. */
@@ -35,7 +39,7 @@ public final class MailBudget {
 
     void give(long bytes) {
         if (held.addAndGet(-bytes) < PUBLISHERS_WAIT_BYTES) {
-            relieved.run();
+            publishers.release();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.commands.call.spec;
 
 import dev.torc.memory.Memory;
+import dev.torc.protocol.text.QuotedWords;
 
 /**
  * Finds the keys among any command's arguments by its key specs, or by own rules for the few commands whose specs are
@@ -108,7 +109,7 @@ public final class KeyFinder {
     private static int parseCount(Arguments args, int i) {
         int at = 0;
         int length = args.length(i);
-        while (at < length && isBlank(byteAt(args, i, at))) {
+        while (at < length && QuotedWords.isSpace(byteAt(args, i, at))) {
             at++;
         }
         at += at < length && byteAt(args, i, at) == '+' ? 1 : 0;
@@ -128,10 +129,6 @@ public final class KeyFinder {
 
     private static int byteAt(Arguments args, int i, int at) {
         return Memory.getUnsignedByte(args.address(i) + at);
-    }
-
-    private static boolean isBlank(int c) {
-        return c == ' ' || c >= '\t' && c <= '\r';
     }
 
     private static void findByRule(CommandSpec spec, Arguments args, KeyPositions keys) {

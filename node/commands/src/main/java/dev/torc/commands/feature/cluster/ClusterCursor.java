@@ -1,10 +1,7 @@
 package dev.torc.commands.feature.cluster;
 
 import dev.torc.store.hashing.Slots;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,32 +20,6 @@ public record ClusterCursor(String process, int slot, long position) {
     private static final Pattern FORM = Pattern.compile("([^{}]*)-\\{[^}]*}-~?(\\d{1,18})");
     private static final int SHORT_DIGITS = 3;
 
-    /** For each slot the first of the shortest texts of letters and digits that hash to it. Made at its first use. */
-    private static final class Tags {
-        private static final String LETTERS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
-        static final String[] BY_SLOT = find();
-
-        private static String[] find() {
-            String[] tags = new String[Slots.COUNT];
-            List<String> shorter = List.of("");
-            int missing = tags.length;
-            while (missing > 0) {
-                List<String> texts = new ArrayList<>();
-                for (int i = 0; i < shorter.size() * LETTERS.length() && missing > 0; i++) {
-                    String text = shorter.get(i / LETTERS.length()) + LETTERS.charAt(i % LETTERS.length());
-                    texts.add(text);
-                    int slot = slotOf(text);
-                    if (tags[slot] == null) {
-                        tags[slot] = text;
-                        missing--;
-                    }
-                }
-                shorter = texts;
-            }
-            return tags;
-        }
-    }
-
     static ClusterCursor startOf(int slot) {
         return new ClusterCursor("0", slot, 0);
     }
@@ -56,11 +27,9 @@ public record ClusterCursor(String process, int slot, long position) {
     /** Returns null if the text is no cursor. */
     public static @Nullable ClusterCursor parse(String text) {
         Matcher parts = FORM.matcher(text);
-        return parts.matches() ? new ClusterCursor(parts.group(1), slotOf(text), Long.parseLong(parts.group(2))) : null;
-    }
-
-    static int slotOf(String key) {
-        return Slots.of(key.getBytes(StandardCharsets.ISO_8859_1));
+        return parts.matches()
+                ? new ClusterCursor(parts.group(1), Slots.ofLatin1(text), Long.parseLong(parts.group(2)))
+                : null;
     }
 
     /** Returns whether the position counts in the order of a process. */
@@ -75,10 +44,10 @@ public record ClusterCursor(String process, int slot, long position) {
 
     /** Returns a proxy's cursor. */
     public static String shortText(int shortProcess, int slot, long position) {
-        return HexFormat.of().toHexDigits(shortProcess, SHORT_DIGITS) + "-{" + Tags.BY_SLOT[slot] + "}-~" + position;
+        return HexFormat.of().toHexDigits(shortProcess, SHORT_DIGITS) + "-{" + Slots.tagFor(slot) + "}-~" + position;
     }
 
     String text() {
-        return process + "-{" + Tags.BY_SLOT[slot] + "}-" + position;
+        return process + "-{" + Slots.tagFor(slot) + "}-" + position;
     }
 }

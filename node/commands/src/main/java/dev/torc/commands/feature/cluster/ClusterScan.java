@@ -139,7 +139,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
         String head = pattern.substring(0, literal);
         int open = head.indexOf('{');
         boolean hasTag = open >= 0 && head.indexOf('}', open) > open + 1;
-        return hasTag || literal == pattern.length() ? ClusterCursor.slotOf(head) : -1;
+        return hasTag || literal == pattern.length() ? Slots.ofLatin1(head) : -1;
     }
 
     /** Walks on from a cursor. Returns the next one, or null at the end of slot {@link #last}. */

@@ -109,7 +109,7 @@ public final class PubSubCommands {
             return;
         }
         PubSub pubSub = pubSub(call);
-        if (!Publishers.of(call.server()).admit(call.client())) {
+        if (!call.server().mail().admitPublisher(call.client())) {
             return; // the client is postponed until loops have delivered earlier messages
         }
         Message message = Message.of(call.bytes(1), call.address(2), call.length(2));

@@ -7,7 +7,6 @@ import dev.torc.search.schema.SchemaParser;
 import dev.torc.search.schema.SearchException;
 import dev.torc.store.notes.IndexDefinition;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** FT.CREATE and FT.DROPINDEX. */
 final class IndexCommands {
@@ -22,8 +21,7 @@ final class IndexCommands {
         if (stored.all().containsKey(call.text(1))) {
             throw new CommandException(StoredIndexes.EXISTS);
         }
-        IndexDefinition definition = new IndexDefinition(
-                IntStream.range(1, call.count()).mapToObj(call::text).toList());
+        IndexDefinition definition = new IndexDefinition(call.texts(1));
         try {
             var _ = SchemaParser.parse(definition.words());
         } catch (SearchException e) {

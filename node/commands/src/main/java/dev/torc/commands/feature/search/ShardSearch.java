@@ -181,8 +181,7 @@ final class ShardSearch {
 
     static void used(Call call) {
         var _ = requireMember(call, "torc|used");
-        List<String> keys =
-                IntStream.range(2, call.count()).mapToObj(call::text).toList();
+        List<String> keys = call.texts(2);
         SearchState.of(call.server()).indexes().touch(keys);
         call.reply().ok();
     }

@@ -5,14 +5,13 @@ import dev.torc.commands.feature.server.info.Totals;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.Settings;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** CONFIG: reads and changes settings of the running server. */
 final class ConfigCommand {
     private ConfigCommand() {}
 
     static void get(Call call) {
-        List<Settings.Pair> found = call.server().settings().get(words(call));
+        List<Settings.Pair> found = call.server().settings().get(call.texts(2));
         Reply reply = call.reply();
         reply.map(found.size());
         for (Settings.Pair pair : found) {
@@ -27,7 +26,7 @@ final class ConfigCommand {
             }
         }
         boolean local = call.client().connection().isLocal();
-        call.reply().okOrError(call.server().settings().set(words(call), local));
+        call.reply().okOrError(call.server().settings().set(call.texts(2), local));
     }
 
     static void resetStatistics(Call call) {
@@ -37,10 +36,5 @@ final class ConfigCommand {
 
     static void rewrite(Call call) {
         call.reply().okOrError(call.server().process().rewriteConfig());
-    }
-
-    /** Returns the arguments behind the subcommand. */
-    private static List<String> words(Call call) {
-        return IntStream.range(2, call.count()).mapToObj(call::text).toList();
     }
 }

@@ -85,10 +85,7 @@ final class FreshnessCommands {
         List<String> regions = clocks.others();
         List<String> known = new ArrayList<>(regions);
         known.addAll(clocks.outside());
-        List<String> named = new ArrayList<>();
-        for (int i = FIRST_SOURCE; i < call.count(); i++) {
-            named.add(call.text(i));
-        }
+        List<String> named = call.texts(FIRST_SOURCE);
         if (!named.stream().allMatch(name -> regions.contains(name) || RegionClocks.isOutside(name))) {
             throw new CommandException("ERR regions '" + String.join(" ", named) + "' (expected: "
                     + (known.isEmpty() ? "" : "some of " + String.join(" ", known) + ", or ")

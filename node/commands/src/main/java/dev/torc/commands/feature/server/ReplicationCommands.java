@@ -13,7 +13,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.store.FormatLevel;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Commands about roles and replicas. */
@@ -133,12 +132,12 @@ public final class ReplicationCommands {
 
     /** TORC FOLLOW name value ...: turns the connection into a replica's link. */
     private static void serve(Call call) {
-        refuse(call, call.server().replication().serve(call.client(), request(call)));
+        refuse(call, call.server().replication().serve(call.client(), call.texts(2)));
     }
 
     /** TORC FEED [option ...]: turns the connection into a tool's feed. */
     private static void serveFeed(Call call) {
-        refuse(call, call.server().replication().serveFeed(call.client(), request(call)));
+        refuse(call, call.server().replication().serveFeed(call.client(), call.texts(2)));
     }
 
     /** TORC FETCH name value ...: turns the connection into a link on which another shard's primary fetches slots. */
@@ -146,11 +145,7 @@ public final class ReplicationCommands {
         Cluster cluster = call.server().cluster();
         refuse(
                 call,
-                cluster == null ? Errors.NO_CLUSTER.text() : cluster.slotLinks().serve(call.client(), request(call)));
-    }
-
-    private static List<String> request(Call call) {
-        return IntStream.range(2, call.count()).mapToObj(call::text).toList();
+                cluster == null ? Errors.NO_CLUSTER.text() : cluster.slotLinks().serve(call.client(), call.texts(2)));
     }
 
     /** Replies with an error if there is one. Otherwise the link's messages follow in place of a reply. */

@@ -1,7 +1,6 @@
 package dev.torc.commands.feature.shield;
 
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.state.StateKey;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -108,8 +107,6 @@ public final class Reader {
         long forMs = Math.min(key.expectedUntilMs(), atMostUntilMs) - nowMs;
         hash = key.hash;
         giveUpMs = atMostUntilMs;
-        Wait<?> wait =
-                Wait.begin(client, this).timeout(Math.max(1, forMs), nanoTime).wakeOnInput(() -> isShared = true);
-        key.add(wait.postpone(), nowMs);
+        key.addReader(client).timeout(Math.max(1, forMs), nanoTime).wakeOnInput(() -> isShared = true);
     }
 }

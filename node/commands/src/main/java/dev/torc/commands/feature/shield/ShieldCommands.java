@@ -12,7 +12,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.InvalidValueException;
 import dev.torc.settings.ShieldRule;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** SHIELD: the rules, and where more would help. */
 public final class ShieldCommands {
@@ -32,7 +31,7 @@ public final class ShieldCommands {
     private static void add(Call call) {
         List<ShieldRule> added;
         try {
-            added = ShieldRule.parse(words(call));
+            added = ShieldRule.parse(call.texts(2));
         } catch (InvalidValueException e) {
             throw new CommandException("ERR " + e.getMessage());
         }
@@ -41,7 +40,7 @@ public final class ShieldCommands {
     }
 
     private static void remove(Call call) {
-        List<String> patterns = words(call);
+        List<String> patterns = call.texts(2);
         Shield shield = Shield.of(call.server());
         shield.store().definitions.change(call, changes -> {
             for (ActiveRule active : shield.rules()) {
@@ -55,10 +54,6 @@ public final class ShieldCommands {
             }
             return shield.store().remove(patterns, changes);
         });
-    }
-
-    private static List<String> words(Call call) {
-        return IntStream.range(2, call.count()).mapToObj(call::text).toList();
     }
 
     private static void list(Call call) {

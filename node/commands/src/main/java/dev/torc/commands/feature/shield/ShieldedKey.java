@@ -1,9 +1,9 @@
 package dev.torc.commands.feature.shield;
 
+import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.client.WaitList;
 import dev.torc.store.Record;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +54,7 @@ final class ShieldedKey {
     /** Whether a reader was told that the present value is missing. */
     boolean isRefreshing;
 
-    private @Nullable List<Wait<?>> waiting;
-    private long waitingSinceMs;
+    private @Nullable WaitList waiting;
 
     ShieldedKey(ActiveRule rule) {
         this.rule = rule;
@@ -178,15 +177,10 @@ final class ShieldedKey {
         return (isUnderWay(nowMs) || isAboutToBegin) && !isFruitless && rule.history.waitsPay();
     }
 
-    void add(Wait<?> reader, long nowMs) {
-        if (nowMs - waitingSinceMs > LoadHistory.WAIT_MS_MAX) {
-            wakeReaders(); // clients that have left must not pile up
-        }
-        if (waiting == null) {
-            waiting = new ArrayList<>();
-            waitingSinceMs = nowMs;
-        }
-        waiting.add(reader);
+    /** Postpones a reader until the load ends. */
+    Wait<?> addReader(Client client) {
+        waiting = waiting != null ? waiting : new WaitList();
+        return waiting.add(client);
     }
 
     /** Notes that the SET for which a reader has waited did not come in time. */
@@ -200,7 +194,7 @@ final class ShieldedKey {
 
     private void wakeReaders() {
         if (waiting != null) {
-            waiting.forEach(Wait::wake);
+            waiting.release();
             waiting = null;
         }
     }

@@ -17,7 +17,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The subcommands of ACL. */
@@ -118,8 +117,7 @@ public final class UserCommands {
         if (!RuleText.isWord(name)) {
             throw new CommandException("ERR Usernames can't contain spaces or null characters");
         }
-        List<String> words =
-                IntStream.range(3, call.count()).mapToObj(call::text).toList();
+        List<String> words = call.texts(3);
         try {
             List<String> rules = RuleText.join(words);
             if (ClusterChange.isNeeded(call.server())) {
@@ -136,8 +134,7 @@ public final class UserCommands {
 
     private static void deleteUser(Call call) {
         Users users = Users.of(call.server());
-        List<String> names =
-                IntStream.range(2, call.count()).mapToObj(call::text).toList();
+        List<String> names = call.texts(2);
         if (names.contains(User.DEFAULT)) {
             throw new CommandException("ERR The 'default' user cannot be removed");
         }

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 
 /** INFO [section ...]: replies with the server's state. */
 public final class InfoCommand {
@@ -63,8 +62,7 @@ public final class InfoCommand {
     private InfoCommand() {}
 
     public static void info(Call call) {
-        Set<String> wanted =
-                wanted(IntStream.range(1, call.count()).mapToObj(call::text).toList());
+        Set<String> wanted = wanted(call.texts(1));
         String text = read(SECTIONS, new InfoSource(call.server(), call.nowMs()), wanted, new InfoText())
                 .toString();
         call.reply().verbatim("txt", text.getBytes(StandardCharsets.ISO_8859_1));

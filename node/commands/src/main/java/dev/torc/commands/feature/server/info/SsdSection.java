@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.server.info;
 
-import dev.torc.commands.feature.interest.ValueFetches;
 import dev.torc.store.SsdTier;
 import dev.torc.tier.TierStats;
 
@@ -19,7 +18,7 @@ final class SsdSection {
                 .field("ssd_keys", tier.keys())
                 .bytes("ssd_value_bytes", tier.valueBytes())
                 .bytes("ssd_key_memory_bytes", tier.recordBytes())
-                .field("ssd_waiting_clients", ValueFetches.of(now.server()).clients())
+                .field("ssd_waiting_clients", now.server().waitingForSsd().count())
                 .field("ssd_reads", stats.reads())
                 .field("ssd_read_bytes", stats.readBytes())
                 .field("ssd_thread_reads", tier.threadReads())

@@ -1,4 +1,4 @@
-package dev.torc.follow.postgres;
+package dev.torc.follow.apply;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a database lacks for following, and the SQL that mends it. */
-final class MissingSetup {
+/** What a database lacks for following, and the SQL that fixes it. Only PostgreSQL needs steps and dangers. */
+public final class MissingSetup {
     private static final int SHOWN_MAX = 50;
 
     /** The order of statements. In any other order, a table may refuse updates between two of them. */
-    enum Step {
+    public enum Step {
         PREPARE,
         SET_IDENTITY,
         PUBLISH
@@ -30,17 +30,17 @@ final class MissingSetup {
     private final Set<String> dangers = new LinkedHashSet<>();
     private boolean losesChanges;
 
-    void add(String problem, String... sql) {
+    public void add(String problem, String... sql) {
         add(problem, Step.PREPARE, sql);
     }
 
-    void add(String problem, Step step, String... sql) {
+    public void add(String problem, Step step, String... sql) {
         losesChanges = true;
         advise(problem, step, sql);
     }
 
     /** Adds a problem that leaves no old value in the cache. */
-    void advise(String problem, Step step, String... sql) {
+    public void advise(String problem, Step step, String... sql) {
         problems.add(problem);
         for (String statement : sql) {
             statements.put(statement, step);
@@ -48,11 +48,11 @@ final class MissingSetup {
     }
 
     /** Notes why the SQL would harm the database. Then none of it is printed. */
-    void addDanger(String danger) {
+    public void addDanger(String danger) {
         dangers.add(danger);
     }
 
-    void addAll(MissingSetup others) {
+    public void addAll(MissingSetup others) {
         problems.addAll(others.problems);
         statements.putAll(others.statements);
         dangers.addAll(others.dangers);
@@ -60,11 +60,11 @@ final class MissingSetup {
     }
 
     /** Whether an old value may stay in the cache, so that the watermark must stand still. */
-    boolean losesChanges() {
+    public boolean losesChanges() {
         return losesChanges;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return problems.isEmpty() && dangers.isEmpty();
     }
 
