@@ -2,7 +2,7 @@ package dev.torc.app.cluster;
 
 import dev.torc.console.actions.Action;
 import dev.torc.console.actions.ClusterControl;
-import dev.torc.console.live.Knowledge;
+import dev.torc.console.live.ManagerView;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ClusterObserver;
@@ -67,7 +67,7 @@ public final class ConsoleControl implements ClusterControl {
     }
 
     @Override
-    public Knowledge look() throws IOException {
+    public ManagerView look() throws IOException {
         ClusterReport report = observer.look();
         Topology topology = report.topology();
         Map<String, String> names = new HashMap<>();
@@ -83,7 +83,7 @@ public final class ConsoleControl implements ClusterControl {
         more.put(
                 "spares",
                 report.spares().stream().map(node -> spare(report, node)).toList());
-        return new Knowledge(names, more);
+        return new ManagerView(names, more);
     }
 
     private static Map<String, Object> spare(ClusterReport report, Node node) {

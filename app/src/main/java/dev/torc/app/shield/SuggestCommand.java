@@ -5,7 +5,7 @@ import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.protocol.kinds.Advice;
 import dev.torc.protocol.kinds.KeyKind;
-import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.KindCounter;
 import dev.torc.protocol.kinds.Suggestion;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TerminalCommand;
@@ -109,17 +109,17 @@ final class SuggestCommand extends TerminalCommand {
             KeyKind keys = one.keys();
             table.row(
                     keys.pattern(),
-                    figure(keys, Sign.LOADS, "about "),
-                    figure(keys, Sign.DUPLICATE_LOADS, "at least "),
-                    figure(keys, Sign.LATE_SETS, "at least "),
-                    figure(keys, Sign.LONGEST_LOAD_MS, "") + " ms");
+                    figure(keys, KindCounter.LOADS, "about "),
+                    figure(keys, KindCounter.DUPLICATE_LOADS, "at least "),
+                    figure(keys, KindCounter.LATE_SETS, "at least "),
+                    figure(keys, KindCounter.LONGEST_LOAD_MS, "") + " ms");
         }
         return table.lines();
     }
 
     /** @param ifSampled stands before a figure of a busy server */
-    private static String figure(KeyKind keys, Sign sign, String ifSampled) {
-        boolean isSampled = keys.count(Sign.SAMPLED) > 0 && keys.count(sign) > 0;
+    private static String figure(KeyKind keys, KindCounter sign, String ifSampled) {
+        boolean isSampled = keys.count(KindCounter.SAMPLED) > 0 && keys.count(sign) > 0;
         return String.format(Locale.ROOT, "%s%,d", isSampled ? ifSampled : "", keys.count(sign));
     }
 }

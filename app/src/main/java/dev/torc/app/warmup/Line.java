@@ -64,14 +64,14 @@ record Line(List<Part> parts) {
      *
      * @param chooser gets the number of alternatives, and returns the index of one
      */
-    List<List<String>> commands(IntUnaryOperator chooser, Blanks blanks) {
+    List<List<String>> commands(IntUnaryOperator chooser, Placeholders blanks) {
         List<List<String>> commands = new ArrayList<>();
         commands.add(new ArrayList<>());
         addTo(commands, chooser, blanks);
         return commands;
     }
 
-    private void addTo(List<List<String>> commands, IntUnaryOperator chooser, Blanks blanks) {
+    private void addTo(List<List<String>> commands, IntUnaryOperator chooser, Placeholders blanks) {
         for (Part part : parts) {
             switch (part) {
                 case Word(String text) -> commands.getLast().add(blanks.fill(text));

@@ -37,7 +37,7 @@ public final class Rehearsal implements Closeable {
     /** A fixed seed: every rehearsal sends the same requests. */
     private final Random random = new Random(1);
 
-    private final Blanks blanks = new Blanks(random, play.scripts());
+    private final Placeholders blanks = new Placeholders(random, play.scripts());
     private final List<Batch> batches = new ArrayList<>();
     private final Deque<Actor> clients = new ArrayDeque<>();
     private final Deque<Actor> listeners = new ArrayDeque<>();

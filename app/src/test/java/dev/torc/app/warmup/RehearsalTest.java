@@ -26,7 +26,7 @@ class RehearsalTest {
     @Test
     void aLineChoosesAndSeparatesCommands() {
         Line line = Line.parse("SET k \"a b\" ( NX | EX ( 1 | 2 ) | ) ; GET k");
-        Blanks blanks = new Blanks(new Random(1), Play.read().scripts());
+        Placeholders blanks = new Placeholders(new Random(1), Play.read().scripts());
 
         assertThat(line.commands(_ -> 1, blanks))
                 .containsExactly(List.of("SET", "k", "a b", "EX", "2"), List.of("GET", "k"));
@@ -115,7 +115,7 @@ class RehearsalTest {
     void eachScriptRunsToItsEnd(@TempDir Path folder) throws Exception {
         Play play = Play.read();
         Random random = new Random(1);
-        Blanks blanks = new Blanks(random, play.scripts());
+        Placeholders blanks = new Placeholders(random, play.scripts());
         try (RealServer real = RealServer.start(folder, new WarmUp(false), "");
                 RespClient client = real.connect()) {
             for (Line line : play.first()) {

@@ -2,7 +2,7 @@ package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Replication.Link;
-import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.journal.Epoch;
 import dev.torc.links.Connector;

@@ -5,7 +5,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.SlotLinks;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.maintenance.Maintenance;
-import dev.torc.feed.ObstacleSearch;
+import dev.torc.feed.DowngradeCheck;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
@@ -63,7 +63,7 @@ public final class LeavingSlots implements SlotLinks {
     private final ServerState server;
     private final ClusterRole role;
     private final FrozenSlots frozen;
-    private final ObstacleSearch obstacles;
+    private final DowngradeCheck obstacles;
     private final Consumer<Runnable> later;
     private final Runnable onStage;
     private final Consumer<String> steps;
@@ -95,7 +95,7 @@ public final class LeavingSlots implements SlotLinks {
         this.torc = torc;
         this.server = torc.state();
         this.role = role;
-        this.obstacles = new ObstacleSearch(server.keyspace());
+        this.obstacles = new DowngradeCheck(server.keyspace());
         this.frozen = frozen;
         this.later = later;
         this.onStage = onStage;

@@ -1,8 +1,8 @@
 package dev.torc.slots;
 
+import dev.torc.feed.DowngradeCheck;
 import dev.torc.feed.Feed;
 import dev.torc.feed.HashRange;
-import dev.torc.feed.ObstacleSearch;
 import dev.torc.feed.RangeSource;
 import dev.torc.journal.Downgrade;
 import dev.torc.journal.EpochTable;
@@ -70,7 +70,7 @@ final class SlotSender implements AutoCloseable {
         this.body = new Buffer(keyspace.pages());
     }
 
-    void run(ObstacleSearch obstacles) throws IOException, PositionGoneException {
+    void run(DowngradeCheck obstacles) throws IOException, PositionGoneException {
         Rest rest = move.request.rest();
         // An older target copies anew, because the journal may have changes that it cannot hold, of keys that are gone.
         boolean resumes = rest != null && !downgrade.isNeeded() && Feed.canBeginAt(journal, rest.position());

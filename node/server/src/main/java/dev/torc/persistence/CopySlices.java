@@ -74,7 +74,7 @@ final class CopySlices {
         LockSupport.unpark(waiting);
     }
 
-    /** Gets more copies for {@link Serialisers}, from a loop or on the calling thread. Returns whether it copied. */
+    /** Gets more copies for {@link EncoderThreads}, from a loop or on the calling thread. Returns whether it copied. */
     boolean fetch() {
         if (callLoop != null) {
             wish();

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
  *   Recovery, Reload, LoadingState   loading: at a start, by DEBUG RELOAD and LOADAOF; how it gets on
  *   Saves, SaveRules                 when a snapshot or a rewrite is made, one at a time; when by itself
  *   SnapshotMaker, JournalBase       making it; what is known of the last one
- *   SnapshotJob, Cutting, CopySlices one snapshot into a file; who cuts, who copies its records
+ *   SnapshotJob, SnapshotCut, CopySlices one snapshot into a file; who cuts, who copies its records
  *   Throttle                         waits that slow a snapshot or a load down
  *   JournalSwitch, LiveJournal       appendonly: the journal opened and closed; the one that is open
  *   ReplicationJournal               the same for replicas, and on a replica

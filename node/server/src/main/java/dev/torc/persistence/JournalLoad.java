@@ -1,11 +1,11 @@
 package dev.torc.persistence;
 
+import dev.torc.journal.CheckedReplay;
 import dev.torc.journal.Effects;
 import dev.torc.journal.FrameHandler;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalDamagedException;
 import dev.torc.journal.JournalScan;
-import dev.torc.journal.Misfits;
 import dev.torc.journal.Replay;
 import dev.torc.snapshot.SnapshotLoader;
 import dev.torc.storage.Storage;
@@ -15,15 +15,16 @@ import java.util.concurrent.ExecutorService;
 
 /** Applies the journal to a keyspace that has loaded its base. A start and {@link DirectoryCheck} both use this. */
 final class JournalLoad {
-    /** The field that is 1 in a base that has every key of its moment; see {@link Misfits}. */
+    /** The field that is 1 in a base that has every key of its moment; see {@link CheckedReplay}. */
     static final String EXACT = "torc-exact";
 
     private final Keyspace keyspace;
-    private final Misfits misfits;
+    private final CheckedReplay misfits;
 
     JournalLoad(Keyspace keyspace, SnapshotLoader.Result base, Replay.Applier applier) {
         this.keyspace = keyspace;
-        this.misfits = new Misfits(keyspace, applier, "1".equals(base.aux().get(EXACT)));
+        this.misfits =
+                new CheckedReplay(keyspace, applier, "1".equals(base.aux().get(EXACT)));
     }
 
     /**
@@ -55,7 +56,7 @@ final class JournalLoad {
         }
     }
 
-    Misfits misfits() {
+    CheckedReplay misfits() {
         return misfits;
     }
 }

@@ -1,9 +1,9 @@
 package dev.torc.persistence;
 
+import dev.torc.journal.CheckedReplay;
 import dev.torc.journal.JournalCheck;
 import dev.torc.journal.JournalDamagedException;
 import dev.torc.journal.JournalFiles;
-import dev.torc.journal.Misfits;
 import dev.torc.memory.PageHeap;
 import dev.torc.settings.PersistenceSettings;
 import dev.torc.snapshot.SnapshotLoader;
@@ -84,7 +84,7 @@ final class Recovery {
     }
 
     /** Returns whether damaged keys were left out. */
-    private boolean tellOfMisfits(Misfits misfits, Storage storage) throws IOException {
+    private boolean tellOfMisfits(CheckedReplay misfits, Storage storage) throws IOException {
         if (misfits.excused() > 0) {
             log.warn(
                     "An earlier version left {} out of the base, as tags were invalidated while it wrote."

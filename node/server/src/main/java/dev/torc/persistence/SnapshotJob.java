@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 
 /**
  * Writes one snapshot to a file on the calling thread: serialise, write, sync. Event loops make the cut
- * ({@link Cutting}) and copy the records ({@link CopySlices}). On a large machine, {@link Serialisers} serialise. When
- * {@link #run} returns, the file is on the disk under a temporary name, which the caller changes.
+ * ({@link SnapshotCut}) and copy the records ({@link CopySlices}). On a large machine, {@link EncoderThreads}
+ * serialise. When {@link #run} returns, the file is on the disk under a temporary name, which the caller changes.
  */
 final class SnapshotJob {
     /** Thrown when a snapshot was cancelled before it was complete. */
@@ -31,11 +31,11 @@ final class SnapshotJob {
     private final @Nullable Runnable callLoop;
     private final Speed speed;
     private final Means means;
-    private final Serialisers serialisers;
+    private final EncoderThreads serialisers;
     private final Runnable onRoom;
     private final Throttle throttle = new Throttle();
     private volatile boolean cancelled;
-    private volatile @Nullable Cutting<Snapshot> cutting;
+    private volatile @Nullable SnapshotCut<Snapshot> cutting;
     private volatile @Nullable Snapshot underWay;
     private volatile @Nullable CopySlices slices;
 
@@ -55,7 +55,7 @@ final class SnapshotJob {
     /**
      * What a job gets from its server.
      *
-     * @param serialisers number of {@link Serialisers}
+     * @param serialisers number of {@link EncoderThreads}
      * @param isDirect whether the file bypasses the page cache
      * @param log gets the progress of a long snapshot
      */
@@ -78,7 +78,7 @@ final class SnapshotJob {
         this.callLoop = callLoop;
         this.speed = speed;
         this.means = means;
-        this.serialisers = new Serialisers(means.serialisers);
+        this.serialisers = new EncoderThreads(means.serialisers);
         this.onRoom = onRoom;
     }
 
@@ -111,7 +111,7 @@ final class SnapshotJob {
             }
             return copied;
         }
-        Cutting<Snapshot> cut = cutting;
+        SnapshotCut<Snapshot> cut = cutting;
         return callLoop != null && cut != null && cut.cutIfFirst();
     }
 
@@ -128,7 +128,7 @@ final class SnapshotJob {
             storage.delete(name);
         }
         try (SnapshotFile file = new SnapshotFile(storage, name, keyspace.pages(), means.isDirect)) {
-            Cutting<Snapshot> cut = new Cutting<>(() -> cut(nowMs, atCut));
+            SnapshotCut<Snapshot> cut = new SnapshotCut<>(() -> cut(nowMs, atCut));
             cutting = cut;
             Snapshot snapshot = cut.await(callLoop);
             CopySlices copying = new CopySlices(snapshot, callCopiers(), onRoom);

@@ -116,7 +116,7 @@ final class SnapshotMaker {
         long dataBytes = keyspace.memory().usedBytesNow();
         long machineBytes = server.process().machineMemoryBytes();
         boolean exceedsPageCache = machineBytes > 0 && dataBytes > machineBytes / 2;
-        int serialisers = Serialisers.countFor(server.process().eventLoops(), inBackground, dataBytes);
+        int serialisers = EncoderThreads.countFor(server.process().eventLoops(), inBackground, dataBytes);
         return new SnapshotJob.Means(serialisers, exceedsPageCache, server::wallMs, server.log());
     }
 

@@ -148,7 +148,7 @@ public final class TorcServer implements AutoCloseable {
     private final @Nullable ServerCluster cluster;
     private final SessionFactory sessions;
     private final MemoryKeeper memoryKeeper;
-    private final Listening listening;
+    private final ListenSockets listening;
     private final int loops;
     private final Transport transport;
     private @Nullable SsdThreads ssd;
@@ -190,7 +190,7 @@ public final class TorcServer implements AutoCloseable {
         state.cluster(cluster);
         this.sessions = new SessionFactory(state, network, eviction, pages, persistence);
         this.memoryKeeper = new MemoryKeeper(pages, LOG);
-        this.listening = new Listening(settings, surroundings.tlsSocket(), LOG);
+        this.listening = new ListenSockets(settings, surroundings.tlsSocket(), LOG);
         this.transport = choose(new TransportConfig(
                 loops,
                 0,
@@ -402,19 +402,19 @@ public final class TorcServer implements AutoCloseable {
      * @throws IOException if a needed setting is missing
      */
     public TlsConfig outgoingTls() throws IOException {
-        return Listening.outgoingTls(settings.tls);
+        return ListenSockets.outgoingTls(settings.tls);
     }
 
     /** Returns the versions and ciphers that TLS may use now. */
     public TlsPolicy tlsPolicy() {
-        return Listening.policy(settings.tls);
+        return ListenSockets.policy(settings.tls);
     }
 
     public DiskPersistence persistence() {
         return persistence;
     }
 
-    Listening listening() {
+    ListenSockets listening() {
         return listening;
     }
 

@@ -105,7 +105,7 @@ class CopySlicesTest {
     @Test
     void serialisersDoAllButTheWriting() throws IOException {
         Snapshot snapshot = begin();
-        try (Serialisers serialisers = new Serialisers(3)) {
+        try (EncoderThreads serialisers = new EncoderThreads(3)) {
             serialisers.start(snapshot, new CopySlices(snapshot, null, this::noteCopier));
             while (snapshot.write((address, bytes) -> {}) != Snapshot.Written.ALL) {
                 serialisers.requireIntact();
@@ -119,10 +119,10 @@ class CopySlicesTest {
 
     @Test
     void aSmallMachineHasNoSerialisersInTheBackground() {
-        assertThat(Serialisers.countFor(2, true, 1L << 30)).isZero();
-        assertThat(Serialisers.countFor(2, false, 1L << 30)).isEqualTo(1);
-        assertThat(Serialisers.countFor(64, true, 1L << 30)).isEqualTo(8);
-        assertThat(Serialisers.countFor(64, false, 1L << 20)).isZero();
+        assertThat(EncoderThreads.countFor(2, true, 1L << 30)).isZero();
+        assertThat(EncoderThreads.countFor(2, false, 1L << 30)).isEqualTo(1);
+        assertThat(EncoderThreads.countFor(64, true, 1L << 30)).isEqualTo(8);
+        assertThat(EncoderThreads.countFor(64, false, 1L << 20)).isZero();
     }
 
     @Test

@@ -11,9 +11,9 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.torc.console.actions.ActionsApi;
 import dev.torc.console.actions.ClusterControl;
 import dev.torc.console.actions.Managers;
-import dev.torc.console.http.Allowance;
 import dev.torc.console.http.Exchange;
 import dev.torc.console.http.Guard;
+import dev.torc.console.http.HeapBudget;
 import dev.torc.console.http.PageFiles;
 import dev.torc.console.http.Problem;
 import dev.torc.console.keys.KeysApi;
@@ -128,7 +128,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     }
 
     private void tryWithoutLogin() {
-        try (Allowance allowance = new Allowance(heldBytes)) {
+        try (HeapBudget allowance = new HeapBudget(heldBytes)) {
             logins.offerNobodyToWatch(allowance);
         } catch (IOException e) { // the nodes may start later than the console
             cleaner.schedule(this::tryWithoutLogin, CLEAN_S, TimeUnit.SECONDS);
@@ -152,7 +152,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     @Override
     public void handle(HttpExchange http) throws IOException {
         try (http;
-                Allowance allowance = new Allowance(heldBytes)) {
+                HeapBudget allowance = new HeapBudget(heldBytes)) {
             http.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
             http.getResponseHeaders().set("Referrer-Policy", "no-referrer");
             Exchange exchange = null;

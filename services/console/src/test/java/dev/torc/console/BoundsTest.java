@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.torc.console.http.Allowance;
+import dev.torc.console.http.HeapBudget;
 import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -72,8 +72,8 @@ class BoundsTest {
     @Test
     void allRequestsShareOneBudget() throws Exception {
         AtomicLong ofAll = new AtomicLong();
-        try (Allowance second = new Allowance(ofAll)) {
-            try (Allowance first = new Allowance(ofAll)) {
+        try (HeapBudget second = new HeapBudget(ofAll)) {
+            try (HeapBudget first = new HeapBudget(ofAll)) {
                 first.take(200 << 20);
                 assertThatThrownBy(() -> second.take(200 << 20)).hasMessageContaining("try again");
             }

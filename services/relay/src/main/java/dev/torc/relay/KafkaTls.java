@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
 import dev.torc.text.TextFile;
-import dev.torc.transport.netty.Renewed;
+import dev.torc.transport.netty.ReloadingTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -27,7 +27,7 @@ public final class KafkaTls implements SslEngineFactory {
     private static final String TRUSTED = "ssl.truststore.";
     private static final String OWN = "ssl.keystore.";
 
-    private @Nullable Renewed<SslEngineFactory> renewed;
+    private @Nullable ReloadingTls<SslEngineFactory> renewed;
 
     @Override
     public void configure(Map<String, ?> given) {
@@ -37,7 +37,7 @@ public final class KafkaTls implements SslEngineFactory {
                 .map(location -> Path.of(location.toString()))
                 .toList();
         try {
-            renewed = new Renewed<>(files, () -> read(given), System::nanoTime);
+            renewed = new ReloadingTls<>(files, () -> read(given), System::nanoTime);
         } catch (IOException | KafkaException e) {
             throw new KafkaException("cannot set up TLS" + (files.isEmpty() ? "" : " with " + files), e);
         }

@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.PatternInvalidations;
-import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.stats.SourceMarks;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;

@@ -1,6 +1,6 @@
 package dev.torc.journal;
 
-import dev.torc.journal.LackingKeys.Name;
+import dev.torc.journal.MissingKeys.Name;
 import dev.torc.storage.Storage;
 import dev.torc.store.Change;
 import dev.torc.store.Record;
@@ -64,7 +64,7 @@ final class KeysBeforeBase {
         while (effects.hasNext() && invalidatedLater.size() < MOST) {
             Change change = effects.next();
             if (change.effect() == Change.Effect.INVALIDATE) {
-                invalidatedLater.addAll(LackingKeys.invalidatedBy(change));
+                invalidatedLater.addAll(MissingKeys.invalidatedBy(change));
             }
         }
     }
@@ -85,7 +85,7 @@ final class KeysBeforeBase {
                     }
                 }
                 case INVALIDATE -> {
-                    for (int tag : LackingKeys.invalidatedBy(change)) {
+                    for (int tag : MissingKeys.invalidatedBy(change)) {
                         List.copyOf(keysOfTag.getOrDefault(tag, Set.of())).forEach(this::forget);
                     }
                 }
@@ -101,7 +101,7 @@ final class KeysBeforeBase {
     private void tagged(Change change) {
         Name name = Name.of(change);
         forget(name);
-        Set<Integer> tags = LackingKeys.tagsOf(change);
+        Set<Integer> tags = MissingKeys.tagsOf(change);
         if (tagsOfKey.size() < MOST && tags.stream().anyMatch(invalidatedLater::contains) && !isLoaded.test(change)) {
             tagsOfKey.put(name, tags);
             tags.forEach(

@@ -4,8 +4,8 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MisfitException;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -70,7 +70,8 @@ public final class StringLengths implements Replay.Applier {
                 change.requireSizeBefore(before);
                 int length = Patch.valueLength(change.value());
                 if (length < before) {
-                    throw new MisfitException("a patch for " + length + " bytes (expected: at least " + before + ")");
+                    throw new DivergedValueException(
+                            "a patch for " + length + " bytes (expected: at least " + before + ")");
                 }
                 patch.begin(OPAQUE_BYTES).putInt(OpaqueBytes.BODY, length);
                 change.value(change.type(), 0, patch.address(), patch.length()).sizeBefore(OPAQUE_BYTES);

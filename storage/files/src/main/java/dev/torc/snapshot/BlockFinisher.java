@@ -4,8 +4,8 @@ import dev.torc.journal.Checksum;
 import dev.torc.memory.MemoryRange;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
+import dev.torc.snapshot.rdb.AdaptiveLzf;
 import dev.torc.snapshot.rdb.Crc64;
-import dev.torc.snapshot.rdb.ThriftyLzf;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockFinisher implements AutoCloseable {
     private final Snapshot.Options options;
-    private final @Nullable ThriftyLzf lzf;
+    private final @Nullable AdaptiveLzf lzf;
     private final Scratch compressed;
     private final Checksum checksum = new Checksum();
 
     BlockFinisher(PageHeap pages, Snapshot.Options options) {
         this.options = options;
-        this.lzf = options.asEntries() && options.compress() ? new ThriftyLzf() : null;
+        this.lzf = options.asEntries() && options.compress() ? new AdaptiveLzf() : null;
         this.compressed = new Scratch(pages);
     }
 
@@ -41,7 +41,7 @@ final class BlockFinisher implements AutoCloseable {
         block.isFinished = true;
     }
 
-    private void compress(ThriftyLzf by, Block block) {
+    private void compress(AdaptiveLzf by, Block block) {
         long to = compressed.room(Block.BYTES);
         int stored = EntryFileWriter.compress(by, block.address, block.used, to);
         if (stored > 0) {

@@ -6,8 +6,8 @@ import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionView;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MisfitException;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /**
  * Checks the effects of a file from elsewhere before they are applied, as deeply as the values of a dump. The pieces of
  * a base's stream make sense only together, so {@link #checkValues} follows at the end. Methods throw a
- * {@link MisfitException} that says what is wrong.
+ * {@link DivergedValueException} that says what is wrong.
  */
 final class CheckedEntries implements Replay.Applier, AutoCloseable {
     private record Tools(CollectionBuffer buffer, EntryCheck check, PackedValue packed) {}
@@ -48,13 +48,14 @@ final class CheckedEntries implements Replay.Applier, AutoCloseable {
     public void apply(Change change, Key key, long nowMs) {
         int slot = ChangeReplay.concernsAllKeys(change) ? change.slot() : Slots.of(change.key(), change.keyLength());
         if (slot != change.slot()) {
-            throw new MisfitException("hash slot " + change.slot() + " (expected: " + slot + ", that of its key)");
+            throw new DivergedValueException(
+                    "hash slot " + change.slot() + " (expected: " + slot + ", that of its key)");
         }
         Tools tools = ofThread.get();
         try {
             tools.check.checkPiece(change);
         } catch (IllegalArgumentException e) {
-            throw new MisfitException(String.valueOf(e.getMessage()));
+            throw new DivergedValueException(String.valueOf(e.getMessage()));
         }
         if (change.effect() == Change.Effect.SET && Record.isCollectionType(change.type())) {
             PackedValue built = tools.packed.of(tools.buffer.collection());
@@ -98,7 +99,7 @@ final class CheckedEntries implements Replay.Applier, AutoCloseable {
 
     private static void refuse(String problem) {
         if (!problem.isEmpty()) {
-            throw new MisfitException(problem);
+            throw new DivergedValueException(problem);
         }
     }
 

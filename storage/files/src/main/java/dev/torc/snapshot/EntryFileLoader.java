@@ -3,8 +3,8 @@ package dev.torc.snapshot;
 import dev.torc.journal.Replay;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MisfitException;
 import dev.torc.store.hashing.Key;
 import java.io.IOException;
 import java.util.concurrent.Executor;
@@ -33,7 +33,7 @@ final class EntryFileLoader implements Replay.Applier {
      *
      * @param fileBytes the file's size, or 0 if it is unknown
      * @throws RdbFormatException if the file is damaged
-     * @throws MisfitException if an effect cannot be applied
+     * @throws DivergedValueException if an effect cannot be applied
      */
     void load(EntryFileReader reader, long fileBytes, Executor executor, int workers, long nowMs) throws IOException {
         keyspace.beginBulk();
@@ -74,7 +74,7 @@ final class EntryFileLoader implements Replay.Applier {
 
     private void requireDatabase(int db) {
         if (db < 0 || db >= keyspace.databases()) {
-            throw new MisfitException(
+            throw new DivergedValueException(
                     "database, " + db + " (expected: below " + keyspace.databases() + ", see the setting databases)");
         }
     }

@@ -6,7 +6,7 @@ import dev.torc.memory.MemoryRange;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
-import dev.torc.snapshot.rdb.ThriftyLzf;
+import dev.torc.snapshot.rdb.AdaptiveLzf;
 import dev.torc.store.Change;
 import java.io.IOException;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class EntryFileWriter implements AutoCloseable {
     private final SnapshotSink sink;
     private final NativeBuffer head = NativeBuffer.automatic(EntryFile.HEAD_BYTES);
     private final Checksum checksum = new Checksum();
-    private final @Nullable ThriftyLzf lzf;
+    private final @Nullable AdaptiveLzf lzf;
     private final Scratch effects;
     private final Scratch other;
     private long filled;
@@ -37,7 +37,7 @@ public final class EntryFileWriter implements AutoCloseable {
         this.sink = sink;
         this.effects = new Scratch(pages);
         this.other = new Scratch(pages);
-        this.lzf = compress ? new ThriftyLzf() : null;
+        this.lzf = compress ? new AdaptiveLzf() : null;
         StringBuilder lines = new StringBuilder();
         facts.forEach(
                 (name, value) -> lines.append(name).append('=').append(value).append('\n'));
@@ -80,7 +80,7 @@ public final class EntryFileWriter implements AutoCloseable {
     }
 
     /** Returns the length of a block's compressed form, or 0 if that saves too little to be worth a reader's time. */
-    static int compress(ThriftyLzf lzf, long from, int length, long to) {
+    static int compress(AdaptiveLzf lzf, long from, int length, long to) {
         return lzf.compress(from, length, to, length - 1 - length / SAVED_SHARE_MIN);
     }
 

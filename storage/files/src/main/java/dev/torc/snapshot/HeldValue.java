@@ -191,7 +191,7 @@ public final class HeldValue implements AutoCloseable {
     /**
      * Makes an effect of any key on the value. A SET begins a new value.
      *
-     * @throws dev.torc.store.MisfitException if the effect does not fit the value
+     * @throws dev.torc.store.DivergedValueException if the effect does not fit the value
      */
     public HeldValue apply(Change effect) {
         if (ChangeReplay.concernsAllKeys(effect)) {

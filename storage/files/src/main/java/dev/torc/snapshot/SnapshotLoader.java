@@ -6,8 +6,8 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MisfitException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -115,7 +115,7 @@ public final class SnapshotLoader {
                 if (!isBase) {
                     checked.checkValues();
                 }
-            } catch (MisfitException e) {
+            } catch (DivergedValueException e) {
                 throw new RdbFormatException(e.getMessage() + ", before what starts", reader.bytesRead());
             }
             return new Result(keys() - keysBefore, 0, reader.bytesRead(), true, reader.facts(), unsupported, 0);

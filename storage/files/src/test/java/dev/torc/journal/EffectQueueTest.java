@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MisfitException;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Slots;
 import java.util.ArrayDeque;
@@ -76,6 +76,6 @@ class EffectQueueTest {
     void aFailureOfAWorkerReachesTheCaller() {
         EffectQueue queue = new EffectQueue(keyspace, Runnable::run, 2);
         set(queue, 0, UNKNOWN_TYPE, 1);
-        assertThatThrownBy(queue::close).isInstanceOf(MisfitException.class);
+        assertThatThrownBy(queue::close).isInstanceOf(DivergedValueException.class);
     }
 }

@@ -11,8 +11,8 @@ import dev.torc.peers.Large;
 import dev.torc.storage.MemoryStorage;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MisfitException;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.notes.Notes;
@@ -112,8 +112,8 @@ class LanesTest {
         }
     }
 
-    private static Misfits applier(Keyspace to, boolean isExact) {
-        return new Misfits(to, (change, key, nowMs) -> ChangeReplay.apply(to, change, key, nowMs), isExact);
+    private static CheckedReplay applier(Keyspace to, boolean isExact) {
+        return new CheckedReplay(to, (change, key, nowMs) -> ChangeReplay.apply(to, change, key, nowMs), isExact);
     }
 
     @ParameterizedTest
@@ -143,7 +143,7 @@ class LanesTest {
         write(CHANGES, barriers);
         Map<String, String> digest = byOneThread();
         Keyspace copy = keyspace(partitions);
-        Misfits misfits = applier(copy, isExact);
+        CheckedReplay misfits = applier(copy, isExact);
         try (Replay replay = new Replay(copy, misfits, threads, WORKERS, NOW_MS)) {
             JournalScan.replay(files, 0, Long.MAX_VALUE, replay, (_, _, _, _) -> {}, (_, _, _) -> {});
             replay.finish();
@@ -310,7 +310,7 @@ class LanesTest {
         Keyspace copy = keyspace(16);
         try (FrameBatch batch = new FrameBatch(copy, threads, WORKERS)) {
             add(batch, messages().getFirst());
-            assertThatThrownBy(() -> batch.apply(appender, NOW_MS, NEVER)).isInstanceOf(MisfitException.class);
+            assertThatThrownBy(() -> batch.apply(appender, NOW_MS, NEVER)).isInstanceOf(DivergedValueException.class);
         }
         assertThat(appender.end()).isZero();
         assertThat(copy.partition(0).tryLock()).isTrue();

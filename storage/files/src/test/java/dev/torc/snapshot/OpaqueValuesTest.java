@@ -11,7 +11,7 @@ import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
-import dev.torc.store.MisfitException;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.types.BloomType;
@@ -209,7 +209,7 @@ class OpaqueValuesTest {
                 .singleElement()
                 .matches(entry -> entry.value().length() == 5);
         assertThatThrownBy(() -> read(pieces.get(1), effect -> lengths.apply(effect, new Key(), Data.NOW)))
-                .isInstanceOf(MisfitException.class);
+                .isInstanceOf(DivergedValueException.class);
     }
 
     @Test

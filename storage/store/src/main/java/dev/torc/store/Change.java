@@ -160,11 +160,11 @@ public final class Change {
     /**
      * Compares {@link #sizeBefore} with what the key holds here.
      *
-     * @throws MisfitException if they differ
+     * @throws DivergedValueException if they differ
      */
     public void requireSizeBefore(int size) {
         if (sizeBefore != UNKNOWN && sizeBefore != size) {
-            throw new MisfitException(
+            throw new DivergedValueException(
                     (size == MISSING ? "no key" : "size " + size) + " (expected: a value of size " + sizeBefore + ")");
         }
     }

@@ -28,7 +28,7 @@ public final class ChangeReplay {
      *
      * @param change the change as another keyspace's sink received it; keys are hashed anew with this keyspace's seed
      * @param key object of the caller that this method uses
-     * @throws MisfitException if the change does not fit the key's value
+     * @throws DivergedValueException if the change does not fit the key's value
      */
     public static void apply(Keyspace keyspace, Change change, Key key, long nowMs) {
         if (change.effect() == Change.Effect.INVALIDATE && !InvalidatedTags.isOfAll(change)) {
@@ -78,7 +78,7 @@ public final class ChangeReplay {
      * Applies a change to a keyspace. The caller has locked the key's partition, or all partitions. Several changes
      * that belong together can so be applied under the same locks.
      *
-     * @throws MisfitException if the change does not fit the key's value
+     * @throws DivergedValueException if the change does not fit the key's value
      */
     public static void applyLocked(Keyspace keyspace, Change change, Key key, long nowMs) {
         switch (change.effect()) {
@@ -98,7 +98,7 @@ public final class ChangeReplay {
      * Applies a change of a key that moves to this keyspace, whose own invalidations end the key too. A key that has
      * ended so stays missing until the origin stores it anew. The caller has locked the key's partition.
      *
-     * @throws MisfitException if the change does not fit the key's value
+     * @throws DivergedValueException if the change does not fit the key's value
      */
     public static void adoptLocked(Keyspace keyspace, Change change, Key key, long nowMs) {
         key.set(change.key(), change.keyLength(), keyspace.hasher());
@@ -201,14 +201,14 @@ public final class ChangeReplay {
     private static void requireValue(Change change) {
         int type = change.type();
         if (type < Record.STRING || type > Record.LAST_OPAQUE) {
-            throw new MisfitException("type " + type + " (expected: one that this version knows)");
+            throw new DivergedValueException("type " + type + " (expected: one that this version knows)");
         }
         if (Record.isOpaqueType(type) && !change.beginsWithItsType()) {
-            throw new MisfitException("value of type " + type + " (expected: one that begins with this number)");
+            throw new DivergedValueException("value of type " + type + " (expected: one that begins with this number)");
         }
         if (Record.isCollectionType(type)
                 && !CollectionHead.isPacked(Kind.of(type), change.value(), change.valueLength())) {
-            throw new MisfitException("value of " + change.valueLength() + " bytes (expected: a collection)");
+            throw new DivergedValueException("value of " + change.valueLength() + " bytes (expected: a collection)");
         }
     }
 
@@ -224,7 +224,8 @@ public final class ChangeReplay {
 
     private static void setRange(Partition partition, int db, Key key, Change change, long nowMs) {
         if (change.offset() < 0 || (long) change.offset() + change.valueLength() > Record.VALUE_MAX) {
-            throw new MisfitException("offset " + change.offset() + " (expected: within " + Record.VALUE_MAX + ")");
+            throw new DivergedValueException(
+                    "offset " + change.offset() + " (expected: within " + Record.VALUE_MAX + ")");
         }
         if (!partition.hasValue(db, key) && change.sizeBefore() != Change.MISSING) {
             return; // the SSD has lost the value, so the key counts as missing
@@ -243,7 +244,7 @@ public final class ChangeReplay {
         requireType(record, change.type());
         change.requireSizeBefore(record == 0 ? Change.MISSING : Record.stringLength(record));
         if (record == 0 || Patch.valueLength(change.value()) < Record.stringLength(record)) {
-            throw new MisfitException("a patch for " + Patch.valueLength(change.value())
+            throw new DivergedValueException("a patch for " + Patch.valueLength(change.value())
                     + " bytes (expected: a value of at most this length)");
         }
         partition.strings().patch(db, key, record, change.value(), change.valueLength());
@@ -264,10 +265,10 @@ public final class ChangeReplay {
             Operations.apply(collection, change.value(), change.valueLength());
             boolean mayLack = record == 0 && change.sizeBefore() == Change.UNKNOWN;
             if (mayLack && change.type() == Record.STREAM && !StreamCheck.hasFacts(collection)) {
-                throw new MisfitException("no key (expected: a stream)");
+                throw new DivergedValueException("no key (expected: a stream)");
             }
         } catch (IllegalArgumentException e) {
-            throw new MisfitException(String.valueOf(e.getMessage()));
+            throw new DivergedValueException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -278,7 +279,7 @@ public final class ChangeReplay {
 
     private static void requireType(long record, int type) {
         if (record != 0 && Record.type(record) != type) {
-            throw new MisfitException(
+            throw new DivergedValueException(
                     "type " + Record.type(record) + " (expected: " + type + ", as the change has it)");
         }
     }

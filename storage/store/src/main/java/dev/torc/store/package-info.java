@@ -72,7 +72,7 @@
  *   uses    records index keyspace editors tags
  *
  * changes: reports each change to the journal and to listeners
- *   shared  Change ChangeSink ChangeReporter KeyListener DeleteListener LargeValueListener MisfitException
+ *   shared  Change ChangeSink ChangeReporter KeyListener DeleteListener LargeValueListener DivergedValueException
  *   uses    records keyspace editors maxmemory sampling
  *
  * replay: applies reported changes, on a replica or after a restart

@@ -5,7 +5,7 @@ import dev.torc.copy.DatabaseKey;
 import dev.torc.copy.Definitions;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
-import dev.torc.copy.Watch;
+import dev.torc.copy.TargetMonitor;
 import dev.torc.journal.EntryPieces;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
@@ -90,7 +90,8 @@ public final class Restore {
         });
         requireDatabases(notes, target);
         List<String> remarks = new ArrayList<>();
-        return Watch.repeat(Watch.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
+        return TargetMonitor.repeat(
+                TargetMonitor.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
     }
 
     /** Reads the files once more only if the target lacks a database, whose keys may all have ended. */
@@ -115,7 +116,7 @@ public final class Restore {
         Losses losses = new Losses();
         expired.set(0);
         try (ClusterClient client = new ClusterClient(target, Copier.PATIENCE)) {
-            Watch watch = new Watch(client);
+            TargetMonitor watch = new TargetMonitor(client);
             Definitions definitions = new Definitions(client, losses);
             definitions.carryLibraries(ShardNotes.libraries(notes), true, false);
             Map<String, Marks> marks = new TreeMap<>(marks(notes));

@@ -10,7 +10,7 @@ import dev.torc.snapshot.RdbWalk;
 import dev.torc.snapshot.SnapshotSource;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
-import dev.torc.store.MisfitException;
+import dev.torc.store.DivergedValueException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
@@ -76,7 +76,7 @@ record ShardFile(ObjectStore folder, Manifest.Entry entry) {
                 passed.accept(Math.max(0, count));
                 return count;
             });
-        } catch (RdbFormatException | MisfitException e) {
+        } catch (RdbFormatException | DivergedValueException e) {
             throw new IOException(name + " is damaged: " + e.getMessage(), e);
         }
         if (!HexFormat.of().formatHex(digest.digest()).equals(entry.sha256())) {

@@ -35,7 +35,7 @@ public final class Audit implements AutoCloseable {
 
     private final Definitions definitions;
     private final List<BitSet> slots;
-    final Watch watch;
+    final TargetMonitor watch;
     private boolean hadDefinitions;
 
     /**
@@ -54,7 +54,7 @@ public final class Audit implements AutoCloseable {
         this.losses = losses;
         this.definitions = new Definitions(to, losses);
         this.slots = slots();
-        this.watch = new Watch(to);
+        this.watch = new TargetMonitor(to);
     }
 
     /** Returns the slots of each primary of the source. */
@@ -73,7 +73,7 @@ public final class Audit implements AutoCloseable {
 
     /** Returns a text that stays the same until a primary of the source restarts or fails over. */
     public synchronized String sourceProcesses() throws IOException {
-        return Watch.processes(from).toString();
+        return TargetMonitor.processes(from).toString();
     }
 
     /**

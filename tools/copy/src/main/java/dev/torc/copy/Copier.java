@@ -7,7 +7,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.Change;
-import dev.torc.store.MisfitException;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.store.types.OpaqueTypes;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a source's entries and changes to any server or cluster, and counts in {@link Losses} what the target cannot
  * take. One thread uses a copier. Nothing is certain to be written before {@link #finish} returns, and only a
- * {@link Watch} tells whether the target has kept it.
+ * {@link TargetMonitor} tells whether the target has kept it.
  *
  * <p><b>Two lanes.</b> Whole values may be written twice, so they are sent again until the slot's primary has them
  * ({@link ValueWriter}). Commands that change a value must not run twice, so they are sent once
@@ -109,7 +109,7 @@ public final class Copier implements AutoCloseable {
             } else {
                 fail(key, "it changes after it was written");
             }
-        } catch (MisfitException e) {
+        } catch (DivergedValueException e) {
             fail(key, String.valueOf(e.getMessage()));
         }
     }

@@ -5,7 +5,7 @@ import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
 import dev.torc.copy.StateFile;
-import dev.torc.copy.Watch;
+import dev.torc.copy.TargetMonitor;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
 import dev.torc.nodes.RateLimit;
@@ -180,7 +180,9 @@ public final class SyncCommand extends TerminalCommand {
         if (!found.problem().isEmpty()) {
             throw new IOException(found.problem());
         }
-        return dryRun ? ExitCode.OK : Watch.repeat(Integer.MAX_VALUE, this::tell, _ -> follow(job, positions, found));
+        return dryRun
+                ? ExitCode.OK
+                : TargetMonitor.repeat(Integer.MAX_VALUE, this::tell, _ -> follow(job, positions, found));
     }
 
     private int follow(Job job, StateFile positions, Preflight found) throws IOException {

@@ -6,7 +6,7 @@ import dev.torc.copy.DatabaseKey;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
 import dev.torc.copy.StateFile;
-import dev.torc.copy.Watch;
+import dev.torc.copy.TargetMonitor;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
 import dev.torc.copy.scan.KeyFetch;
@@ -118,7 +118,7 @@ public final class WarmCommand extends TerminalCommand {
             Cluster target = to.cluster();
             String job = "torc-warm 2 " + source + " " + target + keys.databaseOption() + " " + keys.pattern();
             StateFile file = new StateFile(state, job, LINE, "an address and a cursor");
-            return Watch.repeat(Watch.COPIES_MAX, terminal::fail, _ -> {
+            return TargetMonitor.repeat(TargetMonitor.COPIES_MAX, terminal::fail, _ -> {
                 SortedMap<Integer, Long> databases = filter.databases(source);
                 String problem = Copier.missingDatabase(target, databases.keySet(), true);
                 if (!problem.isEmpty()) {

@@ -11,7 +11,7 @@ import java.security.cert.X509Certificate;
 public interface ConnectionHandler {
     /**
      * Tells the certificate that a client has proved to be its own, before its first input. While the loop is held up,
-     * its {@link Attendant}'s thread calls this.
+     * its {@link BusyHandler}'s thread calls this.
      */
     default void identified(X509Certificate certificate) {}
 

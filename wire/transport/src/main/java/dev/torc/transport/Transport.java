@@ -28,12 +28,12 @@ public interface Transport extends AutoCloseable {
     Listener listen(Endpoint endpoint) throws IOException;
 
     /**
-     * Lets an attendant answer, once, the clients of all loops that are {@linkplain EventLoop#handOver handed over}.
+     * Lets a busy handler answer, once, the clients of all loops that are {@linkplain EventLoop#handOver handed over}.
      * Always called by the same thread, which must not be a loop's.
      *
      * @return false if no loop is handed over, or this transport does not support it
      */
-    default boolean attend(Attendant attendant) {
+    default boolean attend(BusyHandler busyHandler) {
         return false;
     }
 

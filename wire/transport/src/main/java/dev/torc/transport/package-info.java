@@ -5,7 +5,7 @@
  *
  * <p><b>Turns.</b> Each connection belongs to one {@link dev.torc.transport.EventLoop} for life, and only that loop's
  * thread calls its handler. So a handler needs no lock. While a long turn holds the loop up, an
- * {@link dev.torc.transport.Attendant} may answer in its place. A loop works in turns. In one turn, each connection
+ * {@link dev.torc.transport.BusyHandler} may answer in its place. A loop works in turns. In one turn, each connection
  * that has input gets one read, one execution and one flush. A connection whose handler still
  * {@linkplain dev.torc.transport.ConnectionHandler#wantsTurn() has complete requests} goes to the end of the queue.
  * Before its next turn, the sockets are polled again without sleeping. So a pipeline of a hundred thousand commands

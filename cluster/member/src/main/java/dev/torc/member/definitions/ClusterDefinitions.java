@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster's definitions at one node. One thread follows the managers, and each change has a thread of its own. They
- * take turns at {@link Following}.
+ * take turns at {@link DefinitionSync}.
  */
 public final class ClusterDefinitions implements Definitions, AutoCloseable {
     /**
@@ -58,7 +58,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     private final Semaphore wakeUps = new Semaphore(0);
     private final AtomicBoolean isOld = new AtomicBoolean(true);
     private volatile @Nullable LocalEdition local;
-    private volatile @Nullable Following following;
+    private volatile @Nullable DefinitionSync following;
     private volatile @Nullable Thread thread;
 
     /** The last wait of an event loop that was in vain. */
@@ -84,7 +84,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
 
     /** Follows the definitions of these managers. Called once, when they are known to be this node's. */
     public void follow(String node, Coordination service) {
-        following = new Following(server, node, membership, Objects.requireNonNull(local), service);
+        following = new DefinitionSync(server, node, membership, Objects.requireNonNull(local), service);
         service.watch(Paths.DEFINITIONS, () -> {
             isOld.set(true);
             wakeUps.release();
@@ -115,7 +115,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     }
 
     private void step() {
-        Following managers = following;
+        DefinitionSync managers = following;
         if (managers == null) {
             return;
         }
@@ -173,7 +173,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     }
 
     /** @param confirm returns the reply to a change that the managers have */
-    private ChangeResult make(Edit edit, BiFunction<AppliedVersions, Following.Made, ChangeResult> confirm) {
+    private ChangeResult make(Edit edit, BiFunction<AppliedVersions, DefinitionSync.Made, ChangeResult> confirm) {
         Deadline deadline = new Deadline(patience.managersMs());
         String refusal = "CLUSTERDOWN nothing was changed: this node has not joined its cluster";
         do {
@@ -181,9 +181,9 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
             if (limit.level() < FormatLevel.ANNOUNCED) {
                 return new Failure(limit.refusal("changes of a cluster's users and functions", FormatLevel.ANNOUNCED));
             }
-            Following managers = following;
+            DefinitionSync managers = following;
             try {
-                Following.Made made = managers == null ? null : attempt(managers, edit, deadline);
+                DefinitionSync.Made made = managers == null ? null : attempt(managers, edit, deadline);
                 if (managers != null && made != null) {
                     return made.reply() instanceof Failure
                             ? made.reply()
@@ -199,7 +199,8 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         return new Failure(refusal);
     }
 
-    private Following.@Nullable Made attempt(Following managers, Edit edit, Deadline deadline) throws IOException {
+    private DefinitionSync.@Nullable Made attempt(DefinitionSync managers, Edit edit, Deadline deadline)
+            throws IOException {
         turn.lock();
         try {
             return managers.change(edit, deadline);
@@ -209,7 +210,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         }
     }
 
-    private ChangeResult awaitNodes(AppliedVersions appliedVersions, Following.Made made, long ms) {
+    private ChangeResult awaitNodes(AppliedVersions appliedVersions, DefinitionSync.Made made, long ms) {
         Deadline deadline = new Deadline(ms);
         List<String> nodes =
                 membership.topology().nodes().stream().map(Node::id).toList();

@@ -7,8 +7,8 @@
  * ({@code AppliedVersions}). A client gets its reply when each node has its change or is known to have ended.
  *
  * <p>Older versions kept users and functions as metadata records ({@code Notes}) in each shard. These count until all
- * nodes are upgraded and each primary has handed its own to the managers ({@code Takeover}). {@code ClusterDefinitions}
- * connects the parts. docs/format/topology.md has the formats.
+ * nodes are upgraded and each primary has handed its own to the managers ({@code DefinitionImport}).
+ * {@code ClusterDefinitions} connects the parts. docs/format/topology.md has the formats.
  */
 @NullMarked
 package dev.torc.member.definitions;

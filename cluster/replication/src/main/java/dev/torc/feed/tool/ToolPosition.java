@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  * slots.
  *
  * @param slots result of {@link #checksum}, or an empty string
- * @param owedFrom result of {@link OwedDeletes#firstAt}
+ * @param owedFrom result of {@link PendingDeletes#firstAt}
  */
 record ToolPosition(Bookmark bookmark, String slots, long owedFrom) {
     private static final Pattern TEXT =
@@ -38,14 +38,14 @@ record ToolPosition(Bookmark bookmark, String slots, long owedFrom) {
             return new ToolPosition(
                     Bookmark.parse(parts.group(1)),
                     slots == null ? "" : slots,
-                    owed == null ? OwedDeletes.NONE : Long.parseLong(owed));
+                    owed == null ? PendingDeletes.NONE : Long.parseLong(owed));
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(refusal, e);
         }
     }
 
     boolean isOwedDeletes() {
-        return owedFrom != OwedDeletes.NONE;
+        return owedFrom != PendingDeletes.NONE;
     }
 
     boolean isFor(SlotSet wanted) {

@@ -46,7 +46,7 @@ final class ToolSender implements AutoCloseable {
     private final boolean copies;
     private final Feed feed;
     private final FedDefinitions definitions;
-    private final OwedDeletes owed;
+    private final PendingDeletes owed;
     private final String slotsChecksum;
     private final Effects effects = new Effects();
     private final Buffer body;
@@ -61,7 +61,7 @@ final class ToolSender implements AutoCloseable {
         this.journal = journal;
         this.epochs = journal.epochs();
         this.definitions = new FedDefinitions(server, scope.hasUsers());
-        this.owed = new OwedDeletes(keyspace.invalidations().sweeps(), journal);
+        this.owed = new PendingDeletes(keyspace.invalidations().sweeps(), journal);
         this.slotsChecksum = ToolPosition.checksum(scope.slots());
         ToolPosition from = request.from();
         long start =
@@ -181,7 +181,7 @@ final class ToolSender implements AutoCloseable {
             out.requireOpen();
             int read = feed.read((frame, _, at, _) -> add(frame, at));
             long owedFrom = owed.firstAt(feed.position());
-            boolean owes = owedFrom != OwedDeletes.NONE;
+            boolean owes = owedFrom != PendingDeletes.NONE;
             long behind = Math.max(feed.bytesBehind(), owes ? 1 : 0);
             long nowNs = System.nanoTime();
             if (read > 0 || wasBehind && behind == 0 || nowNs - nextReportNs >= 0) {

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands on all shards' primaries, each as a {@link Broadcast} or a {@link Gathering}. An event loop sends them
- * and reads the answers, so a command that all confirm needs no other thread and no timer.
+ * Runs commands on all shards' primaries, each as a {@link Broadcast} or a {@link ScatterGather}. An event loop sends
+ * them and reads the answers, so a command that all confirm needs no other thread and no timer.
  */
 public final class ShardCommands implements AllShards, AutoCloseable {
     /** Most questions of this node at a time. */
@@ -77,7 +77,7 @@ public final class ShardCommands implements AllShards, AutoCloseable {
             gatherer.failed("TRYAGAIN " + QUESTIONS_MAX + " searches of this node wait for shards");
             return;
         }
-        Gathering gathering = new Gathering(server, links, loop, Login.command(words), workMs, gatheredBytes);
+        ScatterGather gathering = new ScatterGather(server, links, loop, Login.command(words), workMs, gatheredBytes);
         underWay.add(gathering);
         gathering.begin(gatherer, () -> {
             underWay.remove(gathering);

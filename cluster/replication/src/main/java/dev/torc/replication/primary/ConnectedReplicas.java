@@ -3,7 +3,7 @@ package dev.torc.replication.primary;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Replication.Acknowledgement;
-import dev.torc.feed.ObstacleSearch;
+import dev.torc.feed.DowngradeCheck;
 import dev.torc.journal.BeyondLevelException;
 import dev.torc.journal.Journal;
 import dev.torc.journal.PositionGoneException;
@@ -41,7 +41,7 @@ public final class ConnectedReplicas {
     private final Set<Thread> senders = ConcurrentHashMap.newKeySet();
     private final EndSamples ends = new EndSamples();
     private final OlderReplicas older;
-    private final ObstacleSearch obstacles;
+    private final DowngradeCheck obstacles;
     private final CopyPace pace = new CopyPace();
     private final AtomicLong copies = new AtomicLong();
     private final AtomicLong continued = new AtomicLong();
@@ -70,7 +70,7 @@ public final class ConnectedReplicas {
         this.settings = server.settings().replication;
         this.log = log;
         this.older = new OlderReplicas(server);
-        this.obstacles = new ObstacleSearch(server.keyspace());
+        this.obstacles = new DowngradeCheck(server.keyspace());
         this.process = process;
         this.acknowledgementsWanted = acknowledgementsWanted;
         this.onProgress = onProgress;
@@ -373,7 +373,7 @@ public final class ConnectedReplicas {
 
     // ---- what senders ask
 
-    ObstacleSearch obstacles() {
+    DowngradeCheck obstacles() {
         return obstacles;
     }
 

@@ -1,6 +1,6 @@
 package dev.torc.replication.replica;
 
-import dev.torc.commands.feature.interest.LockSet;
+import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.journal.Effects;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;

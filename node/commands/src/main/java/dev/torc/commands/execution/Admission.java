@@ -24,7 +24,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.commands.feature.interest.BlockedCommand;
+import dev.torc.commands.feature.blocking.BlockedCommand;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.stats.CommandStats;
@@ -71,7 +71,7 @@ final class Admission {
     private final SlotCheck slots;
     private final Checks checks;
 
-    private final ValuesAhead values;
+    private final SsdPrefetch values;
 
     private boolean lacksMemory;
 
@@ -105,7 +105,7 @@ final class Admission {
         this.log = log;
         this.slots = new SlotCheck(server);
         this.checks = checks;
-        this.values = new ValuesAhead(server, call);
+        this.values = new SsdPrefetch(server, call);
         this.ping = registry.table().own("ping");
         this.anyWrite = registry.table().own("set");
         this.anyRead = registry.table().own("get");

@@ -14,11 +14,11 @@ import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.WriteKind;
+import dev.torc.commands.feature.blocking.BlockedCommand;
+import dev.torc.commands.feature.blocking.LockSet;
+import dev.torc.commands.feature.blocking.WaitQueue;
 import dev.torc.commands.feature.caching.OutdatedKeys;
 import dev.torc.commands.feature.events.KeyWatch;
-import dev.torc.commands.feature.interest.BlockedCommand;
-import dev.torc.commands.feature.interest.LockSet;
-import dev.torc.commands.feature.interest.WaitQueue;
 import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.WriteStamps;
@@ -297,7 +297,7 @@ final class Execution {
             case TextTooLongException _ -> reply.error(Errors.ARGUMENTS_TOO_LONG);
             case ValueOffloadedException offloaded -> {
                 SsdTier tier = Objects.requireNonNull(keyspace.ssd());
-                ValuesAhead.await(server, tier, call.client(), List.of(offloaded.place()));
+                SsdPrefetch.await(server, tier, call.client(), List.of(offloaded.place()));
             }
             default -> {
                 reply.error("ERR internal error");

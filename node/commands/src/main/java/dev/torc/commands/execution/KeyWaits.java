@@ -7,19 +7,19 @@ import dev.torc.commands.call.KeyWaiting;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.Holder;
 import dev.torc.commands.call.client.KeptRequest;
+import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.KeyPositions;
-import dev.torc.commands.feature.interest.BlockedClients;
-import dev.torc.commands.feature.interest.BlockedCommand;
-import dev.torc.commands.feature.interest.HeapShare;
-import dev.torc.commands.feature.interest.LockSet;
-import dev.torc.commands.feature.interest.Outcome;
-import dev.torc.commands.feature.interest.ValueLoader;
-import dev.torc.commands.feature.interest.WaitQueue;
-import dev.torc.commands.feature.share.FairShare;
+import dev.torc.commands.feature.blocking.BlockedClients;
+import dev.torc.commands.feature.blocking.BlockedCommand;
+import dev.torc.commands.feature.blocking.KeyNameBudget;
+import dev.torc.commands.feature.blocking.LockSet;
+import dev.torc.commands.feature.blocking.Outcome;
+import dev.torc.commands.feature.blocking.ValueLoader;
+import dev.torc.commands.feature.blocking.WaitQueue;
+import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
@@ -63,7 +63,7 @@ public final class KeyWaits implements KeyWaiting {
     public KeyWaits(ServerState server, Call call, Execution execution, Admission admission) {
         this.admission = admission;
         this.server = server;
-        this.share = HeapShare.ofAwaitedKeys(server);
+        this.share = KeyNameBudget.ofAwaitedKeys(server);
         this.call = call;
         this.execution = execution;
         long start = server.nanoTime();
@@ -76,10 +76,10 @@ public final class KeyWaits implements KeyWaiting {
         Client client = call.client();
         long heapBytes = 0;
         for (int i = firstKey; i < firstKey + keys; i++) {
-            heapBytes += HeapShare.bytesOf(call.length(i));
+            heapBytes += KeyNameBudget.bytesOf(call.length(i));
         }
         FairShare.Claim claim = share.claim(
-                Holder.of(client), () -> client.connection().onLoop(() -> BlockedCommand.endIfLost(client)));
+                QuotaOwner.of(client), () -> client.connection().onLoop(() -> BlockedCommand.endIfLost(client)));
         if (!claim.take(heapBytes)) {
             call.reply().error(Errors.TOO_MANY_AWAITED);
             return;

@@ -7,14 +7,14 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.WriteLog;
-import dev.torc.commands.feature.interest.BlockedClients;
-import dev.torc.commands.feature.interest.BlockedCommand;
-import dev.torc.commands.feature.interest.KeyInterest;
-import dev.torc.commands.feature.interest.LockSet;
-import dev.torc.commands.feature.interest.Outcome;
-import dev.torc.commands.feature.interest.PartitionWaits;
-import dev.torc.commands.feature.interest.ReplyCopy;
-import dev.torc.commands.feature.interest.WaitQueue;
+import dev.torc.commands.feature.blocking.BlockedClients;
+import dev.torc.commands.feature.blocking.BlockedCommand;
+import dev.torc.commands.feature.blocking.LockSet;
+import dev.torc.commands.feature.blocking.ObservedKey;
+import dev.torc.commands.feature.blocking.Outcome;
+import dev.torc.commands.feature.blocking.PartitionWaits;
+import dev.torc.commands.feature.blocking.ReplyCopy;
+import dev.torc.commands.feature.blocking.WaitQueue;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Output;
 import dev.torc.protocol.reply.Reply;
@@ -93,7 +93,7 @@ final class ReadyKeys {
         if (!blocked.any()) {
             return;
         }
-        for (KeyInterest key = takeReady(locks); key != null; key = takeReady(locks)) {
+        for (ObservedKey key = takeReady(locks); key != null; key = takeReady(locks)) {
             WaitQueue queue = WaitQueue.of(key);
             if (queue != null) {
                 serve(queue);
@@ -102,9 +102,9 @@ final class ReadyKeys {
     }
 
     /** Removes and returns the key that has been ready for longest, or null. */
-    private @Nullable KeyInterest takeReady(LockSet locks) {
+    private @Nullable ObservedKey takeReady(LockSet locks) {
         PartitionWaits from = null;
-        KeyInterest key = null;
+        ObservedKey key = null;
         long since = Long.MAX_VALUE;
         for (int i = locks.next(0); i >= 0; i = locks.next(i + 1)) {
             PartitionWaits waits = blocked.waitsOf(i);
@@ -122,7 +122,7 @@ final class ReadyKeys {
     }
 
     private void serve(WaitQueue queue) {
-        KeyInterest key = queue.key();
+        ObservedKey key = queue.key();
         long nowMs = server.wallMs();
         queue.serve(nowMs, (command, hasValue) -> {
             boolean killed = server.clients().get(command.client.id()) == null;
@@ -138,7 +138,7 @@ final class ReadyKeys {
      *
      * @param isReady whether the key has a value that the command waits for; otherwise it has lost it
      */
-    private void run(BlockedCommand command, KeyInterest key, long nowMs, boolean isReady) {
+    private void run(BlockedCommand command, ObservedKey key, long nowMs, boolean isReady) {
         Call.Request outerRequest = call.request();
         Client outerClient = call.client();
         long outerNowMs = call.nowMs();
@@ -182,7 +182,7 @@ final class ReadyKeys {
      * Returns why the command must not run here now, or null. Its user may have lost rights while it waited, and its
      * keys may be in slots that are leaving this node.
      */
-    private @Nullable String refusal(BlockedCommand command, KeyInterest key, boolean isReady) {
+    private @Nullable String refusal(BlockedCommand command, ObservedKey key, boolean isReady) {
         String denied = checks.refusal(command.client, command.spec, AdmissionCheck.Context.WAITED);
         Cluster cluster = server.cluster();
         if (denied != null || cluster == null) {

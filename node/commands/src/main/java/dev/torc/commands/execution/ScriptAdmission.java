@@ -12,7 +12,7 @@ import dev.torc.commands.call.spec.CommandFlag;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.commands.feature.interest.LockSet;
+import dev.torc.commands.feature.blocking.LockSet;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;

@@ -6,7 +6,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
 import dev.torc.commands.call.client.Client;
 import dev.torc.search.index.Indexes;
-import dev.torc.search.index.Upkeep;
+import dev.torc.search.index.MaintenanceThreads;
 import dev.torc.search.schema.SchemaParser;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Writers of indexed keys wait while their index is far behind. Its upkeep runs only when a test says so. */
-class IndexBacklogTest implements Upkeep {
+class IndexBacklogTest implements MaintenanceThreads {
     private final CommandFixture commands = new CommandFixture();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final Indexes indexes = new Indexes(commands.keyspace(), this, commands::nowMs, () -> 1);

@@ -8,7 +8,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.data.string.StringCommands;
-import dev.torc.commands.feature.interest.BlockedClients;
+import dev.torc.commands.feature.blocking.BlockedClients;
 import dev.torc.store.Record;
 import java.util.ArrayList;
 import java.util.List;

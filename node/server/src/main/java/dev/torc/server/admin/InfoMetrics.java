@@ -195,7 +195,7 @@ final class InfoMetrics {
             .map(shortage -> counter(shortage.field(), shortage.field() + "_total", shortage.description()))
             .toList();
 
-    private static final List<Field> SHIELD = Stream.of(ActiveRule.Figure.values())
+    private static final List<Field> SHIELD = Stream.of(ActiveRule.Counter.values())
             .map(figure -> counter(figure.field(), figure.field() + "_total", figure.description()))
             .toList();
 

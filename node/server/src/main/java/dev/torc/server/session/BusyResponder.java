@@ -8,7 +8,7 @@ import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.execution.Dispatcher;
-import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.memory.Memory;
@@ -20,7 +20,7 @@ import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
-import dev.torc.transport.Attendant;
+import dev.torc.transport.BusyHandler;
 import dev.torc.transport.ConnectionHandler;
 import java.util.Queue;
 import java.util.Set;
@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * Answers clients while a script holds up their event loops: with BUSY, but for the few commands that are allowed then,
  * such as SCRIPT KILL. Belongs to the thread of {@link BusyLoops}.
  */
-final class BusyResponder implements Attendant {
+final class BusyResponder implements BusyHandler {
 
     private static final Set<String> ENDING_TRANSACTION = Set.of("exec", "discard");
 

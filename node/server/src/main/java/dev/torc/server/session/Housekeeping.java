@@ -1,8 +1,8 @@
 package dev.torc.server.session;
 
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.caching.TagLosses;
-import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.StampTidying;
 import dev.torc.commands.feature.stats.Activity;

@@ -1,6 +1,6 @@
 package dev.torc.console.actions;
 
-import dev.torc.console.live.Knowledge;
+import dev.torc.console.live.ManagerView;
 import dev.torc.nodes.NodeAccess;
 import java.io.IOException;
 import java.util.List;
@@ -15,7 +15,7 @@ public interface ClusterControl extends AutoCloseable {
         ClusterControl open(Map<String, String> settings, NodeAccess nodes) throws IOException;
     }
 
-    Knowledge look() throws IOException;
+    ManagerView look() throws IOException;
 
     /**
      * Returns, in lines for people, what an action would do. Changes nothing.

@@ -4,7 +4,7 @@ import static dev.torc.console.users.Commands.checked;
 import static dev.torc.nodes.NodeClient.words;
 
 import dev.torc.console.http.Problem;
-import dev.torc.console.live.Knowledge;
+import dev.torc.console.live.ManagerView;
 import dev.torc.console.live.Watcher;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.protocol.client.RespValue;
@@ -31,7 +31,7 @@ public final class Managers implements AutoCloseable {
     private final ClusterControl.Opener opener;
     private final AtomicBoolean looking = new AtomicBoolean();
     private final AtomicInteger acting = new AtomicInteger();
-    private volatile Knowledge known = Knowledge.NONE;
+    private volatile ManagerView known = ManagerView.NONE;
     private volatile long nextNanos = System.nanoTime();
     private @Nullable ClusterControl control;
     private boolean closed;
@@ -42,7 +42,7 @@ public final class Managers implements AutoCloseable {
     }
 
     /** Returns at once what was known some seconds ago, and asks the managers in the background. */
-    public Knowledge knowledge() {
+    public ManagerView knowledge() {
         if (System.nanoTime() - nextNanos >= 0 && looking.compareAndSet(false, true)) {
             Thread.ofVirtual().name("console-managers").start(this::look);
         }
@@ -55,7 +55,7 @@ public final class Managers implements AutoCloseable {
             nextNanos = System.nanoTime() + KEPT_NS;
         } catch (IOException | RuntimeException e) {
             LOG.debug("the managers are not asked for now", e);
-            known = Knowledge.NONE;
+            known = ManagerView.NONE;
             nextNanos = System.nanoTime() + PAUSE_NS;
         } finally {
             looking.set(false);
@@ -109,7 +109,7 @@ public final class Managers implements AutoCloseable {
         if (control != null && watcher.isResting() && !looking.get() && acting.get() == 0) {
             control.close();
             control = null;
-            known = Knowledge.NONE;
+            known = ManagerView.NONE;
             nextNanos = System.nanoTime();
         }
     }

@@ -34,14 +34,14 @@ public final class Exchange {
             List.of("Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP");
 
     private final HttpExchange http;
-    private final Allowance allowance;
+    private final HeapBudget allowance;
     private final List<byte[]> path = new ArrayList<>();
     private final Map<String, List<byte[]>> query = new LinkedHashMap<>();
     private byte[] body = new byte[0];
     private @Nullable Map<String, @Nullable Object> json;
 
     /** @throws Problem if the address is not encoded as it should be */
-    public Exchange(HttpExchange http, Allowance allowance) throws Problem {
+    public Exchange(HttpExchange http, HeapBudget allowance) throws Problem {
         this.http = http;
         this.allowance = allowance;
         for (String part : http.getRequestURI().getRawPath().substring(1).split("/", -1)) {
@@ -73,7 +73,7 @@ public final class Exchange {
         return http.getRequestMethod();
     }
 
-    public Allowance allowance() {
+    public HeapBudget allowance() {
         return allowance;
     }
 

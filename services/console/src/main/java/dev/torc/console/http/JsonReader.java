@@ -63,20 +63,20 @@ public final class JsonReader {
     }
 
     private final JsonParser parser;
-    private final Allowance allowance;
+    private final HeapBudget allowance;
 
-    private JsonReader(JsonParser parser, Allowance allowance) {
+    private JsonReader(JsonParser parser, HeapBudget allowance) {
         this.parser = parser;
         this.allowance = allowance;
     }
 
     /** @throws Problem if the text is not one JSON value; the message says where */
     public static @Nullable Object read(String text) throws IOException {
-        return read(text.getBytes(UTF_8), new Allowance(new AtomicLong()));
+        return read(text.getBytes(UTF_8), new HeapBudget(new AtomicLong()));
     }
 
     /** @throws Problem also if the values need more than the allowance gives */
-    static @Nullable Object read(byte[] utf8, Allowance allowance) throws IOException {
+    static @Nullable Object read(byte[] utf8, HeapBudget allowance) throws IOException {
         JsonParser parser =
                 FACTORY.createParser(new InputStreamReader(new ByteArrayInputStream(utf8), UTF_8.newDecoder()));
         JsonReader reader = new JsonReader(parser, allowance);

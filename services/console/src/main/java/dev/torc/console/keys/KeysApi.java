@@ -106,7 +106,7 @@ public final class KeysApi {
         byte[] pattern = Objects.requireNonNullElse(exchange.bytesOf("match"), Glob.startingWith(prefix));
         exchange.reply(
                 200,
-                new Search(commands, exchange.text("type"))
+                new KeySearch(commands, exchange.text("type"))
                         .find(pattern, exchange.text("next", ""), exchange.number("count", COUNT, COUNT_MAX)));
     }
 

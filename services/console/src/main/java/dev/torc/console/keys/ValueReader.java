@@ -70,7 +70,7 @@ final class ValueReader {
      * @throws Problem if there is no such key
      */
     Map<String, Object> read() throws IOException {
-        List<byte[][]> questions = new ArrayList<>(Search.questions(key));
+        List<byte[][]> questions = new ArrayList<>(KeySearch.questions(key));
         questions.add(words("TORC", "TAGS", key));
         List<RespValue> about = commands.together(key, questions);
         String type = checked(about.get(0)).text();
@@ -81,7 +81,7 @@ final class ValueReader {
             throw new Problem(Problem.CONFLICT, "the key's type is " + type + " (expected: a document, or no path)");
         }
         checked(about.get(1)); // a key without "ttl" would seem to have no end
-        data.putAll(Search.description(key, about.iterator()));
+        data.putAll(KeySearch.description(key, about.iterator()));
         if (!about.getLast().isError()) {
             data.put("tags", about.getLast().integer());
         }

@@ -86,7 +86,7 @@ final class Events {
     private @Nullable Track[] owners = new @Nullable Track[Slots.COUNT];
 
     /** @param shards in the order of {@code members} */
-    void notice(long at, Members members, List<Track> shards, Function<Node, Look> looks) {
+    void notice(long at, Members members, List<Track> shards, Function<Node, NodeSample> looks) {
         Map<String, Seen> now = new LinkedHashMap<>();
         @Nullable Track[] ownersNow = new @Nullable Track[Slots.COUNT];
         for (int i = 0; i < shards.size(); i++) {
@@ -112,7 +112,7 @@ final class Events {
         nodes = now;
     }
 
-    private Seen noticeNode(long at, Member member, Track shard, Look look) {
+    private Seen noticeNode(long at, Member member, Track shard, NodeSample look) {
         String address = member.node().address();
         Seen before = nodes.get(member.node().id());
         if (before == null || !before.shard.equals(shard)) {

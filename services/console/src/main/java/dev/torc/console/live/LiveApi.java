@@ -25,10 +25,10 @@ public final class LiveApi {
     private static final int MINUTES_MAX = (int) TimeUnit.MILLISECONDS.toMinutes(Timeline.KEPT_MS);
 
     private final Watcher watcher;
-    private final Supplier<Knowledge> managers;
+    private final Supplier<ManagerView> managers;
 
     /** @param managers returns at once what they know */
-    public LiveApi(Watcher watcher, Supplier<Knowledge> managers) {
+    public LiveApi(Watcher watcher, Supplier<ManagerView> managers) {
         this.watcher = watcher;
         this.managers = managers;
     }
@@ -36,17 +36,17 @@ public final class LiveApi {
     /** Serves {@code /v1/cluster}. */
     public void cluster(Exchange exchange, User user) throws IOException {
         Long since = since(exchange);
-        Knowledge known = managers.get();
+        ManagerView known = managers.get();
         Watcher.View view = view(known);
         long points = since == null
                 ? 0
                 : Math.clamp((System.currentTimeMillis() - since) / Watcher.PERIOD_MS, 0, Timeline.ROUNDS_MAX);
         exchange.allowance()
                 .take((view.watches().size() + points * view.members().shards().size()) * FIGURES_BYTES);
-        exchange.reply(200, new Picture(view, known, node -> user.mayAt(node, Right.HOT_KEYS)).toMap(since));
+        exchange.reply(200, new ClusterJson(view, known, node -> user.mayAt(node, Right.HOT_KEYS)).toMap(since));
     }
 
-    private Watcher.View view(Knowledge known) throws Problem {
+    private Watcher.View view(ManagerView known) throws Problem {
         Watcher.View view = watcher.view();
         view.tracks().forEach(shard -> shard.learnName(known));
         return view;

@@ -114,9 +114,9 @@ final class NodeWatch implements AutoCloseable {
     }
 
     /** Returns what the round found that began at a time in Unix milliseconds. */
-    Look since(long unixMillis) {
+    NodeSample since(long unixMillis) {
         Figures figures = newest;
-        return new Look(
+        return new NodeSample(
                 problem.isEmpty() || isRefusing,
                 info().getOrDefault("run_id", ""),
                 figures != null && figures.at() >= unixMillis ? figures : null);

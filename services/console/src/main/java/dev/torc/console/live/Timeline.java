@@ -45,7 +45,7 @@ final class Timeline {
      * @param at Unix milliseconds
      * @return the shards, in the order of {@code members}
      */
-    synchronized List<Track> add(long at, Members members, Function<Node, Look> looks) {
+    synchronized List<Track> add(long at, Members members, Function<Node, NodeSample> looks) {
         List<Track> tracks = follow(members);
         Map<Track, Figures> figures = new HashMap<>();
         for (int i = 0; i < tracks.size(); i++) {

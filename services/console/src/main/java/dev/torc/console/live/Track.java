@@ -17,7 +17,7 @@ final class Track {
         nameByPlace = name;
     }
 
-    void learnName(Knowledge managers) {
+    void learnName(ManagerView managers) {
         for (Member member : nodes) {
             String name = managers.names().get(member.node().id());
             if (name != null) {

@@ -2,7 +2,7 @@ package dev.torc.console.users;
 
 import static dev.torc.nodes.NodeClient.words;
 
-import dev.torc.console.http.Allowance;
+import dev.torc.console.http.HeapBudget;
 import dev.torc.console.http.Problem;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
@@ -35,14 +35,14 @@ public final class Commands {
 
     private final KnownNodes nodes;
     private final Connections connections;
-    private final Allowance allowance;
+    private final HeapBudget allowance;
     private final int weight;
 
-    Commands(KnownNodes nodes, Connections connections, Allowance allowance) {
+    Commands(KnownNodes nodes, Connections connections, HeapBudget allowance) {
         this(nodes, connections, allowance, TEXT_WEIGHT);
     }
 
-    private Commands(KnownNodes nodes, Connections connections, Allowance allowance, int weight) {
+    private Commands(KnownNodes nodes, Connections connections, HeapBudget allowance, int weight) {
         this.nodes = nodes;
         this.connections = connections;
         this.allowance = allowance;
@@ -55,7 +55,7 @@ public final class Commands {
     }
 
     /** Returns what the replies are counted in. */
-    public Allowance allowance() {
+    public HeapBudget allowance() {
         return allowance;
     }
 

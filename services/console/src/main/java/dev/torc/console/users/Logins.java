@@ -1,7 +1,7 @@
 package dev.torc.console.users;
 
-import dev.torc.console.http.Allowance;
 import dev.torc.console.http.Exchange;
+import dev.torc.console.http.HeapBudget;
 import dev.torc.console.http.Problem;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
@@ -221,7 +221,7 @@ public final class Logins implements AutoCloseable {
      *
      * @throws IOException if no node answers
      */
-    public void offerNobodyToWatch(Allowance allowance) throws IOException {
+    public void offerNobodyToWatch(HeapBudget allowance) throws IOException {
         Commands commands = new Commands(ofNobody, connections, allowance);
         if (watching == null && commands.isAccepted()) {
             offerToWatch(new User(Credentials.NONE, true, false, commands));

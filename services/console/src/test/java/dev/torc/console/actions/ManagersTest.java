@@ -2,7 +2,7 @@ package dev.torc.console.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.console.live.Knowledge;
+import dev.torc.console.live.ManagerView;
 import dev.torc.console.live.Watcher;
 import dev.torc.console.users.Logins;
 import dev.torc.console.users.Trusted;
@@ -19,8 +19,8 @@ class ManagersTest {
 
     private final class Control implements ClusterControl {
         @Override
-        public Knowledge look() {
-            return Knowledge.NONE;
+        public ManagerView look() {
+            return ManagerView.NONE;
         }
 
         @Override

@@ -23,7 +23,7 @@ class JsonReaderTest {
     @Test
     void bytesThatAreNoUtf8AreRefused() {
         byte[] latin1 = {'"', (byte) 0xE4, '"'};
-        assertThatThrownBy(() -> JsonReader.read(latin1, new Allowance(new AtomicLong())))
+        assertThatThrownBy(() -> JsonReader.read(latin1, new HeapBudget(new AtomicLong())))
                 .hasMessage("the body is not in UTF-8");
     }
 

@@ -40,11 +40,11 @@ class TimelineTest {
         }
     }
 
-    private Look look(Node node) {
+    private NodeSample look(Node node) {
         int port = node.port();
         return down.contains(port)
-                ? new Look(false, "", null)
-                : new Look(
+                ? new NodeSample(false, "", null)
+                : new NodeSample(
                         true,
                         runIds.getOrDefault(port, "a"),
                         new Figures(now, port, port, 1, 1, port, 100, 0, 0, 0, 5, 1));
@@ -118,7 +118,7 @@ class TimelineTest {
         }
         first = List.of(1, 3);
         rounds(1);
-        tracks.getLast().learnName(new Knowledge(Map.of("n40", "shard-7"), Map.of()));
+        tracks.getLast().learnName(new ManagerView(Map.of("n40", "shard-7"), Map.of()));
         assertThat(events("text"))
                 .containsExactly("2,000 slots moved from shard-1 to shard-7.", "h:3 joined.", "h:2 left.");
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.torc.console.http.Allowance;
+import dev.torc.console.http.HeapBudget;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.ServerAddress;
@@ -38,7 +38,7 @@ class CommandsTest {
                     Node primary = access.node("127.0.0.1", Integer.parseInt(ports.next()));
                     return SlotMap.of(_ -> primary);
                 });
-        new Commands(new KnownNodes(cluster, List::of), connections, new Allowance(new AtomicLong()))
+        new Commands(new KnownNodes(cluster, List::of), connections, new HeapBudget(new AtomicLong()))
                 .run(KEY, "SET", KEY, "v");
     }
 

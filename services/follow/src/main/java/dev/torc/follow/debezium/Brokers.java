@@ -36,7 +36,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks Kafka about a connector's topics, and explains its failures. A {@link Look} may ask on its own thread. */
+/** Asks Kafka about a connector's topics, and explains its failures. A {@link TopicPoll} may ask on its own thread. */
 final class Brokers implements AutoCloseable {
     /** The marks of so many partitions fit into a shard. */
     private static final int PARTITIONS_MAX = 5_000;

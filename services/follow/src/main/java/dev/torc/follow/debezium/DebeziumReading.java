@@ -63,7 +63,7 @@ final class DebeziumReading implements ChangeSource.Reading {
     private List<TopicPartition> offline = List.of();
 
     private Map<TopicPartition, Long> ends = Map.of();
-    private @Nullable Look look;
+    private @Nullable TopicPoll look;
     private long lookedNs = System.nanoTime();
 
     DebeziumReading(
@@ -159,7 +159,7 @@ final class DebeziumReading implements ChangeSource.Reading {
                 throw new ChangedException("another follower takes over");
             }
             if (look == null) {
-                look = new Look(brokers, routes.layout(), watermark.seenMs());
+                look = new TopicPoll(brokers, routes.layout(), watermark.seenMs());
             }
             resume();
         }

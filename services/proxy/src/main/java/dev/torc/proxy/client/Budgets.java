@@ -1,7 +1,7 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.call.client.Holder;
-import dev.torc.commands.feature.share.FairShare;
+import dev.torc.commands.call.client.QuotaOwner;
+import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.proxy.tenant.Tenant;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -35,7 +35,7 @@ public final class Budgets {
     }
 
     private static FairShare.Claim claim(FairShare share, Client client, String reason) {
-        Holder holder = Holder.of(
+        QuotaOwner holder = QuotaOwner.of(
                 Tenant.nameOf(client.state().tenant()), client.connection().remoteAddress(), client.id());
         return share.claim(holder, () -> client.connection().loop().execute(() -> client.breakOff(reason)));
     }

@@ -1,6 +1,6 @@
 package dev.torc.proxy.client;
 
-import dev.torc.commands.feature.share.FairShare;
+import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.commands.feature.users.User;
 import dev.torc.nodes.RateLimit;

@@ -2,7 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
-import dev.torc.commands.feature.share.FairShare;
+import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.client.Subscription.Kind;

@@ -58,7 +58,7 @@ public final class RdbWriter {
 
     /** Returns a writer that compresses faster, to other bytes than Redis. */
     public static RdbWriter forFile(boolean compress) {
-        return new RdbWriter(compress ? new ThriftyLzf() : null);
+        return new RdbWriter(compress ? new AdaptiveLzf() : null);
     }
 
     /** Returns the maximum size of an entry in bytes. */

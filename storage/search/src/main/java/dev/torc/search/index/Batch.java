@@ -27,7 +27,7 @@ final class Batch {
     private static final int BUCKETS_A_KEY = 4;
 
     private final Generation generation;
-    private final Host host;
+    private final IndexContext host;
     private final Contents contents;
     private final Deadline deadline;
     private final List<KeyQueue> turns = new ArrayList<>();

@@ -47,7 +47,7 @@ final class Contents {
     private volatile int deadCount;
     private volatile Failures failures = new Failures(0, null, null);
 
-    Contents(Host host, Schema schema, CountedHeap heap) {
+    Contents(IndexContext host, Schema schema, CountedHeap heap) {
         this.schema = schema;
         this.heap = heap;
         this.seed = host.random().getAsLong();

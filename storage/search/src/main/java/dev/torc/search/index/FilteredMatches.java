@@ -10,7 +10,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** The live entries that pass a filter, in the order of their numbers or of a field. */
 final class FilteredMatches implements Matches {
-    private final Search search;
+    private final IndexSearch search;
     private final RoaringBitmap candidates;
     private final boolean areTermsCurrent;
     private final IntIterator byNumber;
@@ -22,7 +22,7 @@ final class FilteredMatches implements Matches {
     private int current = DocumentTable.NONE;
 
     /** @param areTermsCurrent whether the terms of all candidates tell their order */
-    FilteredMatches(Search search, RoaringBitmap candidates, boolean areTermsCurrent) {
+    FilteredMatches(IndexSearch search, RoaringBitmap candidates, boolean areTermsCurrent) {
         this.search = search;
         this.candidates = candidates;
         this.areTermsCurrent = areTermsCurrent;

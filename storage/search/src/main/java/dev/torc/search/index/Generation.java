@@ -25,7 +25,7 @@ final class Generation {
 
     private static final long FREE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final Host host;
+    private final IndexContext host;
     private final Schema schema;
     private final BiConsumer<Generation, Throwable> onFailure;
     private final Consumer<Generation> onFreed;
@@ -34,14 +34,18 @@ final class Generation {
     private final Contents contents;
     private final Pace pace;
     private final Backlog backlog;
-    private final Caretaker caretaker;
+    private final IndexMaintenance maintenance;
     private volatile boolean hasEnded;
 
     /** Guarded by the write lock. */
     private boolean isFreed;
 
     /** @param onFailure must {@link #end} the generation */
-    Generation(Host host, Schema schema, BiConsumer<Generation, Throwable> onFailure, Consumer<Generation> onFreed) {
+    Generation(
+            IndexContext host,
+            Schema schema,
+            BiConsumer<Generation, Throwable> onFailure,
+            Consumer<Generation> onFreed) {
         this.host = host;
         this.schema = schema;
         this.onFailure = onFailure;
@@ -55,10 +59,10 @@ final class Generation {
         }
         this.pace = new Pace(host, contents);
         this.backlog = new Backlog(host.keyspace(), schema, heap, pace);
-        this.caretaker = new Caretaker(this, host);
+        this.maintenance = new IndexMaintenance(this, host);
     }
 
-    Host host() {
+    IndexContext host() {
         return host;
     }
 
@@ -87,12 +91,12 @@ final class Generation {
         if (isNoted && isEvicted && host.keyspace().memory().isFarOver()) {
             pace.evicted();
         }
-        caretaker.wake();
+        maintenance.wake();
     }
 
     /** Has the upkeep look for work. */
     void wake() {
-        caretaker.wakeForContents();
+        maintenance.wakeForContents();
     }
 
     /**

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>An entry that has ended is not found.</b> A delete and an eviction are changes. Time, tags, patterns and a
  * failing SSD end entries without one. So the {@link DocumentTable} has each entry's earliest expiry time, and whether
- * it has tags. A {@link Search} asks the store wherever that leaves a doubt, and for every entry that it reads. If the
- * entry may have changed since it was indexed, it is tested against the query again.
+ * it has tags. A {@link IndexSearch} asks the store wherever that leaves a doubt, and for every entry that it reads. If
+ * the entry may have changed since it was indexed, it is tested against the query again.
  *
  * <p><b>An index is whole, or it is not used.</b> FLUSHDB, SWAPDB and any failure in the middle of an update end the
  * index's {@link Generation}, and a new one is built. Until then a search waits or fails, but never gets a shorter
@@ -54,7 +54,7 @@ public final class Indexes implements AutoCloseable {
         }
     }
 
-    private final Host host;
+    private final IndexContext host;
     private final SecondaryIndexes hook = new Hook();
 
     /** The generations that have memory, including those that have ended. */
@@ -67,8 +67,8 @@ public final class Indexes implements AutoCloseable {
      * @param wallMs returns Unix milliseconds, on any thread
      * @param random is called on any thread
      */
-    public Indexes(Keyspace keyspace, Upkeep upkeep, LongSupplier wallMs, LongSupplier random) {
-        this.host = new Host(keyspace, upkeep, wallMs, random, new Pressure());
+    public Indexes(Keyspace keyspace, MaintenanceThreads upkeep, LongSupplier wallMs, LongSupplier random) {
+        this.host = new IndexContext(keyspace, upkeep, wallMs, random, new Pressure());
     }
 
     /**

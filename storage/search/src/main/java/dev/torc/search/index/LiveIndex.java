@@ -15,7 +15,7 @@ final class LiveIndex implements SearchIndex {
     /** The pause between a failure and the next build. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Host host;
+    private final IndexContext host;
     private final Schema schema;
     private final Set<Generation> unfreed;
     private final LongAdder searches = new LongAdder();
@@ -29,7 +29,7 @@ final class LiveIndex implements SearchIndex {
     private boolean isDropped;
 
     /** @param unfreed where generations stay until their memory is freed */
-    LiveIndex(Host host, Schema schema, Set<Generation> unfreed) {
+    LiveIndex(IndexContext host, Schema schema, Set<Generation> unfreed) {
         this.host = host;
         this.schema = schema;
         this.unfreed = unfreed;
@@ -57,7 +57,7 @@ final class LiveIndex implements SearchIndex {
             if (generation.lockToRead(scope.deadline())) {
                 try {
                     scope.deadline().observe(generation.pace().new Hold());
-                    return reader.apply(new Search(generation, selection, scope).matches());
+                    return reader.apply(new IndexSearch(generation, selection, scope).matches());
                 } finally {
                     scope.deadline().observe(null);
                     generation.unlockRead();

@@ -13,7 +13,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 /** The live entries of a KNN clause, the nearest first. For each one that ends before it is read, it finds another. */
 final class NearestMatches implements Matches {
-    private final Search search;
+    private final IndexSearch search;
     private final Nearest clause;
     private final RoaringBitmap candidates;
     private final Function<Value, Float> measure;
@@ -29,11 +29,11 @@ final class NearestMatches implements Matches {
     private Neighbour current = new Neighbour(DocumentTable.NONE, Float.NaN);
     private boolean hasCurrentEnded;
 
-    NearestMatches(Search search, Nearest clause, RoaringBitmap candidates) {
+    NearestMatches(IndexSearch search, Nearest clause, RoaringBitmap candidates) {
         this.search = search;
         this.clause = clause;
         this.candidates = candidates;
-        this.measure = Search.measure(clause.field(), clause.vector());
+        this.measure = IndexSearch.measure(clause.field(), clause.vector());
         this.missing = Math.min(clause.count(), candidates.getCardinality());
     }
 
@@ -67,7 +67,7 @@ final class NearestMatches implements Matches {
     }
 
     private float judge(int number) {
-        return given.contains(number) ? Float.NaN : Search.orNaN(search.read(number, measure));
+        return given.contains(number) ? Float.NaN : IndexSearch.orNaN(search.read(number, measure));
     }
 
     @Override

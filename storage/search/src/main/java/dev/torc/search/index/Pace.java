@@ -41,7 +41,7 @@ final class Pace {
 
     private static final int EVICTED_MIN = 32;
 
-    private final Host host;
+    private final IndexContext host;
     private final Contents contents;
     private final AtomicLong waitingKeys = new AtomicLong();
     private final AtomicLong queueBytes = new AtomicLong();
@@ -64,7 +64,7 @@ final class Pace {
     private boolean isBuilt;
     private boolean hasEnded;
 
-    Pace(Host host, Contents contents) {
+    Pace(IndexContext host, Contents contents) {
         this.host = host;
         this.contents = contents;
     }

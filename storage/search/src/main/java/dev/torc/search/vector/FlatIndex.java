@@ -39,7 +39,7 @@ final class FlatIndex implements VectorIndex {
     @Override
     public List<Neighbour> nearest(
             float[] vector, int count, int breadth, @Nullable RoaringBitmap among, Judge judge, Deadline deadline) {
-        return scan(new Search(nodes, vector, count, Double.POSITIVE_INFINITY, among, judge, deadline));
+        return scan(new VectorSearch(nodes, vector, count, Double.POSITIVE_INFINITY, among, judge, deadline));
     }
 
     @Override
@@ -50,10 +50,10 @@ final class FlatIndex implements VectorIndex {
             @Nullable RoaringBitmap among,
             Judge judge,
             Deadline deadline) {
-        return scan(new Search(nodes, vector, Integer.MAX_VALUE, radius, among, judge, deadline));
+        return scan(new VectorSearch(nodes, vector, Integer.MAX_VALUE, radius, among, judge, deadline));
     }
 
-    private static List<Neighbour> scan(Search search) {
+    private static List<Neighbour> scan(VectorSearch search) {
         search.scan(0);
         return search.finish();
     }

@@ -72,7 +72,8 @@ final class HnswIndex implements VectorIndex {
     @Override
     public List<Neighbour> nearest(
             float[] vector, int count, int breadth, @Nullable RoaringBitmap among, Judge judge, Deadline deadline) {
-        Search search = new Search(graph.nodes, vector, count, Double.POSITIVE_INFINITY, among, judge, deadline);
+        VectorSearch search =
+                new VectorSearch(graph.nodes, vector, count, Double.POSITIVE_INFINITY, among, judge, deadline);
         long width = Math.max(Math.max(breadth, breadthMin()), count + count / 2L);
         return run(search, width, (width - count) / 2, 0);
     }
@@ -85,7 +86,7 @@ final class HnswIndex implements VectorIndex {
             @Nullable RoaringBitmap among,
             Judge judge,
             Deadline deadline) {
-        Search search = new Search(graph.nodes, vector, Integer.MAX_VALUE, radius, among, judge, deadline);
+        VectorSearch search = new VectorSearch(graph.nodes, vector, Integer.MAX_VALUE, radius, among, judge, deadline);
         return run(search, breadthMin(), breadthMin() / 2, epsilon);
     }
 
@@ -94,7 +95,7 @@ final class HnswIndex implements VectorIndex {
     }
 
     /** @param reserve how many nodes at the end of the beam must be too far to be results */
-    private List<Neighbour> run(Search search, long breadth, long reserve, double epsilon) {
+    private List<Neighbour> run(VectorSearch search, long breadth, long reserve, double epsilon) {
         boolean isFound =
                 graph.entry() != Graph.NO_ENTRY && search.query.isRegular() && walk(search, breadth, reserve, epsilon);
         search.scan(isFound ? graph.linked() : 0);
@@ -102,7 +103,7 @@ final class HnswIndex implements VectorIndex {
     }
 
     /** Walks with ever wider beams. Returns false if the linked nodes have to be scanned. */
-    private boolean walk(Search search, long breadth, long reserve, double epsilon) {
+    private boolean walk(VectorSearch search, long breadth, long reserve, double epsilon) {
         int passing = search.passing();
         long widest = Math.min(WIDTH_MAX, Math.min(passing, graph.linked()) / graph.links.degreeMax());
         long width = breadth * graph.nodes.size() / Math.max(1, passing);
@@ -124,7 +125,7 @@ final class HnswIndex implements VectorIndex {
     }
 
     /** Has the beam's promising nodes judged. Returns the rank from which on no node is near enough to matter. */
-    private int judgeBeam(Search search, Walk walk, double epsilon) {
+    private int judgeBeam(VectorSearch search, Walk walk, double epsilon) {
         int end = 0;
         for (int rank = 0; rank < walk.size(); rank++) {
             float bound = search.query.likelyBound(graph.nodes.code(walk.node(rank)), walk.distance(rank));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Writers, searches and upkeep on threads of their own. */
 @Large
-class IndexThreadsTest implements Upkeep {
+class IndexThreadsTest implements MaintenanceThreads {
     private static final String INDEX = "i PREFIX 1 doc: SCHEMA version TAG colour TAG"
             + " v VECTOR HNSW 10 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2 M 8 EF_CONSTRUCTION 20";
     private static final int STEADY = 50;

@@ -54,12 +54,12 @@ final class IndexedStore implements AutoCloseable {
     final Random random;
     volatile long nowMs = START_MS;
 
-    IndexedStore(long seed, Upkeep upkeep) {
+    IndexedStore(long seed, MaintenanceThreads upkeep) {
         this(seed, upkeep, 4L << 30);
     }
 
     /** @param systemBytes the memory that the system gives */
-    IndexedStore(long seed, Upkeep upkeep, long systemBytes) {
+    IndexedStore(long seed, MaintenanceThreads upkeep, long systemBytes) {
         pages = new PageHeap(systemBytes);
         random = new Random(seed);
         keyspace = new Keyspace(16, 2, pages, random::nextLong, nowMs);

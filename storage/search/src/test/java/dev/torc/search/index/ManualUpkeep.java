@@ -4,7 +4,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Runs tasks in their order when a test says so, whatever their delays are. */
-final class ManualUpkeep implements Upkeep {
+final class ManualUpkeep implements MaintenanceThreads {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
     @Override

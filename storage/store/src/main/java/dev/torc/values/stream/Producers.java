@@ -64,7 +64,7 @@ public final class Producers {
 
     /** @param otherwise the window of a stream that comes from a format without windows */
     public Window window(Window otherwise) {
-        Facts facts = stream.facts();
+        StreamMeta facts = stream.facts();
         return facts.durationS == 0 ? otherwise : new Window(facts.durationS, facts.maxSize);
     }
 

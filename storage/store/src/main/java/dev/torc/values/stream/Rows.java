@@ -24,7 +24,7 @@ public final class Rows {
         long end = value + valueLength;
         int kind = Memory.getUnsignedByte(name);
         return switch (kind) {
-            case Facts.KIND -> nameLength == 1 && isFacts(value, end);
+            case StreamMeta.KIND -> nameLength == 1 && isFacts(value, end);
             case FieldNames.KIND ->
                 nameLength == 2 && isNumberOfNames(Memory.getByte(name + 1)) && fieldNames(value, end) == end;
             case Group.KIND -> numbers(value, end, 4) == end || numbers(value, end, 5) == end;
@@ -73,7 +73,7 @@ public final class Rows {
     public static boolean isExtra(long name, int nameLength, long value, int valueLength) {
         int kind = nameLength == 0 ? Entry.KIND : Memory.getUnsignedByte(name);
         return switch (kind) {
-            case Facts.KIND -> numbers(value, value + valueLength, 11) != BAD;
+            case StreamMeta.KIND -> numbers(value, value + valueLength, 11) != BAD;
             case Group.KIND -> numbers(value, value + valueLength, 5) != BAD;
             default -> kind >= Group.QUEUED && kind < Entry.KIND;
         };

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Stream implements AutoCloseable {
     private static final int WALKED_ROWS_MAX = 256;
 
-    private final Facts facts = new Facts();
+    private final StreamMeta facts = new StreamMeta();
     private boolean areFactsRead;
     private final FieldNames fieldNames = new FieldNames();
     private final Entry entry = new Entry();
@@ -65,7 +65,7 @@ public final class Stream implements AutoCloseable {
         return this;
     }
 
-    Facts facts() {
+    StreamMeta facts() {
         if (!areFactsRead) {
             facts.read(rows);
             areFactsRead = true;

@@ -14,11 +14,11 @@ public final class StreamCheck {
     private static final long GIVEN_MAX = 1L << 62;
 
     private final Stream stream = new Stream();
-    private final Facts facts = new Facts();
+    private final StreamMeta facts = new StreamMeta();
 
-    /** Returns whether the first row holds the stream's {@link Facts}. */
+    /** Returns whether the first row holds the stream's {@link StreamMeta}. */
     public static boolean hasFacts(Collection rows) {
-        return !rows.isEmpty() && Memory.getByte(rows.name(rows.entry(0))) == Facts.KIND;
+        return !rows.isEmpty() && Memory.getByte(rows.name(rows.entry(0))) == StreamMeta.KIND;
     }
 
     /** Returns the error for a row that another row names, but that is missing or different. */

@@ -82,7 +82,7 @@ public final class StreamEditCheck {
             return ABSENT;
         }
         return switch (kind(name)) {
-            case Facts.KIND -> Facts.given(rows) & Long.MAX_VALUE;
+            case StreamMeta.KIND -> StreamMeta.given(rows) & Long.MAX_VALUE;
             case Group.KIND, Group.CONSUMER, Group.PENDING -> Numbers.get(rows.value(row)) & Long.MAX_VALUE;
             default -> 0;
         };
@@ -100,7 +100,7 @@ public final class StreamEditCheck {
             first += (after == ABSENT ? 0 : 1) - (row.before == ABSENT ? 0 : 1);
             int kind = kind(row.name);
             boolean isRare = switch (kind) {
-                case Facts.KIND -> after < row.before;
+                case StreamMeta.KIND -> after < row.before;
                 case FieldNames.KIND -> row.before != ABSENT;
                 case Group.KIND, Group.CONSUMER -> row.before != ABSENT && after != row.before;
                 default -> false;

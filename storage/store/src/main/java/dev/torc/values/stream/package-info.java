@@ -7,7 +7,7 @@
  *
  * <pre>
  *   name                        value
- *   0                           facts: see {@link dev.torc.values.stream.Facts}
+ *   0                           facts: see {@link dev.torc.values.stream.StreamMeta}
  *   1, number                   field names that many entries have: their count, then each one as a string
  *   2, group's name             number; last delivered id (2 numbers); entries read + 1; 1 if it has a claim queue
  *   3, group, consumer's name   number; times when it last asked for entries and got some (8 bytes each)

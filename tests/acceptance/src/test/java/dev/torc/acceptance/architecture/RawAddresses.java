@@ -29,7 +29,7 @@ final class RawAddresses {
             protocol.client server.session proxy.client proxy.link proxy.topology
             proxy.resp proxy.merge proxy.hotkeys proxy.memcached
             commands.call commands.call.spec commands.call.client commands.execution commands.feature.users
-            commands.feature.events commands.feature.interest commands.feature.tracking commands.feature.stats
+            commands.feature.events commands.feature.blocking commands.feature.tracking commands.feature.stats
             commands.feature.shield commands.feature.survey
             # The handlers of data.
             commands.data.bitmap commands.data.collection commands.data.hash commands.data.hyperloglog

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
-import dev.torc.copy.Watch;
+import dev.torc.copy.TargetMonitor;
 import dev.torc.nodes.Cluster;
 import dev.torc.nodes.ClusterClient;
 import dev.torc.peers.Large;
@@ -32,7 +32,7 @@ class ProxyAsTargetTest {
                 ProxyServer proxy = nodes.proxy();
                 ClusterClient target = client(proxy)) {
             await().until(() -> nodes.follows(2));
-            Watch watch = new Watch(target);
+            TargetMonitor watch = new TargetMonitor(target);
             watch.check(new Losses());
             nodes.changePlaces();
             nodes.primaries(0, 2);
@@ -48,7 +48,7 @@ class ProxyAsTargetTest {
                 ClusterClient target = client(proxy);
                 RespConnection writer = new RespConnection("127.0.0.1", proxy.port())) {
             await().until(() -> nodes.follows(2));
-            Watch watch = new Watch(target);
+            TargetMonitor watch = new TargetMonitor(target);
             for (int i = 0; i < keys; i++) {
                 writer.expect("SET", "key" + i, "x".repeat(50_000));
             }

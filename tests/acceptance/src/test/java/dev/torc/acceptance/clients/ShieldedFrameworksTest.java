@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.acceptance.Project;
 import dev.torc.acceptance.clients.FrameworkApplication.Worker;
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
@@ -98,7 +98,7 @@ class ShieldedFrameworksTest {
         assertThat(slow.ask("get 17 60")).isEqualTo("load");
         assertThat(other.ask("delete 17")).isEqualTo("deleted");
         assertThat(slow.ask("old")).isEqualTo("value old");
-        until(() -> figure(Figure.DROPPED_SETS) == 1);
+        until(() -> figure(Counter.DROPPED_SETS) == 1);
         assertThat(ttlMs()).isEqualTo(-2);
 
         assertThat(other.ask("get 17 60")).isEqualTo("load");
@@ -167,7 +167,7 @@ class ShieldedFrameworksTest {
                 .count();
     }
 
-    private long figure(Figure figure) {
+    private long figure(Counter figure) {
         return Shield.of(server.state()).rules().getFirst().figure(figure);
     }
 

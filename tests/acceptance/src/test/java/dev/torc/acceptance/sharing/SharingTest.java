@@ -66,7 +66,7 @@ class SharingTest {
             # Once for each value whose unique number a client of memcached asks for. Plain get and set take none.
             100 gets.*gets   UniqueNumbers
             # Twice for each command that finds nothing and waits: it is counted, and takes a part of the heap's budget.
-            100 BLPOP.*BLPOP BlockedClients Holdings Holdings$Group
+            100 BLPOP.*BLPOP BlockedClients QuotaUsage QuotaUsage$Group
             # At most once in 64 KB that are stored or freed: such a value has pages of its own, from one heap for all.
             100 large.*large *
             100 large        NetworkMemory$Budget.used

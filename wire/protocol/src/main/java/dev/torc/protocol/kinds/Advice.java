@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the shield would help. No suggested pattern covers a kind that there are {@link Objections} to.
+ * Where the shield would help. No suggested pattern covers a kind that there are {@link UnsafeKeyKinds} to.
  *
  * @param suggestions the most useful first
  * @param leftOut kinds that were loaded twice or too late, and must not be shielded
@@ -38,7 +38,7 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
     private record Judged(
             KeyKind kind, List<byte[]> examples, @Nullable String objection) {
         Judged(KeyKind kind) {
-            this(kind, kind.examples(), Objections.to(kind));
+            this(kind, kind.examples(), UnsafeKeyKinds.to(kind));
         }
     }
 
@@ -77,12 +77,14 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
                 .map(pattern -> suggestion(pattern, open))
                 .sorted(Comparator.comparing(Suggestion::keys, MOST_WASTE_FIRST))
                 .toList();
-        long loads = open.stream().mapToLong(one -> one.kind.count(Sign.LOADS)).sum();
+        long loads = open.stream()
+                .mapToLong(one -> one.kind.count(KindCounter.LOADS))
+                .sum();
         return new Advice(suggestions, leftOut, loads);
     }
 
     private static long waste(KeyKind kind) {
-        return kind.count(Sign.DUPLICATE_LOADS) + kind.count(Sign.LATE_SETS);
+        return kind.count(KindCounter.DUPLICATE_LOADS) + kind.count(KindCounter.LATE_SETS);
     }
 
     /** Returns the patterns that could name a kind, the widest first. */
@@ -135,7 +137,7 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
         for (Judged one : kinds) {
             if (KeyKind.covers(glob, one.examples)) {
                 sum = sum.plus(one.kind);
-                isStrict |= Objections.needsStrict(one.kind);
+                isStrict |= UnsafeKeyKinds.needsStrict(one.kind);
             }
         }
         return new Suggestion(sum, isStrict);
@@ -169,11 +171,11 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
     static Map<String, Object> toJson(KeyKind keys) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("pattern", keys.pattern());
-        data.put("loads", keys.count(Sign.LOADS));
-        data.put("duplicateLoads", keys.count(Sign.DUPLICATE_LOADS));
-        data.put("lateSets", keys.count(Sign.LATE_SETS));
-        data.put("longestLoadMs", keys.count(Sign.LONGEST_LOAD_MS));
-        data.put("estimated", keys.count(Sign.SAMPLED) > 0);
+        data.put("loads", keys.count(KindCounter.LOADS));
+        data.put("duplicateLoads", keys.count(KindCounter.DUPLICATE_LOADS));
+        data.put("lateSets", keys.count(KindCounter.LATE_SETS));
+        data.put("longestLoadMs", keys.count(KindCounter.LONGEST_LOAD_MS));
+        data.put("estimated", keys.count(KindCounter.SAMPLED) > 0);
         return data;
     }
 }

@@ -18,19 +18,19 @@ import java.util.regex.Pattern;
  * @param isShielded whether a rule covers the keys
  * @param signs the figures; one that is missing is 0
  */
-public record KeyKind(String pattern, boolean isShielded, Map<Sign, Long> signs) {
+public record KeyKind(String pattern, boolean isShielded, Map<KindCounter, Long> signs) {
     public static final String NUMBER = "*[0-9]";
 
     private static final Pattern SPECIAL = Pattern.compile("\\\\(.)|\\*\\[0-9]|[*?]");
 
-    public long count(Sign sign) {
+    public long count(KindCounter sign) {
         return signs.getOrDefault(sign, 0L);
     }
 
     /** Returns this kind with the figures of another one added. */
     KeyKind plus(KeyKind other) {
-        Map<Sign, Long> sums = new EnumMap<>(Sign.class);
-        for (Sign sign : Sign.values()) {
+        Map<KindCounter, Long> sums = new EnumMap<>(KindCounter.class);
+        for (KindCounter sign : KindCounter.values()) {
             sums.put(sign, sign.join(count(sign), other.count(sign)));
         }
         return new KeyKind(pattern, isShielded && other.isShielded, sums);
@@ -69,8 +69,8 @@ public record KeyKind(String pattern, boolean isShielded, Map<Sign, Long> signs)
             if (!(item.get("pattern") instanceof RespValue pattern)) {
                 throw new IOException("a kind of keys is " + item + " (expected: a map with a pattern)");
             }
-            Map<Sign, Long> signs = new EnumMap<>(Sign.class);
-            for (Sign sign : Sign.values()) {
+            Map<KindCounter, Long> signs = new EnumMap<>(KindCounter.class);
+            for (KindCounter sign : KindCounter.values()) {
                 if (item.get(sign.field()) instanceof RespValue count) {
                     signs.put(sign, count.integer());
                 }

@@ -15,7 +15,7 @@ public record Suggestion(KeyKind keys, boolean isStrict) {
 
     /** Returns twice the longest load, in whole seconds, unless the usual time is longer. */
     public long withinMs() {
-        return Math.max(USUAL_WITHIN_MS, Math.ceilDiv(2 * keys.count(Sign.LONGEST_LOAD_MS), 1_000) * 1_000);
+        return Math.max(USUAL_WITHIN_MS, Math.ceilDiv(2 * keys.count(KindCounter.LONGEST_LOAD_MS), 1_000) * 1_000);
     }
 
     /**
@@ -46,10 +46,12 @@ public record Suggestion(KeyKind keys, boolean isStrict) {
         reply.bulk(keys.pattern().getBytes(StandardCharsets.UTF_8));
         reply.field("within", withinMs());
         reply.field("strict", isStrict ? 1 : 0);
-        for (Sign sign : new Sign[] {Sign.LOADS, Sign.DUPLICATE_LOADS, Sign.LATE_SETS, Sign.LONGEST_LOAD_MS}) {
+        for (KindCounter sign : new KindCounter[] {
+            KindCounter.LOADS, KindCounter.DUPLICATE_LOADS, KindCounter.LATE_SETS, KindCounter.LONGEST_LOAD_MS
+        }) {
             reply.field(sign.field(), keys.count(sign));
         }
-        reply.field("estimated", keys.count(Sign.SAMPLED) > 0 ? 1 : 0);
+        reply.field("estimated", keys.count(KindCounter.SAMPLED) > 0 ? 1 : 0);
     }
 
     Map<String, Object> toJson(String server) {

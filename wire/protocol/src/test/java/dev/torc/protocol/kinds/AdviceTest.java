@@ -12,7 +12,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AdviceTest {
     private static KeyKind wasteful(String pattern, long longestMs) {
         return new KeyKind(
-                pattern, false, Map.of(Sign.LOADS, 10L, Sign.DUPLICATE_LOADS, 4L, Sign.LONGEST_LOAD_MS, longestMs));
+                pattern,
+                false,
+                Map.of(
+                        KindCounter.LOADS,
+                        10L,
+                        KindCounter.DUPLICATE_LOADS,
+                        4L,
+                        KindCounter.LONGEST_LOAD_MS,
+                        longestMs));
     }
 
     @Test
@@ -21,13 +29,13 @@ class AdviceTest {
                 List.of(wasteful("item:*[0-9]", 10), wasteful("item:*[0-9]", 1_400), wasteful("item:*:html", 20)));
         assertThat(advice.suggestions()).singleElement().satisfies(one -> {
             assertThat(one.command("cache:7000")).isEqualTo("torc shield 'item:*' --server cache:7000 --within 3s");
-            assertThat(one.keys().count(Sign.DUPLICATE_LOADS)).isEqualTo(12);
+            assertThat(one.keys().count(KindCounter.DUPLICATE_LOADS)).isEqualTo(12);
         });
     }
 
     @Test
     void aLockAtOneServerSpeaksAgainstThePatternOfAnother() {
-        KeyKind locks = new KeyKind("item:*:held", false, Map.of(Sign.CLAIMS, 1L));
+        KeyKind locks = new KeyKind("item:*:held", false, Map.of(KindCounter.CLAIMS, 1L));
         Advice advice = Advice.of(List.of(wasteful("item:*", 10), locks));
         assertThat(advice.suggestions()).isEmpty();
         assertThat(advice.leftOut())

@@ -1,7 +1,7 @@
 package dev.torc.transport.epoll;
 
 import dev.torc.memory.NativeBuffer;
-import dev.torc.transport.Attendant;
+import dev.torc.transport.BusyHandler;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
@@ -117,22 +117,22 @@ final class EpollConnection implements Connection {
     }
 
     /**
-     * Lets an attendant answer the waiting input, while another connection's turn holds the loop up. Connections with
+     * Lets a busy handler answer the waiting input, while another connection's turn holds the loop up. Connections with
      * buffered requests or unsent output are left alone.
      */
-    void attend(Attendant attendant, Libc libc, long buffer, int capacity) {
+    void attend(BusyHandler busyHandler, Libc libc, long buffer, int capacity) {
         if ((state & (BUFFERED | DOOMED | BROKEN | CLOSED | PAUSED | FULL)) != 0) {
             return;
         }
         int come = libc.peek(fd, buffer, capacity);
-        int answered = come <= 0 ? 0 : attendant.answer(handler(), buffer, come);
+        int answered = come <= 0 ? 0 : busyHandler.answer(handler(), buffer, come);
         if (answered > 0) {
             libc.recv(fd, buffer, answered);
-            if (attendant.replyLength() > 0) {
+            if (busyHandler.replyLength() > 0) {
                 // The reply is short and the socket's buffer empty. A client that cannot take even this loses the reply
                 // and the connection.
-                int sent = libc.send(fd, attendant.replyAddress(), attendant.replyLength());
-                if (sent != attendant.replyLength()) {
+                int sent = libc.send(fd, busyHandler.replyAddress(), busyHandler.replyLength());
+                if (sent != busyHandler.replyLength()) {
                     closeNow();
                 }
             }

@@ -3,7 +3,7 @@ package dev.torc.transport.epoll;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.AbstractLoop;
-import dev.torc.transport.Attendant;
+import dev.torc.transport.BusyHandler;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
@@ -309,12 +309,12 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     // ---- a turn that takes long
 
     /**
-     * Lets an attendant answer this loop's connections while a long turn holds the loop up. Called by the attendant's
-     * thread.
+     * Lets a busy handler answer this loop's connections while a long turn holds the loop up. Called by the busy
+     * handler's thread.
      */
     // compares identity: only the very connection whose turn is running is left out
     @SuppressWarnings("ReferenceEquality")
-    void attend(Attendant attendant, Libc itsLibc, long buffer, int capacity) {
+    void attend(BusyHandler busyHandler, Libc itsLibc, long buffer, int capacity) {
         synchronized (attendance) {
             if (!handedOver) {
                 return;
@@ -323,7 +323,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
             for (int fd = 0; fd < connections.length && !wantedBack; fd++) {
                 EpollConnection connection = connections[fd];
                 if (connection != null && connection != current) {
-                    connection.attend(attendant, itsLibc, buffer, capacity);
+                    connection.attend(busyHandler, itsLibc, buffer, capacity);
                 }
             }
         }

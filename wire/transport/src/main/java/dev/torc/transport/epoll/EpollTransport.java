@@ -3,7 +3,7 @@ package dev.torc.transport.epoll;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.Platform;
 import dev.torc.transport.AbstractTransport;
-import dev.torc.transport.Attendant;
+import dev.torc.transport.BusyHandler;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
 import dev.torc.transport.SocketInfo;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves plain TCP and Unix sockets through Linux's epoll. */
 public final class EpollTransport extends AbstractTransport<EpollLoop, EpollListener> {
-    /** Most bytes of a client's input that an {@link Attendant} answers at once. Larger input waits for the loop. */
+    /** Most bytes of a client's input that a {@link BusyHandler} answers at once. Larger input waits for the loop. */
     private static final int ATTENDED_BYTES = 16 << 10;
 
     private @Nullable Libc attendantsLibc;
@@ -82,7 +82,7 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
     }
 
     @Override
-    public boolean attend(Attendant attendant) {
+    public boolean attend(BusyHandler busyHandler) {
         if (loops.stream().noneMatch(EpollLoop::isHandedOver)) {
             return false;
         }
@@ -94,7 +94,7 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
             acceptInItsPlace();
         }
         for (EpollLoop loop : loops) {
-            loop.attend(attendant, attendantsLibc, attendantsBuffer.address(), ATTENDED_BYTES);
+            loop.attend(busyHandler, attendantsLibc, attendantsBuffer.address(), ATTENDED_BYTES);
         }
         return true;
     }

@@ -144,7 +144,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     /**
-     * Reads the socket, so that an attendant answers the input, while another connection's turn holds the loop up.
+     * Reads the socket, so that a busy handler answers the input, while another connection's turn holds the loop up.
      * Connections with buffered requests or unsent output are left alone.
      */
     void attend(IoEvent input) {
@@ -155,11 +155,11 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
                 && !unread
                 && handler != null
                 && channel.config().isAutoRead()) {
-            ((IoHandle) channel.unsafe()).handle(AttendedInput.REGISTRATION, input);
+            ((IoHandle) channel.unsafe()).handle(BusyInput.REGISTRATION, input);
         }
     }
 
-    private void answer(AttendedInput attended, ConnectionHandler h, ByteBuf input) {
+    private void answer(BusyInput attended, ConnectionHandler h, ByteBuf input) {
         if (backlog == null) {
             backlog = new ArrayDeque<>();
         }
@@ -188,7 +188,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
             input.release();
             return;
         }
-        AttendedInput attended = loop.attended();
+        BusyInput attended = loop.attended();
         if (attended != null) {
             answer(attended, h, input);
             return;
@@ -230,7 +230,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
-            identify(); // also for an attendant, which may answer the first request
+            identify(); // also for a busy handler, which may answer the first request
             return;
         }
         if (loop.attended() != null) {

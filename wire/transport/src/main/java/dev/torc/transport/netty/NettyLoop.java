@@ -42,7 +42,7 @@ final class NettyLoop extends AbstractLoop {
     private final NettyTransport transport;
     private final HandlerFactory handlers;
     private final MultiThreadIoEventLoopGroup group;
-    private final AttendedExecutor netty;
+    private final TakeOverExecutor netty;
     private final Set<NettyConnection> connections = new LinkedHashSet<>();
     private final Queue<NettyConnection> turns = new ArrayDeque<>();
     private final Runnable runTurns = this::runTurns;
@@ -60,15 +60,15 @@ final class NettyLoop extends AbstractLoop {
     private @Nullable NettyConnection current;
 
     /** Who answers the clients at the moment, on a thread of its own; null if the loop does. */
-    private @Nullable AttendedInput attended;
+    private @Nullable BusyInput attended;
 
     NettyLoop(NettyTransport transport, HandlerFactory handlers, int index, String threadName) {
         super(index);
         this.transport = transport;
         this.handlers = handlers;
         ThreadFactory threads = task -> new FastThreadLocalThread(null, task, threadName, TransportConfig.STACK_BYTES);
-        group = AttendedExecutor.group(threads, transport.sockets().ioHandler());
-        netty = (AttendedExecutor) group.next();
+        group = TakeOverExecutor.group(threads, transport.sockets().ioHandler());
+        netty = (TakeOverExecutor) group.next();
     }
 
     @Override
@@ -162,17 +162,17 @@ final class NettyLoop extends AbstractLoop {
     }
 
     /** Returns who answers this loop's clients in place of their handlers; null if the loop itself runs. */
-    @Nullable AttendedInput attended() {
+    @Nullable BusyInput attended() {
         return attended;
     }
 
     /**
-     * Lets an attendant answer this loop's connections while a long turn holds the loop up. Called by the attendant's
-     * thread.
+     * Lets a busy handler answer this loop's connections while a long turn holds the loop up. Called by the busy
+     * handler's thread.
      */
     // compares identity: only the very connection whose turn is running is left out
     @SuppressWarnings("ReferenceEquality")
-    void attend(AttendedInput input) {
+    void attend(BusyInput input) {
         synchronized (attendance) {
             if (!handedOver) {
                 return;

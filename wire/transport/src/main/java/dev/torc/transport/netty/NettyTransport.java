@@ -1,7 +1,7 @@
 package dev.torc.transport.netty;
 
 import dev.torc.transport.AbstractTransport;
-import dev.torc.transport.Attendant;
+import dev.torc.transport.BusyHandler;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
 import dev.torc.transport.TlsConfig;
@@ -44,9 +44,9 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
      */
     private final NettyLoop acceptor;
 
-    private volatile @Nullable Renewed<TlsContext> tls;
+    private volatile @Nullable ReloadingTls<TlsContext> tls;
     private volatile @Nullable SSLContext outgoingTls;
-    private @Nullable AttendedInput attended;
+    private @Nullable BusyInput attended;
 
     /** Creates a transport with the fastest sockets that the system has. */
     public NettyTransport(TransportConfig config) {
@@ -134,7 +134,7 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
 
     @Override
     public void tls(TlsConfig settings) throws IOException {
-        tls = new Renewed<>(Renewed.paths(settings), () -> TlsContext.of(settings), System::nanoTime);
+        tls = new ReloadingTls<>(ReloadingTls.paths(settings), () -> TlsContext.of(settings), System::nanoTime);
     }
 
     @Override
@@ -158,7 +158,7 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
     }
 
     TlsContext tlsContext() {
-        Renewed<TlsContext> context = tls;
+        ReloadingTls<TlsContext> context = tls;
         if (context == null) {
             throw new IllegalStateException("no TLS settings");
         }
@@ -181,13 +181,13 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
     }
 
     @Override
-    public boolean attend(Attendant attendant) {
+    public boolean attend(BusyHandler busyHandler) {
         if (loops.stream().noneMatch(NettyLoop::isHandedOver)) {
             return false;
         }
-        AttendedInput input = attended;
-        if (input == null || !input.isOf(attendant)) {
-            input = new AttendedInput(attendant);
+        BusyInput input = attended;
+        if (input == null || !input.isOf(busyHandler)) {
+            input = new BusyInput(busyHandler);
             attended = input;
         }
         for (NettyLoop loop : loops) {

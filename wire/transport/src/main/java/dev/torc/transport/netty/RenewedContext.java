@@ -20,13 +20,13 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * Gives a {@link Renewed} context the JDK's form, so that callers and libraries may keep it or its socket factory. The
- * whole context is replaced, not only its keys: a resumed session would go on with the old certificates.
+ * Gives a {@link ReloadingTls} context the JDK's form, so that callers and libraries may keep it or its socket factory.
+ * The whole context is replaced, not only its keys: a resumed session would go on with the old certificates.
  *
  * <p>Each engine and socket follows the policy of the moment in which it is made.
  */
 final class RenewedContext extends SSLContext {
-    RenewedContext(Renewed<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+    RenewedContext(ReloadingTls<SSLContext> renewed, Supplier<TlsPolicy> policy) {
         super(
                 new Engines(renewed, policy),
                 renewed.get().getProvider(),
@@ -34,10 +34,10 @@ final class RenewedContext extends SSLContext {
     }
 
     private static final class Engines extends SSLContextSpi {
-        private final Renewed<SSLContext> renewed;
+        private final ReloadingTls<SSLContext> renewed;
         private final Supplier<TlsPolicy> policy;
 
-        Engines(Renewed<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+        Engines(ReloadingTls<SSLContext> renewed, Supplier<TlsPolicy> policy) {
             this.renewed = renewed;
             this.policy = policy;
         }
@@ -98,10 +98,10 @@ final class RenewedContext extends SSLContext {
     }
 
     private static final class Sockets extends SSLSocketFactory {
-        private final Renewed<SSLContext> renewed;
+        private final ReloadingTls<SSLContext> renewed;
         private final Supplier<TlsPolicy> policy;
 
-        Sockets(Renewed<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+        Sockets(ReloadingTls<SSLContext> renewed, Supplier<TlsPolicy> policy) {
             this.renewed = renewed;
             this.policy = policy;
         }

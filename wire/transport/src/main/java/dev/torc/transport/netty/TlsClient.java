@@ -50,7 +50,7 @@ public final class TlsClient {
     public static SSLContext context(TlsConfig settings, Supplier<TlsPolicy> policy) throws IOException {
         check(policy.get());
         return new RenewedContext(
-                new Renewed<>(Renewed.paths(settings), () -> read(settings), System::nanoTime), policy);
+                new ReloadingTls<>(ReloadingTls.paths(settings), () -> read(settings), System::nanoTime), policy);
     }
 
     /** @throws IOException if a policy is invalid; the message names the setting */

@@ -24,7 +24,7 @@ public final class Shortages {
     }
 
     /** Counts a shortage. The log gets one line a minute for each kind. */
-    public void count(Shortage shortage, Holder largest) {
+    public void count(Shortage shortage, QuotaOwner largest) {
         count(shortage);
         long nowMs = wallMs.getAsLong();
         long untilMs = quietUntilMs.get(shortage.ordinal());

@@ -34,7 +34,7 @@ final class AreaArguments {
     Area area() {
         return shape.equals(POLYGON)
                 ? new Polygon(corners)
-                : new Surroundings(
+                : new CircleOrBox(
                         longitude, latitude, width * unit.meters, height * unit.meters, shape.equals("bybox"));
     }
 

@@ -26,12 +26,12 @@ public final class GeoCommands {
                 .onCollections("geopos", GeoCommands::positions)
                 .onCollections("geohash", GeoCommands::hashes)
                 .onCollections("geodist", GeoCommands::distance)
-                .onCollections("geosearch", Search::around)
-                .onCollections("geosearchstore", Search::store)
-                .onCollections("georadius", Search::aroundPoint)
-                .onCollections("georadius_ro", Search::aroundPoint)
-                .onCollections("georadiusbymember", Search::aroundMember)
-                .onCollections("georadiusbymember_ro", Search::aroundMember);
+                .onCollections("geosearch", GeoSearch::around)
+                .onCollections("geosearchstore", GeoSearch::store)
+                .onCollections("georadius", GeoSearch::aroundPoint)
+                .onCollections("georadius_ro", GeoSearch::aroundPoint)
+                .onCollections("georadiusbymember", GeoSearch::aroundMember)
+                .onCollections("georadiusbymember_ro", GeoSearch::aroundMember);
     }
 
     /** Checks that arguments {@code i} and {@code i + 1} are a longitude and a latitude. */

@@ -14,7 +14,7 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.CollectionBuffer;
-import dev.torc.store.MisfitException;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
@@ -96,7 +96,7 @@ final class Entries {
         try {
             new EntryChanges(call, call.key(KEY), last).apply(call.address(EFFECTS), call.length(EFFECTS));
             call.reply().ok();
-        } catch (MisfitException e) {
+        } catch (DivergedValueException e) {
             call.reply().error("MISFIT " + e.getMessage());
         }
     }

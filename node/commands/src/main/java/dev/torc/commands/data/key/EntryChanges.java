@@ -7,8 +7,8 @@ import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionView;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.Extension;
-import dev.torc.store.MisfitException;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -46,7 +46,7 @@ final class EntryChanges {
         this.last = last;
     }
 
-    /** @throws MisfitException if an effect does not fit the key's value */
+    /** @throws DivergedValueException if an effect does not fit the key's value */
     void apply(long address, int length) {
         Effects effects = new Effects().of(address, length);
         long from = address;
@@ -100,7 +100,7 @@ final class EntryChanges {
         OpaqueBytes value = new OpaqueBytes().of(Record.valueAddress(record, layout), Record.valueLength(layout));
         String problem = value.isIncomplete() ? "" : OpaqueTypes.problem(value);
         if (!problem.isEmpty()) {
-            throw new MisfitException(problem);
+            throw new DivergedValueException(problem);
         }
     }
 
@@ -124,7 +124,7 @@ final class EntryChanges {
     private static void requireSound(Collection rows, @Nullable StreamEditCheck edits) {
         String problem = edits == null ? new StreamCheck().problem(rows) : edits.problem(rows);
         if (!problem.isEmpty()) {
-            throw new MisfitException(problem);
+            throw new DivergedValueException(problem);
         }
     }
 
@@ -141,7 +141,7 @@ final class EntryChanges {
             case DELETE -> partition.outdate(call.db(), key);
             case EXPIRE_AT, EXTEND -> {
                 if (record == 0) {
-                    throw new MisfitException("no key (expected: a value)");
+                    throw new DivergedValueException("no key (expected: a value)");
                 }
             }
             case SET_RANGE -> fit(effect, record, Record.STRING);
@@ -175,7 +175,7 @@ final class EntryChanges {
             effect.requireSizeBefore(Change.MISSING);
             effect.sizeBefore(Change.MISSING);
         } else if (!ValueType.ofRecord(record).plain().equals(ValueType.of(type).plain())) {
-            throw new MisfitException(ValueType.ofRecord(record).description() + " (expected: "
+            throw new DivergedValueException(ValueType.ofRecord(record).description() + " (expected: "
                     + ValueType.of(type).description() + ")");
         } else {
             effect.requireSizeBefore(Record.hasCollection(record) ? open(record).count() : Record.stringLength(record));

@@ -2,8 +2,8 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.Tags;
-import dev.torc.commands.feature.interest.Leases;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition;

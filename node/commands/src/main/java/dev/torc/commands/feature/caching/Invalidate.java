@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.protocol.reply.Reply;
@@ -82,7 +82,7 @@ final class Invalidate {
         if (call.length(2) > PatternInvalidations.PATTERN_MAX) {
             call.reply().error(CachingErrors.PATTERN_TOO_LONG);
         } else if (PatternInvalidations.of(call.server())
-                .add(Holder.of(call.client()), call.db(), call.bytes(2), call.nowMs())) {
+                .add(QuotaOwner.of(call.client()), call.db(), call.bytes(2), call.nowMs())) {
             call.reply().ok();
         } else if (call.keyspace().notes().of(Notes.MATCH).size() < PatternSenders.OF_ANYBODY) {
             call.reply().error(CachingErrors.NO_ROOM_FOR_PATTERN);

@@ -1,11 +1,11 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.text.Glob;
@@ -114,7 +114,7 @@ public final class PatternInvalidations implements WaitingPatterns {
     /**
      * Adds a pattern of at most {@link #PATTERN_MAX} bytes. Returns false if too many wait. All partitions are locked.
      */
-    boolean add(Holder sender, int db, byte[] pattern, long nowMs) {
+    boolean add(QuotaOwner sender, int db, byte[] pattern, long nowMs) {
         boolean isAdded =
                 senders.admit(sender, db, text(pattern), keyspace.notes().of(WORD)) && add(db, pattern, nowMs);
         if (!isAdded) {

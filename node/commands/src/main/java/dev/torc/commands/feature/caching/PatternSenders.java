@@ -1,6 +1,6 @@
 package dev.torc.commands.feature.caching;
 
-import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.store.notes.Notes;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +28,7 @@ final class PatternSenders {
 
     private record Name(int db, String text) {}
 
-    private final Map<Name, Holder> senders = new HashMap<>();
+    private final Map<Name, QuotaOwner> senders = new HashMap<>();
 
     /**
      * Returns whether a pattern may wait, and remembers its sender if so.
@@ -36,7 +36,7 @@ final class PatternSenders {
      * @param text the text of the pattern's note
      * @param waiting the notes of all waiting patterns
      */
-    boolean admit(Holder sender, int db, String text, List<Notes.Note> waiting) {
+    boolean admit(QuotaOwner sender, int db, String text, List<Notes.Note> waiting) {
         Set<Name> names = new HashSet<>();
         waiting.forEach(note -> names.add(new Name(note.db(), note.text())));
         senders.keySet().retainAll(names);
@@ -45,7 +45,7 @@ final class PatternSenders {
             return true;
         }
         int beyond = waiting.size() - OF_ANYBODY;
-        Predicate<Holder> sameUser = other -> other.user().equals(sender.user());
+        Predicate<QuotaOwner> sameUser = other -> other.user().equals(sender.user());
         boolean isAdmitted = beyond < 0
                 || beyond < RESERVE && hasFew(sender::equals)
                 || beyond < 2 * RESERVE
@@ -57,7 +57,7 @@ final class PatternSenders {
         return isAdmitted;
     }
 
-    private boolean hasFew(Predicate<Holder> who) {
+    private boolean hasFew(Predicate<QuotaOwner> who) {
         return senders.values().stream().filter(who).count() < FEW;
     }
 }

@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.Rejection;
-import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.maintenance.MaintenanceCommand;
 import dev.torc.commands.feature.users.Users;

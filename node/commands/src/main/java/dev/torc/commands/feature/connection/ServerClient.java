@@ -3,7 +3,7 @@ package dev.torc.commands.feature.connection;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.pubsub.Subscriptions;
 import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.commands.feature.shield.Reader;

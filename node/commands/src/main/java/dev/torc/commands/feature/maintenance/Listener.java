@@ -2,7 +2,7 @@ package dev.torc.commands.feature.maintenance;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
-import dev.torc.commands.feature.interest.WatchedKeys;
+import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.tracking.ClientTracking;
 import java.util.stream.Stream;
 

@@ -5,7 +5,7 @@ import dev.torc.commands.call.Declaration;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.spec.WriteKind;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.commands.feature.shield.ShieldedStores;

@@ -4,7 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.share.FairShare;
+import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.protocol.reply.Push;
 import dev.torc.protocol.text.Glob;
 import java.nio.charset.StandardCharsets;

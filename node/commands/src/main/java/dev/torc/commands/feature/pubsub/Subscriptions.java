@@ -3,9 +3,9 @@ package dev.torc.commands.feature.pubsub;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.ClientState;
-import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.share.FairShare;
+import dev.torc.commands.feature.quota.FairShare;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +50,7 @@ public final class Subscriptions implements ClientState {
     FairShare.Claim claim(FairShare share, Client client) {
         if (claim == null) {
             ClientConnection connection = client.connection();
-            claim = share.claim(Holder.of(client), () -> connection.onLoop(connection::kill));
+            claim = share.claim(QuotaOwner.of(client), () -> connection.onLoop(connection::kill));
         }
         return claim;
     }

@@ -13,7 +13,7 @@ final class Topic {
     /** The first bytes of each message to its subscribers. */
     private final byte[] head;
 
-    private final List<Audience> audiences = new CopyOnWriteArrayList<>();
+    private final List<LoopSubscribers> audiences = new CopyOnWriteArrayList<>();
 
     Topic(Name name, byte[] head) {
         this.name = name;
@@ -22,7 +22,7 @@ final class Topic {
 
     int subscribers() {
         int sum = 0;
-        for (Audience audience : audiences) {
+        for (LoopSubscribers audience : audiences) {
             sum += audience.size();
         }
         return sum;
@@ -31,20 +31,20 @@ final class Topic {
     /** Adds a subscriber. {@link Topics} makes one change at a time. */
     void add(Client client) {
         Mailbox mailbox = client.connection().mailbox();
-        for (Audience audience : audiences) {
+        for (LoopSubscribers audience : audiences) {
             if (audience.mailbox == mailbox) {
                 audience.add(client);
                 return;
             }
         }
-        Audience added = new Audience(mailbox);
+        LoopSubscribers added = new LoopSubscribers(mailbox);
         added.add(client);
         audiences.add(added);
     }
 
     void remove(Client client) {
         Mailbox mailbox = client.connection().mailbox();
-        for (Audience audience : audiences) {
+        for (LoopSubscribers audience : audiences) {
             if (audience.mailbox == mailbox) {
                 audience.remove(client);
             }
@@ -64,7 +64,7 @@ final class Topic {
     int send(byte[] body) {
         Push message = new Push(head, body);
         int sum = 0;
-        for (Audience audience : audiences) {
+        for (LoopSubscribers audience : audiences) {
             int size = audience.size();
             if (size > 0) {
                 sum += size;

@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.Extension;

@@ -2,8 +2,8 @@ package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.PatternInvalidations;
-import dev.torc.commands.feature.interest.Leases;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;

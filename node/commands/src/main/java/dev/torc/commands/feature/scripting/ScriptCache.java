@@ -3,10 +3,10 @@ package dev.torc.commands.feature.scripting;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.share.Holding;
-import dev.torc.commands.feature.share.Holdings;
+import dev.torc.commands.feature.quota.QuotaItem;
+import dev.torc.commands.feature.quota.QuotaUsage;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.script.value.LuaString;
 import java.util.Comparator;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The scripts that clients have sent, until a restart or SCRIPT FLUSH. Of those that only EVAL has sent, the last 500
- * are kept, as in Redis. All together have a heap budget. The scripts of the {@linkplain Holdings largest holder} go
+ * are kept, as in Redis. All together have a heap budget. The scripts of the {@linkplain QuotaUsage largest holder} go
  * first, and among them those whose last use is the longest time ago. Clients then get NOSCRIPT and send the text
  * again, as after a restart.
  */
@@ -36,7 +36,7 @@ final class ScriptCache {
     private static final int EVALUATED_MAX = 500;
 
     /** A script with the age of its last use. */
-    final class Entry extends Holding {
+    final class Entry extends QuotaItem {
         private final Script script;
         private volatile long used = clock;
         private volatile boolean cached = true;
@@ -45,7 +45,7 @@ final class ScriptCache {
         /** The last use that the order of {@link #evaluated} knows. */
         private long ranked = added;
 
-        private Entry(Script script, Holder sender) {
+        private Entry(Script script, QuotaOwner sender) {
             super(sender);
             this.script = script;
         }
@@ -76,7 +76,7 @@ final class ScriptCache {
     /** Counts the scripts that were added. It orders uses as finely as an eviction needs. */
     private volatile long clock;
 
-    private final Holdings<Entry> holdings = new Holdings<>();
+    private final QuotaUsage<Entry> holdings = new QuotaUsage<>();
 
     /** Bytes of the scripts that were removed since the cache last had garbage collected. */
     private long removedBytes;
@@ -143,7 +143,7 @@ final class ScriptCache {
         if (!isLoaded && evaluated.size() == EVALUATED_MAX) {
             evict(oldestEvaluated());
         }
-        Holder holder = Holder.of(sender);
+        QuotaOwner holder = QuotaOwner.of(sender);
         while (holdings.total() + script.heapBytes() > HEAP_BYTES_MAX && !bySha1.isEmpty()) {
             evictOldestTenth(holdings.ofLargest(holder, Integer.MAX_VALUE));
         }

@@ -67,7 +67,7 @@ final class SearchCommands {
     }
 
     private static void start(Call call, Question question, Wait<Outcome> late) {
-        Search search = accept(call, question);
+        PendingSearch search = accept(call, question);
         late.onCancel(search.raw::close);
         Executor workers = SearchState.of(call.server()).workers(call.client().user());
         if (call.server().cluster() == null) {
@@ -78,7 +78,7 @@ final class SearchCommands {
         }
     }
 
-    private static void searchCluster(Search search, SearchOrigin origin, Wait<Outcome> late) {
+    private static void searchCluster(PendingSearch search, SearchOrigin origin, Wait<Outcome> late) {
         try {
             Parsed parsed = search.parse();
             ClusterSearch.run(origin, parsed.scope.deadline(), new ClusterJob(search, parsed, late));
@@ -87,14 +87,14 @@ final class SearchCommands {
         }
     }
 
-    private static Search accept(Call call, Question question) {
+    private static PendingSearch accept(Call call, Question question) {
         ServerState server = call.server();
         long startNs = server.nanoTime();
         SearchState state = SearchState.of(server);
         SearchIndex index = state.require(call, call.text(INDEX));
         Client client = call.client();
         User user = state.user(client);
-        return new Search(server, question, index, user, copy(call, QUERY), !client.noTouch(), startNs);
+        return new PendingSearch(server, question, index, user, copy(call, QUERY), !client.noTouch(), startNs);
     }
 
     /** @param query where the query stands among the call's arguments */
@@ -125,7 +125,7 @@ final class SearchCommands {
     private record Parsed(Request request, Scope scope) {}
 
     /** A client's search, from its arguments to its outcome. A null user may read all keys. */
-    private record Search(
+    private record PendingSearch(
             ServerState server,
             Question question,
             SearchIndex index,
@@ -167,7 +167,8 @@ final class SearchCommands {
         }
     }
 
-    private record ClusterJob(Search search, Parsed parsed, Wait<Outcome> late) implements ClusterSearch.Job<Part> {
+    private record ClusterJob(PendingSearch search, Parsed parsed, Wait<Outcome> late)
+            implements ClusterSearch.Job<Part> {
         @Override
         public Part own() {
             return parsed.request.run(search.index, parsed.scope);

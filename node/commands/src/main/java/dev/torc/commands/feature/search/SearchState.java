@@ -10,9 +10,9 @@ import dev.torc.commands.call.environment.TaskPool;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.search.index.Indexes;
+import dev.torc.search.index.MaintenanceThreads;
 import dev.torc.search.index.Scope;
 import dev.torc.search.index.SearchIndex;
-import dev.torc.search.index.Upkeep;
 import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SchemaParser;
@@ -53,7 +53,7 @@ public final class SearchState {
         this.indexes = new Indexes(server.keyspace(), new PooledUpkeep(upkeep, cores), server::wallMs, server.random());
     }
 
-    private record PooledUpkeep(TaskPool pool, int threads) implements Upkeep {
+    private record PooledUpkeep(TaskPool pool, int threads) implements MaintenanceThreads {
         @Override
         public void after(long delayNs, Runnable task) {
             pool.after(delayNs, task);

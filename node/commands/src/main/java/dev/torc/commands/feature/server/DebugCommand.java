@@ -230,7 +230,7 @@ final class DebugCommand {
             }
             size = (int) call.integer(4);
         }
-        new Population(call, prefix, size).create(count);
+        new DebugPopulate(call, prefix, size).create(count);
         call.reply().ok();
     }
 }

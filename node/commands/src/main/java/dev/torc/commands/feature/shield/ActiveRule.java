@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** A rule in force on this server, with what it has learnt and counted. Any thread. */
 public final class ActiveRule {
     /** What is counted for a rule. */
-    public enum Figure {
+    public enum Counter {
         LOADS("Readers that were told to load, by a real miss or an early one"),
         DROPPED_SETS("SETs that were not kept, because their value may be older than a delete"),
         EARLY_REFRESHES("Readers that got a miss before the key expired"),
@@ -21,7 +21,7 @@ public final class ActiveRule {
 
         private final String description;
 
-        Figure(String description) {
+        Counter(String description) {
             this.description = description;
         }
 
@@ -61,7 +61,7 @@ public final class ActiveRule {
     private final byte[] prefix;
 
     private final LongAdder[] figures =
-            Stream.generate(LongAdder::new).limit(Figure.values().length).toArray(LongAdder[]::new);
+            Stream.generate(LongAdder::new).limit(Counter.values().length).toArray(LongAdder[]::new);
     private volatile ShieldRule rule;
     private volatile Source source = Source.SETTING;
 
@@ -99,11 +99,11 @@ public final class ActiveRule {
         return Glob.mayBeginWith(other, prefix);
     }
 
-    void count(Figure figure) {
+    void count(Counter figure) {
         figures[figure.ordinal()].increment();
     }
 
-    public long figure(Figure figure) {
+    public long figure(Counter figure) {
         return figures[figure.ordinal()].sum();
     }
 

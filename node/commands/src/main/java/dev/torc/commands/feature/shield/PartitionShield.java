@@ -122,7 +122,7 @@ final class PartitionShield implements DeleteListener {
         if (openUntilMs >= nowMs) {
             uncounted.raise(key.hash, openUntilMs, nowMs);
             heldOff.raise(key.hash, key.loads.outdatedUntilMs(nowMs), nowMs);
-            key.rule.count(ActiveRule.Figure.FORGOTTEN_KEYS);
+            key.rule.count(ActiveRule.Counter.FORGOTTEN_KEYS);
         }
     }
 

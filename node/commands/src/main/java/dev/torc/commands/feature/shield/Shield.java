@@ -2,7 +2,7 @@ package dev.torc.commands.feature.shield;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.shield.ActiveRule.Source;
 import dev.torc.settings.ShieldRule;
 import dev.torc.store.Keyspace;
@@ -40,7 +40,7 @@ public final class Shield {
     private List<ShieldRule> ofNodes = List.of();
 
     /** What removed rules have counted, so that no total ever falls. Guarded by this object's monitor. */
-    private final long[] ofRemoved = new long[Figure.values().length];
+    private final long[] ofRemoved = new long[Counter.values().length];
 
     private Shield(ServerState server) {
         this.server = server;
@@ -76,7 +76,7 @@ public final class Shield {
     }
 
     /** Returns what all rules have counted since the server's start. */
-    public synchronized long total(Figure figure) {
+    public synchronized long total(Counter figure) {
         return ofRemoved[figure.ordinal()]
                 + rules.all().stream().mapToLong(rule -> rule.figure(figure)).sum();
     }
@@ -107,7 +107,7 @@ public final class Shield {
             next.add(active);
         }
         rules = new RuleSet(next);
-        for (Figure figure : Figure.values()) {
+        for (Counter figure : Counter.values()) {
             unwanted.values().forEach(removed -> ofRemoved[figure.ordinal()] += removed.figure(figure));
         }
 

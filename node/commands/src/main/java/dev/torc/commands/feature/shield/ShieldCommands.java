@@ -6,7 +6,7 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.environment.ChangeResult.Failure;
-import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.shield.ActiveRule.Source;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.InvalidValueException;
@@ -62,12 +62,12 @@ public final class ShieldCommands {
         reply.array(rules.size());
         for (ActiveRule active : rules) {
             ShieldRule rule = active.rule();
-            reply.map(FIELDS + Figure.values().length);
+            reply.map(FIELDS + Counter.values().length);
             reply.field("pattern", rule.pattern());
             reply.field("source", active.source().word());
             reply.field("within", rule.withinMs());
             reply.field("strict", rule.isStrict() ? 1 : 0);
-            for (Figure figure : Figure.values()) {
+            for (Counter figure : Counter.values()) {
                 reply.field(figure.word(), active.figure(figure));
             }
             reply.field("usual-load-ms", active.usualLoadMs());

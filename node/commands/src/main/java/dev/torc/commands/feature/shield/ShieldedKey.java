@@ -97,7 +97,7 @@ final class ShieldedKey {
         loader = client;
         loads.missed(nowMs + rule.rule().withinMs(), nowMs);
         rule.history.missed();
-        rule.count(ActiveRule.Figure.LOADS);
+        rule.count(ActiveRule.Counter.LOADS);
     }
 
     void deleted(long nowMs) {

@@ -4,8 +4,8 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.InnerCommands;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.feature.interest.WatchedKeys;
-import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.blocking.WatchedKeys;
+import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Partition;
@@ -93,7 +93,7 @@ public final class ShieldedReads {
             return record;
         }
         if (hasWaited) {
-            rule.count(Figure.SAVED_LOADS);
+            rule.count(Counter.SAVED_LOADS);
             rule.history.waitsSaved(1);
             return record;
         }
@@ -107,7 +107,7 @@ public final class ShieldedReads {
     private static boolean refreshes(
             Call call, PartitionShield shield, Key key, int type, ActiveRule rule, long expireAtMs) {
         long leadMs = (long) ((expireAtMs - call.nowMs()) * EARLY_SHARE_MAX);
-        if (leadMs >= Math.min(rule.history.leadMs(), rule.rule().withinMs()) || !mayBeMisled(call)) {
+        if (leadMs >= Math.min(rule.history.leadMs(), rule.rule().withinMs()) || !allowsEarlyMiss(call)) {
             return false;
         }
         long nowMs = shield.shield.nowMs();
@@ -124,7 +124,7 @@ public final class ShieldedReads {
         }
         known.isRefreshing = true;
         rule.history.refreshBegun();
-        rule.count(Figure.EARLY_REFRESHES);
+        rule.count(Counter.EARLY_REFRESHES);
         open(call, key, known, nowMs);
         return true;
     }
@@ -154,7 +154,7 @@ public final class ShieldedReads {
                 && known.isWorthWaiting(giveUpMs != 0, nowMs)
                 && !ReplicaMisses.areOnReplica(call)
                 && !shield.isHeldOff(key.hash(), nowMs)
-                && mayBeMisled(call)
+                && allowsEarlyMiss(call)
                 && client.connection().hasOneRequest();
         if (waits) {
             await(call, call.partition(key), known, giveUpMs, nowMs);
@@ -162,7 +162,7 @@ public final class ShieldedReads {
         }
         if (giveUpMs != 0) {
             Reader.of(client).gaveUp(nowMs);
-            rule.count(Figure.VAIN_WAITS);
+            rule.count(Counter.VAIN_WAITS);
             if (!isShared && (nowMs >= giveUpMs || known.isOverdue(nowMs))) {
                 known.waitedInVain();
             }
@@ -181,12 +181,12 @@ public final class ShieldedReads {
         if (mayAskAgain
                 && known.isWorthWaiting(reads == ProxyReads.AGAIN, nowMs)
                 && !shield.isHeldOff(key.hash(), nowMs)
-                && mayBeMisled(call)) {
+                && allowsEarlyMiss(call)) {
             long atMostMs = longestWaitMs(rule);
             throw askAgain(call, key, new AskAgain(Math.max(PAUSE_MS_MIN, atMostMs / 2 / ATTEMPTS_PER_LOAD), atMostMs));
         }
         if (reads == ProxyReads.AGAIN || reads == ProxyReads.LAST) {
-            rule.count(Figure.VAIN_WAITS);
+            rule.count(Counter.VAIN_WAITS);
             if (reads == ProxyReads.LAST || known.isOverdue(nowMs)) {
                 known.waitedInVain();
             }
@@ -217,7 +217,7 @@ public final class ShieldedReads {
     }
 
     /** Returns whether the client may get another reply than the present one: a later value, or an early miss. */
-    private static boolean mayBeMisled(Call call) {
+    private static boolean allowsEarlyMiss(Call call) {
         Client client = call.client();
         return call.mayWait()
                 && !client.noTouch()

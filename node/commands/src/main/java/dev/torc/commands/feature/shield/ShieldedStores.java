@@ -53,7 +53,7 @@ public final class ShieldedStores {
             end(call, shield, known, isKept, nowMs);
         }
         if (!isKept) {
-            rule.count(ActiveRule.Figure.DROPPED_SETS);
+            rule.count(ActiveRule.Counter.DROPPED_SETS);
             drop(call, key, exists || verdict == Verdict.UNEXPECTED);
         }
         return isKept;
@@ -116,7 +116,7 @@ public final class ShieldedStores {
         if (shield == null || rule == null || admits(call, shield, key, rule, tags, shield.shield.nowMs())) {
             return true;
         }
-        rule.count(ActiveRule.Figure.DROPPED_SETS);
+        rule.count(ActiveRule.Counter.DROPPED_SETS);
         return false;
     }
 

@@ -4,7 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.KindCounter;
 import dev.torc.store.hashing.Key;
 import java.util.Arrays;
 import java.util.Set;
@@ -42,7 +42,7 @@ public final class EditSampler {
     /** The commands that have run, and what each is a sign of, by their indexes. */
     private boolean[] isKnown = {};
 
-    private @Nullable Sign[] signs = {};
+    private @Nullable KindCounter[] signs = {};
     private long second;
     private int writes;
 
@@ -61,7 +61,9 @@ public final class EditSampler {
         if (index >= isKnown.length || !isKnown[index]) {
             learn(spec);
         }
-        if (signs[index] instanceof Sign sign && isDue() && call.keys(spec).count() > 0) {
+        if (signs[index] instanceof KindCounter sign
+                && isDue()
+                && call.keys(spec).count() > 0) {
             int key = call.keys(spec).position(0);
             note(call.address(key), call.length(key), sign);
         }
@@ -70,7 +72,7 @@ public final class EditSampler {
     /** Notes a change in place that no command's name tells: by memcached's protocol, or of a document's part. */
     public void edited(Key key) {
         if (isDue()) {
-            note(key.address(), key.length(), Sign.EDITS);
+            note(key.address(), key.length(), KindCounter.EDITS);
         }
     }
 
@@ -82,7 +84,7 @@ public final class EditSampler {
         boolean edits = EDITS.contains(spec.name()) || EDITED_GROUPS.contains(spec.group());
         boolean isOther = OTHER_TYPES.contains(spec.group())
                 || !spec.makes().isEmpty() && !spec.group().equals("json");
-        signs[spec.index()] = edits ? Sign.EDITS : isOther ? Sign.OTHER_TYPES : null;
+        signs[spec.index()] = edits ? KindCounter.EDITS : isOther ? KindCounter.OTHER_TYPES : null;
     }
 
     private boolean isDue() {
@@ -93,7 +95,7 @@ public final class EditSampler {
         return ++writes <= ALL_A_SECOND || writes % PERIOD == 0;
     }
 
-    private void note(long key, int length, Sign sign) {
+    private void note(long key, int length, KindCounter sign) {
         if (LoadSurvey.of(call.keyspace()) instanceof LoadSurvey survey) {
             survey.kinds.of(key, length).add(sign, 1);
         }

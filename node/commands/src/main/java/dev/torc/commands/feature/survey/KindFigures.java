@@ -1,16 +1,16 @@
 package dev.torc.commands.feature.survey;
 
-import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.KindCounter;
 import java.util.EnumMap;
 import java.util.Map;
 
 /** What was counted for one kind of keys. Any thread. */
 final class KindFigures {
-    private static final Sign[] SIGNS = Sign.values();
+    private static final KindCounter[] SIGNS = KindCounter.values();
 
     private final long[] counts = new long[SIGNS.length];
 
-    void add(Sign sign, long count) {
+    void add(KindCounter sign, long count) {
         if (count > 0) {
             synchronized (this) {
                 counts[sign.ordinal()] = sign.join(counts[sign.ordinal()], count);
@@ -19,9 +19,9 @@ final class KindFigures {
     }
 
     /** Returns the figures that are not 0. */
-    synchronized Map<Sign, Long> signs() {
-        Map<Sign, Long> signs = new EnumMap<>(Sign.class);
-        for (Sign sign : SIGNS) {
+    synchronized Map<KindCounter, Long> signs() {
+        Map<KindCounter, Long> signs = new EnumMap<>(KindCounter.class);
+        for (KindCounter sign : SIGNS) {
             if (counts[sign.ordinal()] != 0) {
                 signs.put(sign, counts[sign.ordinal()]);
             }

@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.survey;
 
 import dev.torc.protocol.kinds.KeyKind;
-import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.KindCounter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -113,7 +113,7 @@ final class KindTree {
     }
 
     private static void add(String pattern, @Nullable KindFigures figures, List<KeyKind> kinds) {
-        Map<Sign, Long> signs = figures == null ? Map.of() : figures.signs();
+        Map<KindCounter, Long> signs = figures == null ? Map.of() : figures.signs();
         if (!signs.isEmpty()) {
             kinds.add(new KeyKind(pattern, false, signs));
         }

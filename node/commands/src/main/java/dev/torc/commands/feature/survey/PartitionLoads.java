@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.survey;
 
 import dev.torc.commands.feature.survey.FollowedKey.Ending;
-import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.KindCounter;
 import dev.torc.store.hashing.Key;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,7 @@ final class PartitionLoads {
         FollowedKey known = isSampled ? sampled.find(id) : contended(id);
         if (known != null) {
             if (known.claimed instanceof KindFigures lock) {
-                lock.add(Sign.RELEASES, isSampled ? sample.weight() : 1);
+                lock.add(KindCounter.RELEASES, isSampled ? sample.weight() : 1);
             }
             known.deleted();
         }
@@ -115,7 +115,7 @@ final class PartitionLoads {
                 count(key, known, known.end(nowMs), isSampled, nowMs);
             }
         } else if (isSampled && sample.hasHad(key.hash())) {
-            kindOf(key).add(Sign.CLAIMS, sample.weight());
+            kindOf(key).add(KindCounter.CLAIMS, sample.weight());
         }
     }
 
@@ -135,7 +135,7 @@ final class PartitionLoads {
             known.claimed = known.isAdding && length <= LOCK_BYTES_MAX ? kind : null;
             known.isAdding = false;
         } else if (isSampled && sample.hasHad(key.hash())) {
-            kindOf(key).add(Sign.WRITES_WITHOUT_MISS, sample.weight());
+            kindOf(key).add(KindCounter.WRITES_WITHOUT_MISS, sample.weight());
         }
     }
 
@@ -144,12 +144,12 @@ final class PartitionLoads {
         KindFigures kind = kindOf(key);
         // Duplicate and late loads are found outside the sample too, so none stands for others.
         int weight = isSampled && ending == Ending.FIRST ? sample.weight() : 1;
-        kind.add(Sign.LOADS, weight);
-        kind.add(Sign.SAMPLED, sample.weight() > 1 ? 1 : 0);
-        kind.add(Sign.LONGEST_LOAD_MS, nowMs - known.missMs); // this load began at the last miss, or before it
-        kind.add(Sign.LOADS_AFTER_EXISTS, known.wasRead ? 0 : weight);
-        kind.add(Sign.DUPLICATE_LOADS, ending == Ending.DUPLICATE && known.wasRead ? 1 : 0);
-        kind.add(Sign.LATE_SETS, ending == Ending.LATE ? 1 : 0);
+        kind.add(KindCounter.LOADS, weight);
+        kind.add(KindCounter.SAMPLED, sample.weight() > 1 ? 1 : 0);
+        kind.add(KindCounter.LONGEST_LOAD_MS, nowMs - known.missMs); // this load began at the last miss, or before it
+        kind.add(KindCounter.LOADS_AFTER_EXISTS, known.wasRead ? 0 : weight);
+        kind.add(KindCounter.DUPLICATE_LOADS, ending == Ending.DUPLICATE && known.wasRead ? 1 : 0);
+        kind.add(KindCounter.LATE_SETS, ending == Ending.LATE ? 1 : 0);
         return kind;
     }
 

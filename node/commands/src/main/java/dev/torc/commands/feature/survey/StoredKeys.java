@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.survey;
 
 import dev.torc.commands.call.OpaqueValues;
-import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.KindCounter;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Record;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -39,8 +39,8 @@ final class StoredKeys {
     private void lookAt(long record) {
         long layout = Record.layout(record);
         boolean isLoaded = Record.type(record) == Record.STRING || OpaqueValues.isDocument(Record.type(record));
-        Sign ofString = Record.hasExpiry(record) ? Sign.WITH_TTL : Sign.WITHOUT_TTL;
+        KindCounter ofString = Record.hasExpiry(record) ? KindCounter.WITH_TTL : KindCounter.WITHOUT_TTL;
         kinds.of(Record.keyAddress(record, layout), Record.keyLength(layout))
-                .add(isLoaded ? ofString : Sign.OTHER_TYPES, 1);
+                .add(isLoaded ? ofString : KindCounter.OTHER_TYPES, 1);
     }
 }

@@ -2,16 +2,16 @@ package dev.torc.commands.feature.tracking;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Clients;
-import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.share.Holding;
-import dev.torc.commands.feature.share.Holdings;
+import dev.torc.commands.feature.quota.QuotaItem;
+import dev.torc.commands.feature.quota.QuotaUsage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Ranks the tracking clients by their {@link Holdings} of tracked keys. A read only adds to its client's own counter.
+ * Ranks the tracking clients by their {@link QuotaUsage} of tracked keys. A read only adds to its client's own counter.
  * The ranks are made from these counters now and then, and only while the table is full. Any thread.
  */
 final class ReaderRanks {
@@ -66,7 +66,7 @@ final class ReaderRanks {
 
     /** Returns how many clients it has visited. */
     private int rank() {
-        Holdings<Holding> holdings = new Holdings<>();
+        QuotaUsage<QuotaItem> holdings = new QuotaUsage<>();
         Map<Long, Integer> byClient = new HashMap<>();
         long newest = 0;
         for (Client client : clients.all()) {
@@ -76,11 +76,11 @@ final class ReaderRanks {
             if (places <= 0) {
                 byClient.put(client.id(), 0);
             } else if (ClientTracking.of(client) != null) {
-                holdings.add(new Holding(Holder.of(client)), places);
+                holdings.add(new QuotaItem(QuotaOwner.of(client)), places);
             }
         }
         int rank = 0;
-        for (Holding holding : holdings.ranked()) {
+        for (QuotaItem holding : holdings.ranked()) {
             byClient.put(holding.holder().connection(), ++rank);
         }
         ranks = new Ranks(byClient, newest);

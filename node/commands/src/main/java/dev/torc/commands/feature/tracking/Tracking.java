@@ -2,11 +2,11 @@ package dev.torc.commands.feature.tracking;
 
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Clients;
-import dev.torc.commands.call.client.Holder;
+import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.call.client.Shortages;
 import dev.torc.commands.call.state.StateKey;
-import dev.torc.commands.feature.share.FairShare;
+import dev.torc.commands.feature.quota.FairShare;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Push;
 import dev.torc.protocol.reply.PushText;
@@ -150,7 +150,7 @@ public final class Tracking {
         FairShare.Claim claim = client.states().find(PREFIXES);
         if (claim == null) {
             claim = prefixes.claim(
-                    Holder.of(client),
+                    QuotaOwner.of(client),
                     () -> client.connection().onLoop(() -> {
                         invalidateAll(client); // its messages may go to another connection
                         client.connection().kill();

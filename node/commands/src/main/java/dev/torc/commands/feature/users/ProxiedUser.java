@@ -17,7 +17,7 @@ final class ProxiedUser {
         Client client = call.client();
         CommandSpec needed = call.server().commands().table().lookupFullName("acl|setuser");
         if (needed == null
-                || new RightsCheck(call.server(), unlogged -> "")
+                || new PermissionCheck(call.server(), unlogged -> "")
                                 .refusal(client, needed, call, AdmissionCheck.Context.QUESTION)
                         != null) {
             throw new CommandException("NOPERM only a user that may run ACL SETUSER may go on as another one");

@@ -36,8 +36,8 @@ public final class User {
     private final Set<String> passwords = new LinkedHashSet<>();
 
     private Limits limits = Limits.NONE;
-    private Rights rights;
-    private final List<Rights> selectors = new ArrayList<>();
+    private Permissions rights;
+    private final List<Permissions> selectors = new ArrayList<>();
     private boolean unrestricted;
 
     /** The last result of {@link #rules}, or null if it must be computed. */
@@ -46,7 +46,7 @@ public final class User {
     User(String name, CommandTable<?> table, boolean allChannels) {
         this.name = name;
         this.table = table;
-        this.rights = new Rights(table, allChannels);
+        this.rights = new Permissions(table, allChannels);
     }
 
     User copy() {
@@ -124,7 +124,7 @@ public final class User {
         passwords.clear();
         sanitizes = true;
         limits = Limits.NONE;
-        rights = new Rights(table, allChannels);
+        rights = new Permissions(table, allChannels);
         selectors.clear();
     }
 
@@ -146,8 +146,8 @@ public final class User {
         }
     }
 
-    private Rights selector(String rule, boolean allChannels) throws RuleException {
-        Rights selector = new Rights(table, allChannels);
+    private Permissions selector(String rule, boolean allChannels) throws RuleException {
+        Permissions selector = new Permissions(table, allChannels);
         for (String part : RuleText.split(rule.substring(1, rule.length() - 1))) {
             selector.apply(part);
         }
@@ -219,7 +219,7 @@ public final class User {
     }
 
     /** Returns the user's own rights, followed by those of each selector. */
-    Stream<Rights> allRights() {
+    Stream<Permissions> allRights() {
         return Stream.concat(Stream.of(rights), selectors.stream());
     }
 
@@ -243,12 +243,12 @@ public final class User {
      *
      * @param db the client's database
      */
-    Rights.Verdict verdict(CommandSpec spec, Arguments arguments, KeyPositions keys, int db, int[] wrong) {
-        Rights.Verdict best = rights.verdict(spec, arguments, keys, db, wrong);
+    Permissions.Verdict verdict(CommandSpec spec, Arguments arguments, KeyPositions keys, int db, int[] wrong) {
+        Permissions.Verdict best = rights.verdict(spec, arguments, keys, db, wrong);
 
-        for (int i = 0; i < selectors.size() && best != Rights.Verdict.ALLOWED; i++) {
+        for (int i = 0; i < selectors.size() && best != Permissions.Verdict.ALLOWED; i++) {
             int wrongBefore = wrong[0];
-            Rights.Verdict verdict = selectors.get(i).verdict(spec, arguments, keys, db, wrong);
+            Permissions.Verdict verdict = selectors.get(i).verdict(spec, arguments, keys, db, wrong);
             if (verdict.compareTo(best) > 0 || verdict == best && wrong[0] > wrongBefore) {
                 best = verdict;
             } else {
@@ -294,6 +294,6 @@ public final class User {
     boolean readsAllKeys(CommandSpec spec, Arguments arguments, KeyPositions keys, int db) {
         return allRights()
                 .anyMatch(each -> each.readsAllKeys()
-                        && each.verdict(spec, arguments, keys, db, new int[1]) == Rights.Verdict.ALLOWED);
+                        && each.verdict(spec, arguments, keys, db, new int[1]) == Permissions.Verdict.ALLOWED);
     }
 }

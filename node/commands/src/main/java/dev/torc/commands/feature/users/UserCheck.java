@@ -45,8 +45,8 @@ public final class UserCheck {
             return null;
         }
         KeyFinder.find(spec, arguments, keys);
-        Rights.Verdict verdict = user.verdict(spec, arguments, keys, db, wrong);
-        return verdict == Rights.Verdict.ALLOWED
+        Permissions.Verdict verdict = user.verdict(spec, arguments, keys, db, wrong);
+        return verdict == Permissions.Verdict.ALLOWED
                 ? null
                 : verdict.error(user.name(), spec, AdmissionCheck.Context.COMMAND);
     }

@@ -38,7 +38,7 @@ public final class UserCommands {
      */
     public static void register(CommandRegistry.Builder commands, BiFunction<Client, Long, String> describe) {
         commands.check(server -> Users.of(server).gate())
-                .check(server -> new RightsCheck(server, client -> describe.apply(client, server.wallMs())))
+                .check(server -> new PermissionCheck(server, client -> describe.apply(client, server.wallMs())))
                 .check(ClusterChange.outsideOfMulti("acl|setuser", "acl|deluser"))
                 .on("acl|whoami", call -> call.reply().bulk(call.client().user()))
                 .on("acl|users", UserCommands::users)
@@ -73,7 +73,7 @@ public final class UserCommands {
             reply.nullValue();
             return;
         }
-        List<Rights> rights = user.allRights().toList();
+        List<Permissions> rights = user.allRights().toList();
         String limits = user.limitRules();
         reply.map(fields(rights.getFirst()) + (limits.isEmpty() ? 3L : 4L));
         reply.bulk("flags");
@@ -87,18 +87,18 @@ public final class UserCommands {
         describe(reply, rights.getFirst());
         reply.bulk("selectors");
         reply.array(rights.size() - 1L);
-        for (Rights selector : rights.subList(1, rights.size())) {
+        for (Permissions selector : rights.subList(1, rights.size())) {
             reply.map(fields(selector));
             describe(reply, selector);
         }
     }
 
-    /** Returns the number of fields that {@link #describe(Reply, Rights)} writes. */
-    private static int fields(Rights rights) {
+    /** Returns the number of fields that {@link #describe(Reply, Permissions)} writes. */
+    private static int fields(Permissions rights) {
         return rights.databaseRules().isEmpty() ? 3 : 4;
     }
 
-    private static void describe(Reply reply, Rights rights) {
+    private static void describe(Reply reply, Permissions rights) {
         reply.field("commands", rights.commandRules());
         reply.field("keys", rights.keyRules());
         reply.field("channels", rights.channelRules());
@@ -284,7 +284,7 @@ public final class UserCommands {
             throw new CommandException(
                     "ERR wrong number of arguments for '" + spec.fullName().toLowerCase(Locale.ROOT) + "' command");
         }
-        @Nullable String refusal = new RightsCheck(call.server(), unlogged -> "").dryRun(user, spec, command, call.db());
+        @Nullable String refusal = new PermissionCheck(call.server(), unlogged -> "").dryRun(user, spec, command, call.db());
         if (refusal == null) {
             call.reply().ok();
         } else {

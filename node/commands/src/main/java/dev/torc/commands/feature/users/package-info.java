@@ -1,6 +1,6 @@
 /**
  * Users and their rights to commands, keys and channels, and the command ACL.
- * {@link dev.torc.commands.feature.users.Users} has all users. {@link dev.torc.commands.feature.users.RightsCheck}
+ * {@link dev.torc.commands.feature.users.Users} has all users. {@link dev.torc.commands.feature.users.PermissionCheck}
  * checks each command before it runs.
  */
 @NullMarked

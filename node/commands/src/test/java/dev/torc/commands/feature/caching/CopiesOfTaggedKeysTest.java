@@ -9,9 +9,9 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.DivergedValueException;
 import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
-import dev.torc.store.MisfitException;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Xxh3;
@@ -165,7 +165,7 @@ class CopiesOfTaggedKeysTest {
                     .key(name.address(), 1)
                     .value(0, 0, value.address(), 16);
             assertThatThrownBy(() -> ChangeReplay.apply(copy.keyspace(), range, key, 0))
-                    .isInstanceOf(MisfitException.class);
+                    .isInstanceOf(DivergedValueException.class);
             for (int i = 0; i < 1_000; i++) {
                 Memory.putInt(value.address(), 2 * (13 + random.nextInt(1_000))); // more entries than bytes
                 Memory.putLong(value.address() + 4, random.nextLong());
@@ -175,7 +175,7 @@ class CopiesOfTaggedKeysTest {
                         .key(name.address(), 1)
                         .value(type, 0, value.address(), 16);
                 assertThatThrownBy(() -> ChangeReplay.apply(copy.keyspace(), set, key, 0))
-                        .isInstanceOf(MisfitException.class);
+                        .isInstanceOf(DivergedValueException.class);
             }
         }
         assertThat(copy.run("lindex", "k", "0")).isEqualTo("$1\r\na\r\n");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.blocking.Leases;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

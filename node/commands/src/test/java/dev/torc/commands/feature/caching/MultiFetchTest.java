@@ -6,7 +6,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.feature.interest.Leases;
+import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.store.eviction.EvictionPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

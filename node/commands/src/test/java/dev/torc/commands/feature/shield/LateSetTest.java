@@ -4,7 +4,7 @@ import static dev.torc.commands.feature.shield.ShieldedServer.MISS;
 import static dev.torc.commands.feature.shield.ShieldedServer.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.shield.ShieldedServer.Connection;
 import dev.torc.store.Change;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ class LateSetTest {
         assertThat(other.send("set p:1 old")).isEqualTo(OK);
 
         assertThat(loader.send("get p:1")).isEqualTo(MISS);
-        assertThat(server.figure(Figure.DROPPED_SETS)).isOne();
+        assertThat(server.figure(Counter.DROPPED_SETS)).isOne();
         loader.send("set p:1 new");
         assertThat(other.send("get p:1")).isEqualTo("new");
     }
@@ -253,7 +253,7 @@ class LateSetTest {
         for (int i = 0; i < 20_000; i++) { // a hash tag brings all into one partition
             other.send("get", "{p}:x" + i);
         }
-        assertThat(server.figure(Figure.FORGOTTEN_KEYS)).isGreaterThan(15_000);
+        assertThat(server.figure(Counter.FORGOTTEN_KEYS)).isGreaterThan(15_000);
         writer.send("del {p}:2");
 
         loader.send("mset {p}:1 old {p}:2 old {p}:3 v");

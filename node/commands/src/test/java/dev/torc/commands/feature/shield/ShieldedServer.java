@@ -6,7 +6,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
-import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ final class ShieldedServer implements AutoCloseable {
         }
     }
 
-    long figure(Figure figure) {
+    long figure(Counter figure) {
         return Shield.of(commands.server()).rules().stream()
                 .mapToLong(rule -> rule.figure(figure))
                 .sum();

@@ -5,7 +5,7 @@ import static dev.torc.commands.feature.shield.ShieldedServer.OK;
 import static dev.torc.commands.feature.shield.ShieldedServer.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.shield.ShieldedServer.Connection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ class StampedeTest {
         reader.send("set p:1 v");
 
         assertThat(crowd).extracting(Connection::reply).containsOnly("v");
-        assertThat(server.figure(Figure.SAVED_LOADS)).isEqualTo(20);
+        assertThat(server.figure(Counter.SAVED_LOADS)).isEqualTo(20);
         assertThat(server.commands.run("info", "stats")).contains("keyspace_misses:1\r", "keyspace_hits:20\r");
     }
 
@@ -101,8 +101,8 @@ class StampedeTest {
         first.send("set p:1 v");
 
         assertThat(again.send("get p:1")).isEqualTo("v");
-        assertThat(server.figure(Figure.LOADS)).isEqualTo(1);
-        assertThat(server.figure(Figure.SAVED_LOADS)).isEqualTo(1);
+        assertThat(server.figure(Counter.LOADS)).isEqualTo(1);
+        assertThat(server.figure(Counter.SAVED_LOADS)).isEqualTo(1);
         assertThat(server.commands.run("info", "stats")).contains("keyspace_misses:1\r");
     }
 
@@ -118,7 +118,7 @@ class StampedeTest {
         loader.send("set p:1 v");
         assertThat(proxy(ProxyReads.MISSED).send("get p:1")).isEqualTo(MISS);
 
-        assertThat(server.figure(Figure.LOADS)).isEqualTo(5);
+        assertThat(server.figure(Counter.LOADS)).isEqualTo(5);
     }
 
     @Test
@@ -129,7 +129,7 @@ class StampedeTest {
         assertThat(proxy(ProxyReads.LAST).send("get p:1")).isEqualTo(MISS);
 
         assertThat(first.send("get p:1")).isEqualTo(MISS);
-        assertThat(server.figure(Figure.VAIN_WAITS)).isEqualTo(1);
+        assertThat(server.figure(Counter.VAIN_WAITS)).isEqualTo(1);
     }
 
     @Test
@@ -143,7 +143,7 @@ class StampedeTest {
             assertThat(reader.send("get p:1")).isEqualTo(MISS);
             server.advance(10);
         }
-        assertThat(server.figure(Figure.VAIN_WAITS)).isOne();
+        assertThat(server.figure(Counter.VAIN_WAITS)).isOne();
     }
 
     @Test
@@ -157,7 +157,7 @@ class StampedeTest {
             server.advance(5);
             loader.send("set p:" + i + " v");
         }
-        assertThat(server.figure(Figure.VAIN_WAITS)).isBetween(1L, 20L);
+        assertThat(server.figure(Counter.VAIN_WAITS)).isBetween(1L, 20L);
 
         List<Connection> crowd = crowd();
         for (String key : List.of("p:a", "p:b")) {
@@ -265,6 +265,6 @@ class StampedeTest {
             }
             server.commands.advance(3_000);
         }
-        assertThat(server.figure(Figure.EARLY_REFRESHES)).isBetween(1L, 32L);
+        assertThat(server.figure(Counter.EARLY_REFRESHES)).isBetween(1L, 32L);
     }
 }

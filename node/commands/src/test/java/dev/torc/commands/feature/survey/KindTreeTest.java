@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.kinds.KeyKind;
-import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.KindCounter;
 import dev.torc.protocol.text.Glob;
 import java.util.List;
 import java.util.Random;
@@ -25,7 +25,7 @@ class KindTreeTest {
             for (int i = 0; i < name.length; i++) {
                 Memory.putByte(key.address() + i, name[i]);
             }
-            tree.of(key.address(), name.length).add(Sign.LOADS, 1);
+            tree.of(key.address(), name.length).add(KindCounter.LOADS, 1);
         }
     }
 
@@ -40,7 +40,7 @@ class KindTreeTest {
     private long loadsOf(String pattern) {
         return tree.list().stream()
                 .filter(kind -> kind.pattern().equals(pattern))
-                .mapToLong(kind -> kind.count(Sign.LOADS))
+                .mapToLong(kind -> kind.count(KindCounter.LOADS))
                 .sum();
     }
 

@@ -7,7 +7,7 @@ import dev.torc.commands.FakeProcess;
 import dev.torc.peers.Large;
 import dev.torc.protocol.kinds.Advice;
 import dev.torc.protocol.kinds.KeyKind;
-import dev.torc.protocol.kinds.Sign;
+import dev.torc.protocol.kinds.KindCounter;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -103,8 +103,8 @@ class SuggestTest {
     void onlyCertainWasteIsCounted(String line, long duplicates, long late) {
         play("product:1", line);
         assertThat(kinds()).singleElement().satisfies(kind -> {
-            assertThat(kind.count(Sign.DUPLICATE_LOADS)).isEqualTo(duplicates);
-            assertThat(kind.count(Sign.LATE_SETS)).isEqualTo(late);
+            assertThat(kind.count(KindCounter.DUPLICATE_LOADS)).isEqualTo(duplicates);
+            assertThat(kind.count(KindCounter.LATE_SETS)).isEqualTo(late);
         });
     }
 
@@ -239,8 +239,8 @@ class SuggestTest {
         }
         KeyKind hot = Advice.of(kinds()).suggestions().getFirst().keys();
         assertThat(hot.pattern()).isEqualTo("hot:*");
-        assertThat(hot.count(Sign.SAMPLED)).isPositive();
-        assertThat(hot.count(Sign.DUPLICATE_LOADS)).isBetween(250L, 396L);
+        assertThat(hot.count(KindCounter.SAMPLED)).isPositive();
+        assertThat(hot.count(KindCounter.DUPLICATE_LOADS)).isBetween(250L, 396L);
     }
 
     @Test
@@ -254,8 +254,8 @@ class SuggestTest {
         commands.advance(3_000);
         play("product:1", STAMPEDE);
         List<KeyKind> kinds = kinds();
-        assertThat(kinds.getFirst().count(Sign.LOADS)).isBetween(16_000L, 24_000L);
-        assertThat(kinds.getFirst().count(Sign.WRITES_WITHOUT_MISS)).isZero();
+        assertThat(kinds.getFirst().count(KindCounter.LOADS)).isBetween(16_000L, 24_000L);
+        assertThat(kinds.getFirst().count(KindCounter.WRITES_WITHOUT_MISS)).isZero();
         assertThat(reply()).contains("product:*", "loads 3 duplicate-loads 2").endsWith("estimated 0");
     }
 

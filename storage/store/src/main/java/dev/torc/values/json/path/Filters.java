@@ -31,11 +31,11 @@ final class Filters {
 
     private final Nodes document;
     private final Budget budget;
-    private final Search search;
+    private final PathWalk search;
     private final Map<Source, Regex> regexes = new HashMap<>();
     private int regexSize;
 
-    Filters(Nodes document, Budget budget, Search search) {
+    Filters(Nodes document, Budget budget, PathWalk search) {
         this.document = document;
         this.budget = budget;
         this.search = search;
@@ -94,13 +94,13 @@ final class Filters {
         return switch (operand) {
             case Value literal -> Values.of(literal);
             case Operand.Query query -> {
-                Search.Found found = search.run(query, child, Integer.MAX_VALUE);
+                PathWalk.Found found = search.run(query, child, Integer.MAX_VALUE);
                 yield found.count() == 0
                         ? Values.of(Constant.NOTHING)
                         : new Values(found.count(), index -> read(search.node(found, index)));
             }
             case Operand.Only(Operand.Query query) -> {
-                Search.Found found = search.run(query, child, 2);
+                PathWalk.Found found = search.run(query, child, 2);
                 yield Values.of(found.count() == 1 ? read(search.node(found, 0)) : Constant.NOTHING);
             }
             case Operand.Count(Operand.Query query) ->

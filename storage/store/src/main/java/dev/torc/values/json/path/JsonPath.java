@@ -92,7 +92,7 @@ public final class JsonPath {
      */
     public List<Place> find(Nodes document) {
         if (!singular) {
-            return new Search(document).find(segments, rootQueries);
+            return new PathWalk(document).find(segments, rootQueries);
         }
         Place place = Place.root(document);
         for (int i = 0; i < segments.size(); i++) {

@@ -2,9 +2,9 @@ package dev.torc.commands.feature.server.info;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.feature.blocking.BlockedClients;
+import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.events.KeyWatch;
-import dev.torc.commands.feature.interest.BlockedClients;
-import dev.torc.commands.feature.interest.WatchedKeys;
 import dev.torc.commands.feature.stats.Monitors;
 
 final class ClientsSection {

@@ -1,6 +1,6 @@
 package dev.torc.commands.feature.server.info;
 
-import dev.torc.commands.feature.shield.ActiveRule.Figure;
+import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.shield.Shield;
 import java.util.stream.Stream;
 
@@ -10,13 +10,13 @@ final class ShieldSection {
 
     static void shield(InfoSource now, InfoText out) {
         Shield shield = Shield.of(now.server());
-        if (shield.rules().isEmpty() && Stream.of(Figure.values()).allMatch(figure -> shield.total(figure) == 0)) {
+        if (shield.rules().isEmpty() && Stream.of(Counter.values()).allMatch(figure -> shield.total(figure) == 0)) {
             return;
         }
         out.section("Shield");
         out.field("shield_rules", shield.rules().size())
                 .field("shield_stored_rules", shield.store().all().size());
-        for (Figure figure : Figure.values()) {
+        for (Counter figure : Counter.values()) {
             out.field(figure.field(), shield.total(figure));
         }
     }

@@ -1,9 +1,0 @@
-/**
- * Budgets that all clients share. When one is full, the client that takes the most gives way:
- * {@link dev.torc.commands.feature.share.Holdings} finds it, and {@link dev.torc.commands.call.client.Shortages} counts
- * it. Each feature decides how it gives way without breaking a promise.
- */
-@NullMarked
-package dev.torc.commands.feature.share;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,108 @@
+package dev.torc.commands.feature.users;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.Arguments;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.memory.Memory;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses commands for which the client's user has no right. Clients of an unrestricted default user need no check. */
+public final class PermissionCheck implements AdmissionCheck {
+    private final ServerState server;
+    private final Users users;
+    private final Function<Client, String> describe;
+    private final int[] wrong = {0};
+
+    /** @param describe returns a client's description for the log */
+    public PermissionCheck(ServerState server, Function<Client, String> describe) {
+        this.server = server;
+        this.users = Users.of(server);
+        this.describe = describe;
+    }
+
+    @Override
+    public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
+        return isFree(client) ? null : refusalOf(client, users.find(client.user()), spec, arguments, context);
+    }
+
+    @Override
+    public boolean allowsRepeats(Client client) {
+        return isFree(client) || users.find(client.user()) instanceof User user && user.isUnrestricted();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the same constant, mostly; otherwise the name is looked up
+    private boolean isFree(Client client) {
+        return client.user() == User.DEFAULT && users.isDefaultFree() || client.member();
+    }
+
+    private @Nullable String refusalOf(
+            Client client, @Nullable User user, CommandSpec spec, Arguments arguments, Context context) {
+        if (user != null && user.isUnrestricted()) {
+            return null;
+        }
+        if (user != null
+                && context == Context.COMMAND
+                && !spec.isNoAuth()
+                && !spec.name().equals("exec")
+                && isOverLimit(user)) {
+            return "QUOTA user '" + user.name() + "' may send " + user.limits().requests() + " requests a second";
+        }
+        if (user != null && client.proxied() && spec.name().equals("ping")) {
+            return null; // the proxy itself checks whether this server answers
+        }
+        Permissions.Verdict verdict = verdict(user, spec, arguments, client.db());
+        if (verdict == Permissions.Verdict.ALLOWED) {
+            boolean runsNow = context != Context.QUESTION && client.transaction() == null;
+            return user != null && runsNow ? refusalOfPatterns(user, spec, arguments, client.db()) : null;
+        }
+        if (context != Context.QUESTION) {
+            String object = verdict == Permissions.Verdict.COMMAND
+                    ? spec.fullName()
+                    : Memory.toLatin1(arguments.address(wrong[0]), Math.min(arguments.length(wrong[0]), 1_000));
+            users.log()
+                    .add(
+                            verdict.reason(),
+                            client.transaction() == null ? context.logName() : Context.EXEC.logName(),
+                            object,
+                            client.user(),
+                            server.wallMs(),
+                            describe.apply(client));
+        }
+        return verdict.error(client.user(), spec, context);
+    }
+
+    private @Nullable String refusalOfPatterns(User user, CommandSpec spec, Arguments arguments, int db) {
+        String option = spec.mayTouchUnnamedKeys() ? SortOptions.firstWithPattern(arguments) : null;
+        return option == null || user.readsAllKeys(spec, arguments, arguments.keys(spec), db)
+                ? null
+                : "ERR " + option + " option of SORT denied due to insufficient ACL permissions.";
+    }
+
+    private boolean isOverLimit(User user) {
+        return user.limits().requests() > 0 && !user.limits().admitRequest(server.wallMs());
+    }
+
+    private Permissions.Verdict verdict(@Nullable User user, CommandSpec spec, Arguments arguments, int db) {
+        if (user == null) {
+            return Permissions.Verdict.COMMAND;
+        }
+        return user.verdict(spec, arguments, arguments.keys(spec), db, wrong);
+    }
+
+    /**
+     * Checks a command for ACL DRYRUN. Returns null if the user may run it.
+     *
+     * @param db the database that the client would use
+     */
+    public @Nullable String dryRun(User user, CommandSpec spec, Arguments arguments, int db) {
+        Permissions.Verdict verdict = verdict(user, spec, arguments, db);
+        String object = verdict == Permissions.Verdict.KEY || verdict == Permissions.Verdict.CHANNEL
+                ? Memory.toLatin1(arguments.address(wrong[0]), arguments.length(wrong[0]))
+                : "";
+        return verdict == Permissions.Verdict.ALLOWED ? null : verdict.inFull(user.name(), spec, object);
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of what is in the package of the same name. */
-@NullMarked
-package dev.torc.commands.feature.interest;
-
-import org.jspecify.annotations.NullMarked;

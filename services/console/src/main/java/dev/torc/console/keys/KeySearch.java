@@ -1,0 +1,93 @@
+package dev.torc.console.keys;
+
+import static dev.torc.nodes.NodeClient.words;
+
+import dev.torc.console.http.Bytes;
+import dev.torc.console.users.Commands;
+import dev.torc.nodes.KeyScan;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds keys whose names match a pattern, a page at a time, with what a list shows of each.
+ *
+ * @param type as TYPE names it; null for keys of any type
+ */
+record KeySearch(Commands commands, @Nullable String type) {
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Keys looked at together, where few may match. */
+    private static final int LOOKED_AT = 1_000;
+
+    /**
+     * Returns {@code keys}, each with type, time to live and bytes, and {@code next} if there may be more. A page may
+     * be empty while others are not: the search ends after two seconds.
+     */
+    Map<String, Object> find(byte[] pattern, String from, int count) throws IOException {
+        // A position is SHARD-CURSOR. Anything else begins a new search.
+        String[] position = (from.matches("[0-9]{1,4}-[0-9]{1,20}") ? from : "0-0").split("-", 2);
+        KeyScan walk =
+                new KeyScan(commands.primaries(), pattern, this::scan).from(Integer.parseInt(position[0]), position[1]);
+        long deadline = System.nanoTime() + PATIENCE_NS;
+        int step = type == null && pattern.length == 1 && pattern[0] == '*' ? count : Math.max(count, LOOKED_AT);
+        List<Object> found = new ArrayList<>();
+        while (!walk.isDone() && found.size() < count && System.nanoTime() < deadline) {
+            Node node = walk.node();
+            describe(node, walk.next(step), found);
+        }
+        Map<String, Object> page = new LinkedHashMap<>();
+        page.put("keys", found);
+        if (!walk.isDone()) {
+            page.put("next", walk.index() + "-" + walk.cursor());
+        }
+        return page;
+    }
+
+    private RespValue scan(Node node, byte[]... scan) throws IOException {
+        List<byte[]> all = new ArrayList<>(List.of(scan));
+        if (type != null) {
+            all.addAll(List.of(words("TYPE", type)));
+        }
+        return commands.runAt(node, all.toArray(byte[][]::new));
+    }
+
+    private void describe(Node node, List<byte[]> keys, List<Object> into) throws IOException {
+        List<byte[][]> questions = new ArrayList<>();
+        keys.forEach(key -> questions.addAll(questions(key)));
+        Iterator<RespValue> answers = commands.at(node, questions).iterator();
+        for (byte[] key : keys) {
+            into.add(description(key, answers));
+        }
+    }
+
+    static List<byte[][]> questions(byte[] key) {
+        return List.of(words("TYPE", key), words("PTTL", key), words("MEMORY", "USAGE", key));
+    }
+
+    /** Takes the answers to a key's {@link #questions}. What the user may not ask is left out. */
+    static Map<String, Object> description(byte[] name, Iterator<RespValue> answers) throws IOException {
+        RespValue type = answers.next();
+        RespValue ttl = answers.next();
+        RespValue bytes = answers.next();
+        Map<String, Object> key = new LinkedHashMap<>();
+        key.put("key", Bytes.toJson(name));
+        if (!type.isError()) {
+            key.put("type", type.text());
+        }
+        if (!ttl.isError() && ttl.integer() >= 0) {
+            key.put("ttl", ttl.integer() / 1000.0);
+        }
+        if (!bytes.isError() && !bytes.isNull()) {
+            key.put("bytes", bytes.integer());
+        }
+        return key;
+    }
+}
