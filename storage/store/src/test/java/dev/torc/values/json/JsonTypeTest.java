@@ -63,11 +63,6 @@ class JsonTypeTest {
             }
 
             @Override
-            public double real() {
-                return Double.parseDouble(left.remove());
-            }
-
-            @Override
             public OpaqueBytes string() {
                 stored.scratch.truncate(0);
                 stored.scratch.add(left.remove().getBytes(UTF_8));
