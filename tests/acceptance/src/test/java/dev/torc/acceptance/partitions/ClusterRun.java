@@ -32,7 +32,7 @@ final class ClusterRun {
     private static final Duration RETURN = Duration.ofSeconds(10);
 
     /** How long a quiet machine may take to go on around a fault. Managers may have to change places first. */
-    private static final Duration DETOUR = Duration.ofSeconds(30);
+    private static final Duration DETOUR = Duration.ofSeconds(15);
 
     /**
      * Faults that happen together. They are aimed at the shards in turn.

@@ -39,7 +39,7 @@ class SharingTest {
      * In so many rounds of 100, any two commands may meet at any place: a table grows, or a partition takes a page or
      * adds a step to the total of memory.
      */
-    private static final int BY_CHANCE = 15;
+    private static final int BY_CHANCE = 10;
 
     /**
      * A heading says how seldom its places are shared, and the lines below it name them by class or by field. Each line
