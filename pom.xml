@@ -59,11 +59,16 @@
     <nullaway.version>0.13.8</nullaway.version>
     <!-- How many JVMs may run a module's test classes side by side. Raise it where the tests take minutes. -->
     <torc.test.jvms>1</torc.test.jvms>
-    <!-- Makes all tests of a module large, for suites that cannot be marked @Large. -->
+    <!-- Makes all tests of a module large, whether they are marked @Large or not. -->
     <torc.test.large>false</torc.test.large>
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
-         modules of a request's path take 4: their tests compute much, and some count allocations. -->
+         modules of a request's path take 4 for their large tests, which compute much, and some count allocations. -->
     <torc.test.compiler>1</torc.test.compiler>
+    <!-- Classes that get both compilers although the rest of their module does not. -->
+    <torc.test.optimized/>
+    <!-- Classes that run one at a time, beside other tests. A cluster under steady load uses CPU time for as long as its
+         test lasts, so two that slow each other down cost more than one after the other. -->
+    <torc.test.serial/>
     <torc.format.phase>none</torc.format.phase> <!-- only the profile "analysis" checks the format -->
   </properties>
 

@@ -116,7 +116,7 @@ run_maven() {
 
 # A build is too short to gain from the JVM's optimizing compiler.
 exec_maven() {
-    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m}"
+    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -XX:ReservedCodeCacheSize=128m}"
     cd "$home" && exec "$maven" -B -ntp -T1C "$@"
 }
 

@@ -1,5 +1,5 @@
 # The part of ./torc that runs the static checks; scripts/build.sh reads it.
-# shellcheck shell=sh disable=SC2154 # variables are set in ./torc and scripts/build.sh
+# shellcheck shell=sh disable=SC2154,SC2034 # variables are shared with ./torc and scripts/build.sh
 
 # The formatter and Error Prone use the compiler's internals, which change with each JDK.
 need_exact_java() {

@@ -3,9 +3,9 @@
 
 export PATH="$PATH:$home/.torc/programs/bin:$home/.torc/programs-kubernetes/bin"
 
-# Sets a variable to a program below .torc/, if the variable is empty and the program is there.
+# Sets a variable to a path relative to .torc/, if the variable is empty and the file is there.
 offer() {
-    [ -n "$(printenv "$1")" ] || [ ! -x "$home/.torc/$2" ] || export "$1=$home/.torc/$2"
+    [ -n "$(printenv "$1")" ] || [ ! -e "$home/.torc/$2" ] || export "$1=$home/.torc/$2"
 }
 
 offer TORC_NEWER_REDIS newer-redis/bin/redis-server
@@ -13,3 +13,7 @@ offer TORC_VALKEY valkey/bin/valkey-server
 offer TORC_REDIS_PY redis-py/bin/python
 offer TORC_MYSQL mysql/bin/mysqld
 offer TORC_NEWER_POSTGRES newer-postgres/bin/postgres
+
+# Other projects' test cases, which are not part of Torc's sources. CONTRIBUTING.md says where they come from.
+offer TORC_JSONPATH_CASES ../../shared/search/jsonpath-cases.json.gz
+offer TORC_SEARCH_CASES ../../shared/search/search-replies.jsonl.gz

@@ -1,10 +1,11 @@
 # The part of ./torc that runs tests; scripts/build.sh reads it. Maven compiles, and tests/runner runs the classes.
-# shellcheck shell=sh disable=SC2154 # variables are set in ./torc and scripts/build.sh
+# shellcheck shell=sh disable=SC2154,SC2034 # variables are shared with ./torc and scripts/build.sh
 
-# The quick run does not even build these modules: all their tests are large, and they need many libraries.
-ONLY_LARGE='!tests/interleavings,!tests/spring,!client/spring-boot-versions/3.5,!client/spring-boot-versions/4.0'
-ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2,!client/jcache'
-ONLY_LARGE="$ONLY_LARGE"',!examples/answers,!examples/shop'
+# The quick run does not even build these modules. Each has only large tests, or sets torc.test.large.
+ONLY_LARGE='!tests/acceptance,!tests/packaging,!tests/interleavings,!tests/spring,!examples/answers,!examples/shop'
+ONLY_LARGE="$ONLY_LARGE"',!client/testing,!client/jcache,!client/observability,!client/spring-boot-starter'
+ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/3.5,!client/spring-boot-versions/4.0'
+ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2'
 
 # With its version, because the modules whose parent is Spring Boot would each fetch another one.
 DEPENDENCY_PLUGIN=org.apache.maven.plugins:maven-dependency-plugin:3.11.0
@@ -54,7 +55,8 @@ parse_test_arguments() {
         case $1 in
             --quick | --large | --all) size=${1#--} ;;
             -Dtorc.slow=true | -Dtorc.releases=true) size=all ;; # older names of --all
-            --coverage) coverage=yes ;;
+            --coverage) coverage='dev.torc.*' ;;
+            --coverage=*) coverage=${1#*=} ;;
             --record) record=$1 ;;
             --jobs=[1-9] | --jobs=[1-9][0-9]) runner_args="$runner_args $1" ;;
             --jobs*) die 2 "$1 (expected: a number from 1 to 99, as in --jobs=4)" ;;
@@ -80,34 +82,55 @@ parse_test_arguments() {
 
 # ---- building --------------------------------------------------------------------------------------------------------
 
-# Prints the files in which Maven has listed each module's libraries.
-class_path_files() {
-    find . \( -name src -o -name '.?*' \) -prune -o -path '*/target/*' -prune -name test-class-path -print
+all_modules() {
+    find . \( -name src -o -name target -o -name '.?*' \) -prune -o -path './*/pom.xml' -print |
+        sed 's|^\./||; s|/pom.xml$||' | sort
 }
 
+# Compiles the selected modules, and writes each one's target/test-class-path when it is ready.
 compile_tests() {
     if [ -n "$modules" ]; then
         set -- -pl "$modules,tests/runner" -am
     elif [ "$size" = quick ]; then
         set -- -pl "$ONLY_LARGE"
     fi
-    class_path_files | xargs rm -f
     rm -rf app/target/lib # Maven would leave the jars of earlier versions there
     eval "set -- \"\$@\" $maven_args"
     run_maven "compiling" -DskipTests package "$DEPENDENCY_PLUGIN:build-classpath" \
         -Dmdep.outputFile=target/test-class-path "$@"
-    [ -n "$modules" ] || modules=$(class_path_files | sed -n 's|^\./\(.*\)/target/.*|\1|p' | sort | paste -s -d , -)
 }
 
 # Large tests below tests/ start ./torc itself, which gets the jars that were just compiled.
 prepare_launcher() {
     [ "$size" != quick ] && [ -z "${TORC_NO_BUILD-}" ] && [ -d app/target/lib ] || return 0
-    case ,$modules in
+    case ,$tested in
         *,tests/*)
             ! stale || install_jars "$home/app/target"
             trained || train
             ;;
     esac
+}
+
+# Builds, and tells the runner the outcome through a file. The caller has taken the lock.
+build_for_tests() {
+    (compile_tests && prepare_launcher)
+    echo $? >"$work/build.status"
+    unlock
+}
+
+# Returns when tests can start. The quick ones start during the build, which cannot keep all cores busy by itself.
+start_build() {
+    : >"$work/stamp"
+    : >"$work/build.status"
+    all_modules | sed 's|$|/target/test-class-path|' | xargs rm -f
+    if [ "$size$modules" = quick ]; then
+        build_for_tests 2>&1 | cat >&2 & # the pipe leaves the terminal's progress line to the runner
+        until [ -f tests/runner/target/test-class-path ] || [ -s "$work/build.status" ]; do sleep 1; done
+    else
+        build_for_tests
+    fi
+    locked=
+    ! grep -qv '^0$' "$work/build.status"
 }
 
 # ---- coverage --------------------------------------------------------------------------------------------------------
@@ -119,7 +142,7 @@ prepare_coverage() {
             -Dmdep.stripVersion -DoutputDirectory=.torc/coverage
     done
     agent=$work/coverage/org.jacoco.agent-runtime.jar
-    runner_args=$runner_args$(quoted "-javaagent:$agent=destfile=$work/coverage/jacoco.exec,includes=dev.torc.*")
+    runner_args=$runner_args$(quoted "-javaagent:$agent=destfile=$work/coverage/jacoco.exec,includes=$coverage")
 }
 
 report_coverage() {
@@ -142,25 +165,27 @@ run_tests() {
     parse_test_arguments "$@"
     [ "$size$modules" != all ] || "$home/torc" lint || exit
     case $size in
-        quick) maven_args="-Dtorc.quick=true $maven_args" runner_args="-Dtorc.quick=true $runner_args" ;;
+        quick)
+            maven_args="-Dtorc.quick=true $maven_args"
+            runner_args="-Dtorc.quick=true -Dtorc.test.compiler=1 $runner_args"
+            ;;
         all) runner_args="-Dtorc.upgrades=all $runner_args" ;;
     esac
     [ "$size" = quick ] || . "$home/scripts/programs.sh"
 
     lock
     find_maven
-    : >"$work/stamp"
-    compile_tests
-    prepare_launcher
     [ -z "$coverage" ] || prepare_coverage
-    unlock
-    trap - INT TERM HUP
+    tested=${modules:-$(all_modules | paste -s -d , -)}
+    start_build || { wait && exit 70; }
 
     eval "set -- $runner_args $record"
     # TORC_NO_BUILD: tests that use the launcher must not start another build.
     TORC_NO_BUILD=1 "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m \
-        -cp "$home/tests/runner/target/classes" dev.torc.runner.Main "--$size" "--modules=$modules" "$@"
+        -cp "$home/tests/runner/target/classes" dev.torc.runner.Main "--$size" "--modules=$tested" "$@"
     result=$?
+    wait
+    [ "$result" -ne 70 ] || exit 70 # the build has failed, and has said why
     [ -z "$coverage" ] || report_coverage
 
     seconds=$(($(date +%s) - began))

@@ -25,6 +25,34 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2 # for helm, ruff, seaweedfs and a newer Redis
       # As root, because tests install the Debian package and run the image.
       - run: sudo -E env "PATH=$PATH" .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs
+          path: .torc/*.log
+          include-hidden-files: true
+
+  platforms:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - os: macos-15
+          - os: ubuntu-24.04-arm
+          - os: ubuntu-24.04
+            portable: "true" # without the calls that only Linux has
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./torc test
+        env:
+          TORC_PORTABLE: ${{ matrix.portable }}
 
   night:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -47,10 +75,10 @@ jobs:
             test: dev.torc.proxy.SimulationTest
             options: -Dtorc.proxy.seeds=5000
           - module: services/follow
-            test: dev.torc.follow.**.*Test
+            test: "*Test"
             postgresql: 14
           - module: services/follow
-            test: dev.torc.follow.**.*Test
+            test: "*Test"
             postgresql: 18
           - module: services/relay
             test: RegionSimulationTest
@@ -80,6 +108,8 @@ jobs:
           - module: tests/acceptance
             test: StreamSequencesTest
             options: -Dtorc.differential.sequences=2000 -Dtorc.seed=${{ github.run_number }}0000
+          - module: tests/acceptance
+            test: RollingUpgradeTest,ReleasedServersTest # from every release
           - module: tests/interleavings
             test: InterleavingsTest
             options: -Dtorc.jcstress.mode=default
@@ -88,6 +118,8 @@ jobs:
             options: -Dtorc.staleness.seconds=600 -Dtorc.seed=${{ github.run_number }}
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -100,5 +132,4 @@ jobs:
           micromamba create -y -q -p "$RUNNER_TEMP/postgresql" -c conda-forge postgresql=${{ matrix.postgresql }}
           echo "$RUNNER_TEMP/postgresql/bin" >> "$GITHUB_PATH"
       - run: >
-          ${{ matrix.as }} ./torc test -pl ${{ matrix.module }} -am -Dtest='${{ matrix.test }}'
-          -Dsurefire.failIfNoSpecifiedTests=false ${{ matrix.options }}
+          ${{ matrix.as }} ./torc test ${{ matrix.module }} '${{ matrix.test }}' ${{ matrix.options }}

@@ -6,6 +6,7 @@
   <name>Torc Spring Boot starter</name>
   <description>Spring's caching annotations on a Torc server or cluster.</description>
   <properties>
+    <torc.test.large>true</torc.test.large>
     <spring-boot.version>4.2.0</spring-boot.version>
   </properties>
   <dependencies>

@@ -4,6 +4,9 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-packaging</artifactId>
   <name>Torc packaging</name>
+  <properties>
+    <torc.test.large>true</torc.test.large>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-app</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>

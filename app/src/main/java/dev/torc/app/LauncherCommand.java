@@ -25,8 +25,11 @@ abstract sealed class LauncherCommand implements Callable<Integer> {
     @Command(
             name = "test",
             description = "In Torc's sources: run the tests: the quick ones, all, or one.",
-            customSynopsis = "torc test [--all | --large | NAME...] [MAVEN-ARGUMENT...]")
+            customSynopsis = "torc test [--quick | --large | --all] [OPTION...] [MODULE...] [NAME...]")
     static final class Test extends LauncherCommand {}
+
+    @Command(name = "lint", description = "In Torc's sources: run the static checks, or format the code.")
+    static final class Lint extends LauncherCommand {}
 
     @Command(name = "package", description = "In Torc's sources: write an archive, a Debian package or an image.")
     static final class Package extends LauncherCommand {}

@@ -56,6 +56,7 @@ import picocli.CommandLine.Model.OptionSpec;
             PlanCommand.class,
             KubernetesCommand.class,
             LauncherCommand.Test.class,
+            LauncherCommand.Lint.class,
             LauncherCommand.Package.class,
             LauncherCommand.Train.class,
             CommandLine.HelpCommand.class

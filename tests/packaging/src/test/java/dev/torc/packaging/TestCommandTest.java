@@ -28,9 +28,9 @@ class TestCommandTest {
         write("mvnw", """
                 #!/bin/sh
                 echo "maven $*"
-                mkdir -p lua/target && : >lua/target/test-class-path
                 case $* in *-Panalysis*) echo '[ERROR] a finding'; exit ${ANALYSIS-0} ;; *package*) exit ${BUILD-0} ;; esac
                 """);
+        write("lua/pom.xml", "");
         write("jdk/release", "JAVA_VERSION=\"25\"\n");
         write("jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"\nenv\nexit ${TESTS-0}\n");
         for (String program : List.of("javac", "shellcheck", "ruff")) {

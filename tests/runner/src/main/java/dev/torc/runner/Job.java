@@ -6,7 +6,11 @@ package dev.torc.runner;
  * @param methods a regular expression for the names of the methods to run
  * @param expectedMs the class's wall time in an earlier run
  */
-record Job(TestModule module, String className, String methods, long expectedMs) {
+record Job(Lane lane, String className, String methods, long expectedMs) {
+    TestModule module() {
+        return lane.module();
+    }
+
     String simpleName() {
         return className.substring(className.lastIndexOf('.') + 1);
     }

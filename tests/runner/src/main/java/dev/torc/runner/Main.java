@@ -1,21 +1,20 @@
 package dev.torc.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 
-/** Selects the test classes, runs them and stores their times. */
+/** Runs the selected test classes, and stores their times. */
 final class Main {
     static final int PASSED = 0;
     static final int FAILED = 1;
     static final int NO_SUCH_TEST = 2;
+    static final int BUILD_FAILED = 70;
 
     /** Shorter classes do not affect the schedule, and would only make the recorded table long. */
     private static final long MIN_RECORDED_MS = 2000;
@@ -35,10 +34,13 @@ final class Main {
         Path work = Files.createDirectories(options.root().resolve(".torc"));
         Path recordedFile = options.root().resolve("tests/times.tsv");
         Times recorded = Times.read(recordedFile);
-        List<Job> jobs = select(options, recorded);
+        JobSource jobs = new JobSource(options, recorded);
         try (PrintStream log = new PrintStream(work.resolve("test.log").toFile(), UTF_8)) {
-            Report report = new Report(console, isTerminal, log, jobs);
+            Report report = new Report(console, isTerminal, log);
             new TestRun(options, jobs, report).run();
+            if (jobs.hasFailed()) {
+                return BUILD_FAILED;
+            }
             report.showSummary();
             new Times().replace(options.size(), report.results(), 0).write(work.resolve("times.tsv"));
             if (options.record()) {
@@ -52,26 +54,6 @@ final class Main {
             unmatched.forEach(name -> console.println("No test matches " + name.text()));
             return unmatched.isEmpty() ? PASSED : NO_SUCH_TEST;
         }
-    }
-
-    private static List<Job> select(Options options, Times times) throws IOException {
-        List<Job> jobs = new ArrayList<>();
-        for (String directory : options.modules()) {
-            TestModule module = TestModule.read(options, directory);
-            if (module.isLarge() && options.size() == Size.QUICK) {
-                continue;
-            }
-            for (String className : module.classes()) {
-                String methods = options.names().stream()
-                        .filter(name -> name.matchesClass(className))
-                        .map(TestName::methods)
-                        .collect(joining("|"));
-                if (!methods.isEmpty()) {
-                    jobs.add(new Job(module, className, methods, times.expectedMs(options.size(), module, className)));
-                }
-            }
-        }
-        return jobs;
     }
 
     private static List<TestName> unmatched(List<TestName> names, List<Result> results) {

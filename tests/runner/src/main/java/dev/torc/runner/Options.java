@@ -30,8 +30,8 @@ record Options(
 
     static Options parse(Path root, String... arguments) {
         int cores = Runtime.getRuntime().availableProcessors();
-        int minJobs = Math.min(cores + 1, MAX_DEFAULT_JOBS);
-        int maxJobs = Math.min(3 * cores, MAX_DEFAULT_JOBS);
+        int minJobs = Math.min(cores, MAX_DEFAULT_JOBS);
+        int maxJobs = Math.min(2 * cores, MAX_DEFAULT_JOBS);
         Size size = Size.QUICK;
         boolean record = false;
         List<String> modules = new ArrayList<>();
@@ -55,15 +55,5 @@ record Options(
             names.add(new TestName("*Test"));
         }
         return new Options(root, modules, size, names, minJobs, maxJobs, record, jvmFlags);
-    }
-
-    /** Returns the value that {@code -Dname=value} gives a property, or {@code otherwise}. */
-    String property(String name, String otherwise) {
-        String prefix = "-D" + name + "=";
-        return jvmFlags.reversed().stream()
-                .filter(flag -> flag.startsWith(prefix))
-                .map(flag -> flag.substring(prefix.length()))
-                .findFirst()
-                .orElse(otherwise);
     }
 }

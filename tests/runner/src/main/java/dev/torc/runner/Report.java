@@ -27,16 +27,21 @@ final class Report {
     private final PrintStream console;
     private final boolean isTerminal;
     private final PrintStream log;
-    private final long expectedMs;
+    private long expectedMs;
+    private boolean isCompiling;
     private final List<Job> running = new ArrayList<>();
     private final List<Result> results = new ArrayList<>();
     private Duration nextProgress = PROGRESS_INTERVAL;
 
-    Report(PrintStream console, boolean isTerminal, PrintStream log, List<Job> jobs) {
+    Report(PrintStream console, boolean isTerminal, PrintStream log) {
         this.console = console;
         this.isTerminal = isTerminal;
         this.log = log;
-        expectedMs = jobs.stream().mapToLong(Job::expectedMs).sum();
+    }
+
+    void added(List<Job> jobs, boolean moreMayCome) {
+        isCompiling = moreMayCome;
+        expectedMs += jobs.stream().mapToLong(Job::expectedMs).sum();
     }
 
     List<Result> results() {
@@ -73,13 +78,14 @@ final class Report {
     }
 
     private String progress(Duration elapsed) {
-        long doneMs = results.stream().mapToLong(result -> result.job().expectedMs()).sum();
+        long doneMs =
+                results.stream().mapToLong(result -> result.job().expectedMs()).sum();
         return String.format(
                 Locale.ROOT,
-                "%2d:%02d %3d%%  %d passed%s  %s",
+                "%2d:%02d  %s  %d passed%s  %s",
                 elapsed.toMinutes(),
                 elapsed.toSecondsPart(),
-                100 * doneMs / Math.max(1, expectedMs),
+                isCompiling ? "compiling" : 100 * doneMs / Math.max(1, expectedMs) + "%",
                 count(Outcome::passed),
                 failures() == 0 ? "" : ", " + failures() + " failed",
                 running.stream().map(Job::simpleName).collect(joining(" ")));

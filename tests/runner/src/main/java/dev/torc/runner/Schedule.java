@@ -14,30 +14,40 @@ import java.util.Optional;
 /**
  * Decides which test class starts next, and when.
  *
- * <p>The module with the most remaining work per JVM goes first, and within a module the longest class. A JVM that is
+ * <p>The lane with the most remaining work per JVM goes first, and within a lane the longest class. A JVM that is
  * already warm is preferred to a new one, because loading and compiling the same code again takes seconds.
  *
  * <p>Many tests mostly wait for timeouts and other processes, so further classes start while CPUs are idle.
  */
 final class Schedule {
     /** The CPU utilization below which one more class is started. */
-    private static final double BUSY = 0.85;
+    private static final double BUSY = 0.9;
 
-    /** A module gets a further JVM only if each of its JVMs then has at least this much work. */
+    /** A lane gets a further JVM only if each of its JVMs then has at least this much work. */
     private static final long MIN_WORK_PER_JVM_MS = 30_000;
 
-    private final Map<TestModule, ModuleQueue> queues = new LinkedHashMap<>();
+    private final Map<Lane, LaneQueue> queues = new LinkedHashMap<>();
     private final int minJobs;
     private final int maxJobs;
     private int running;
+    private boolean isCompiling = true;
 
-    Schedule(List<Job> jobs, int minJobs, int maxJobs) {
+    Schedule(int minJobs, int maxJobs) {
         this.minJobs = minJobs;
         this.maxJobs = maxJobs;
+    }
+
+    /**
+     * Adds the jobs of whole modules.
+     *
+     * @param moreMayCome whether Maven is still compiling, which takes the place of one job
+     */
+    void add(List<Job> jobs, boolean moreMayCome) {
+        isCompiling = moreMayCome;
         jobs.stream()
                 .sorted(comparingLong(Job::expectedMs).reversed())
                 .forEachOrdered(job ->
-                        queues.computeIfAbsent(job.module(), ModuleQueue::new).add(job));
+                        queues.computeIfAbsent(job.lane(), LaneQueue::new).add(job));
     }
 
     /**
@@ -46,43 +56,43 @@ final class Schedule {
      * @param cpuLoad the machine's recent CPU utilization, from 0 to 1
      */
     Optional<Job> next(double cpuLoad) {
-        if (running >= (cpuLoad < BUSY ? maxJobs : minJobs)) {
+        if (running + (isCompiling ? 1 : 0) >= (cpuLoad < BUSY ? maxJobs : minJobs)) {
             return Optional.empty();
         }
         Optional<Job> job = queues.values().stream()
-                .filter(ModuleQueue::canStart)
-                .max(comparing(ModuleQueue::hasIdleJvm).thenComparingLong(ModuleQueue::workPerJvmMs))
-                .map(ModuleQueue::start);
+                .filter(LaneQueue::canStart)
+                .max(comparing(LaneQueue::hasIdleJvm).thenComparingLong(LaneQueue::workPerJvmMs))
+                .map(LaneQueue::start);
         job.ifPresent(_ -> running++);
         return job;
     }
 
     void finished(Job job) {
         running--;
-        queue(job.module()).finished(job);
+        queue(job.lane()).finished(job);
     }
 
-    boolean hasPendingJobs(TestModule module) {
-        return !queue(module).pending.isEmpty();
+    boolean hasPendingJobs(Lane lane) {
+        return !queue(lane).pending.isEmpty();
     }
 
     boolean isDone() {
-        return running == 0 && queues.keySet().stream().noneMatch(this::hasPendingJobs);
+        return !isCompiling && running == 0 && queues.keySet().stream().noneMatch(this::hasPendingJobs);
     }
 
-    private ModuleQueue queue(TestModule module) {
-        return Objects.requireNonNull(queues.get(module));
+    private LaneQueue queue(Lane lane) {
+        return Objects.requireNonNull(queues.get(lane));
     }
 
-    private static final class ModuleQueue {
+    private static final class LaneQueue {
         private final Deque<Job> pending = new ArrayDeque<>();
         private final int maxJvms;
         private long unfinishedMs;
         private int jvms;
         private int busyJvms;
 
-        ModuleQueue(TestModule module) {
-            maxJvms = module.maxJvms();
+        LaneQueue(Lane lane) {
+            maxJvms = lane.maxJvms();
         }
 
         void add(Job job) {

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A JVM that runs classes of one module, one after another. */
+/** A JVM that runs classes of one lane, one after another. */
 final class TestJvm {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
@@ -23,15 +23,16 @@ final class TestJvm {
     private final Path socket = scratch.resolve("socket");
     private final Path outputFile = scratch.resolve("output");
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    private final TestModule module;
+    private final Lane lane;
     private final Size size;
     private final Process process;
     private final InputStream output;
     private @Nullable SocketChannel worker;
     private long cpuMs;
 
-    TestJvm(Options options, TestModule module) throws IOException {
-        this.module = module;
+    TestJvm(Options options, Lane lane) throws IOException {
+        this.lane = lane;
+        TestModule module = lane.module();
         size = module.isLarge() ? Size.ALL : options.size();
         listener.bind(UnixDomainSocketAddress.of(socket));
         ProcessBuilder builder = new ProcessBuilder(command(options))
@@ -53,15 +54,16 @@ final class TestJvm {
         if (System.getenv("JAZZER_FUZZ") == null) {
             command.add("-Djazzer.hooks=false"); // Only the search for new inputs needs the slow instrumentation.
         }
-        command.addAll(module.jvmFlags());
+        command.add("-XX:TieredStopAtLevel=" + lane.compiler());
+        lane.module().properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(options.jvmFlags());
-        String classPath = module.classPath() + File.pathSeparator + System.getProperty("java.class.path");
+        String classPath = lane.module().classPath() + File.pathSeparator + System.getProperty("java.class.path");
         command.addAll(List.of("-cp", classPath, "dev.torc.runner.Worker", socket.toString()));
         return command;
     }
 
-    TestModule module() {
-        return module;
+    Lane lane() {
+        return lane;
     }
 
     boolean isAlive() {

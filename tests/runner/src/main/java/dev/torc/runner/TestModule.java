@@ -4,9 +4,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,32 +14,45 @@ import java.util.stream.Stream;
  * A compiled Maven module. The root POM explains the {@code torc.test.*} properties that a module may set.
  *
  * @param name the module's directory, relative to the project's
- * @param maxJvms how many of the module's classes may run at a time
- * @param isLarge whether all tests of the module are large, whatever their tags say
- * @param jvmFlags the flags that differ between modules
+ * @param properties the POM's {@code torc.*} properties. As in Maven, the command line overrides them
  */
-record TestModule(String name, Path directory, int maxJvms, boolean isLarge, List<String> jvmFlags) {
+record TestModule(String name, Path directory, Map<String, String> properties) {
+    static final String CLASS_PATH_FILE = "target/test-class-path";
+
+    private static final Pattern IN_POM = Pattern.compile("<(torc\\.[\\w.]+)>([^<]*)<");
+    private static final Pattern IN_FLAGS = Pattern.compile("-D(torc\\.[\\w.]+)=(.*)");
+    private static final int BOTH_COMPILERS = 4;
+
     static TestModule read(Options options, String name) throws IOException {
         Path directory = options.root().resolve(name);
-        String pom = Files.readString(directory.resolve("pom.xml"));
-        List<String> flags = new ArrayList<>();
-        flags.add("-XX:TieredStopAtLevel=" + property(options, pom, "torc.test.compiler", "1"));
-        String serverJar = property(options, pom, "torc.server.jar", "");
-        if (!serverJar.isEmpty()) {
-            flags.add("-Dtorc.server.jar=" + serverJar.replace("${project.basedir}", directory.toString()));
-        }
-        return new TestModule(
-                name,
-                directory,
-                Integer.parseInt(property(options, pom, "torc.test.jvms", "1")),
-                Boolean.parseBoolean(property(options, pom, "torc.test.large", "false")),
-                flags);
+        String pom = Files.readString(directory.resolve("pom.xml")).replace("${project.basedir}", directory.toString());
+        Map<String, String> properties = new HashMap<>();
+        Stream.concat(
+                        IN_POM.matcher(pom).results(),
+                        IN_FLAGS.matcher(String.join("\n", options.jvmFlags())).results())
+                .forEachOrdered(property -> properties.put(property.group(1), property.group(2)));
+        return new TestModule(name, directory, properties);
     }
 
-    /** As in Maven, the command line overrides the POM. */
-    private static String property(Options options, String pom, String name, String otherwise) {
-        Matcher element = Pattern.compile("<" + Pattern.quote(name) + ">([^<]*)<").matcher(pom);
-        return options.property(name, element.find() ? element.group(1) : otherwise);
+    /** Whether all tests of the module are large, whatever their tags say. */
+    boolean isLarge() {
+        return Boolean.parseBoolean(properties.get("torc.test.large"));
+    }
+
+    Lane laneOf(String className) {
+        return new Lane(
+                this,
+                lists("torc.test.serial", className) ? 1 : number("torc.test.jvms"),
+                lists("torc.test.optimized", className) ? BOTH_COMPILERS : number("torc.test.compiler"));
+    }
+
+    private boolean lists(String property, String className) {
+        return Stream.of(properties.getOrDefault(property, "").split(",", -1))
+                .anyMatch(pattern -> new TestName(pattern).matchesClass(className));
+    }
+
+    private int number(String property) {
+        return Integer.parseInt(properties.getOrDefault(property, "1"));
     }
 
     /** Returns the names of the top-level classes among the compiled tests. */
@@ -62,6 +75,6 @@ record TestModule(String name, Path directory, int maxJvms, boolean isLarge, Lis
                 File.pathSeparator,
                 directory.resolve("target/test-classes").toString(),
                 directory.resolve("target/classes").toString(),
-                Files.readString(directory.resolve("target/test-class-path")).strip());
+                Files.readString(directory.resolve(CLASS_PATH_FILE)).strip());
     }
 }

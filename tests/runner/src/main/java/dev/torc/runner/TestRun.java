@@ -13,9 +13,9 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Carries out a schedule: starts JVMs as they are needed, reuses them, and stops them when their module is done. */
+/** Carries out a schedule: starts JVMs as they are needed, reuses them, and stops them when their lane is done. */
 final class TestRun {
-    private static final Duration LOAD_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration LOAD_INTERVAL = Duration.ofSeconds(1);
     private static final double FULL_LOAD = 1;
 
     private record Finished(TestJvm jvm, Result result) {}
@@ -24,12 +24,14 @@ final class TestRun {
     private final CompletionService<Finished> running = new ExecutorCompletionService<>(Thread::startVirtualThread);
     private final List<TestJvm> idle = new ArrayList<>();
     private final Options options;
+    private final JobSource source;
     private final Schedule schedule;
     private final Report report;
 
-    TestRun(Options options, List<Job> jobs, Report report) {
+    TestRun(Options options, JobSource source, Report report) {
         this.options = options;
-        this.schedule = new Schedule(jobs, options.minJobs(), options.maxJobs());
+        this.source = source;
+        this.schedule = new Schedule(options.minJobs(), options.maxJobs());
         this.report = report;
     }
 
@@ -37,6 +39,14 @@ final class TestRun {
         long startNs = System.nanoTime();
         long sampledNs = startNs;
         while (!schedule.isDone()) {
+            if (source.isCompiling()) {
+                List<Job> jobs = source.poll();
+                schedule.add(jobs, source.isCompiling());
+                report.added(jobs, source.isCompiling());
+            }
+            if (source.hasFailed()) {
+                return;
+            }
             long nowNs = System.nanoTime();
             double load = FULL_LOAD;
             if (nowNs - sampledNs >= LOAD_INTERVAL.toNanos()) {
@@ -59,9 +69,9 @@ final class TestRun {
 
     private void start(Job job) throws IOException {
         Optional<TestJvm> warm = idle.stream()
-                .filter(jvm -> jvm.module().equals(job.module()) && jvm.isAlive())
+                .filter(jvm -> jvm.lane().equals(job.lane()) && jvm.isAlive())
                 .findFirst();
-        TestJvm jvm = warm.isPresent() ? warm.get() : new TestJvm(options, job.module());
+        TestJvm jvm = warm.isPresent() ? warm.get() : new TestJvm(options, job.lane());
         idle.remove(jvm);
         report.started(job);
         running.submit(() -> new Finished(jvm, jvm.run(job)));
@@ -75,7 +85,7 @@ final class TestRun {
 
     private void stopUnneededJvms() throws IOException, InterruptedException {
         for (TestJvm jvm : List.copyOf(idle)) {
-            if (!schedule.hasPendingJobs(jvm.module())) {
+            if (!schedule.hasPendingJobs(jvm.lane())) {
                 idle.remove(jvm);
                 jvm.stop();
             }

@@ -1,5 +1,5 @@
 /**
- * Runs the tests of all modules for {@code ./torc test}, after Maven has compiled them.
+ * Runs the tests of all modules for {@code ./torc test}, as soon as Maven has compiled them.
  *
  * <p>Maven starts a module's tests only after the tests of its dependencies have finished, which leaves cores idle and
  * starts the longest tests last. Here {@link dev.torc.runner.Schedule} orders all classes by their recorded times, and

@@ -25,6 +25,7 @@ class RunnerTest {
         Files.writeString(root.resolve("tests/jvm.options"), "");
         Files.writeString(root.resolve("tests/pom.xml"), "");
         Files.writeString(target.resolve("test-class-path"), System.getProperty("java.class.path"));
+        Files.writeString(Files.createDirectories(root.resolve(".torc")).resolve("build.status"), "0");
         Path classes = Files.createDirectories(target.resolve("test-classes/dev/torc/runner"));
         for (String file : List.of("Specimen.class", "ScheduleTest.class")) {
             Files.copy(Path.of("target/test-classes/dev/torc/runner", file), classes.resolve(file));
@@ -63,6 +64,13 @@ class RunnerTest {
         assertThat(run("-XX:+NoSuchFlag")).isEqualTo(Main.FAILED);
 
         assertThat(root.resolve(".torc/test.log")).content().contains("NoSuchFlag");
+    }
+
+    @Test
+    void aFailedBuildEndsTheRun() throws Exception {
+        Files.writeString(root.resolve(".torc/build.status"), "70");
+
+        assertThat(run("--quick")).isEqualTo(Main.BUILD_FAILED);
     }
 
     @Test

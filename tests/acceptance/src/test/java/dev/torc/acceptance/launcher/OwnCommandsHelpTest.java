@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class OwnCommandsHelpTest {
     @ParameterizedTest
-    @ValueSource(strings = {"test", "package", "train"})
+    @ValueSource(strings = {"test", "lint", "package", "train"})
     void helpExplainsInsteadOfDoingTheWork(String command) throws Exception {
         Launcher.Result result = Launcher.torc(command, "--help");
         assertThat(result.exitCode()).isZero();
