@@ -3,6 +3,7 @@ package dev.torc.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.terminal.CommandRunner;
 import dev.torc.terminal.TerminalCommand;
 import java.io.IOException;
@@ -55,6 +56,7 @@ class FailuresTest {
     }
 
     /** HOST is an address at which nothing listens. */
+    @Large
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             bench --server=HOST --connections=0 | --connections 0 (expected

@@ -3,11 +3,13 @@ package dev.torc.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.torc.peers.Large;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loops that only count, compare and read create no objects. */
+@Large
 class AllocationTest {
     private static final int ROUNDS = 50_000;
 

@@ -130,6 +130,7 @@ class LimitsTest {
         assertThat(questions[0]).isGreaterThan(1000);
     }
 
+    @Large
     @Test
     void aTextWithTooManyTokensIsRefused() {
         String refusal = new Sandbox().run("return select(2, loadstring(('do end '):rep(2e6)))");

@@ -7,6 +7,7 @@ import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.peers.FakeServer;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
 import dev.torc.topology.Topology;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A cluster of one node in this process. */
+@Large
 class StartAndRestartTest {
     private static final Set<String> WATCHED = Set.of(TryPart.class.getName(), "org.apache.zookeeper.ZooKeeper");
     private static final Set<String> STARTERS = ConcurrentHashMap.newKeySet();

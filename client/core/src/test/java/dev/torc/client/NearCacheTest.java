@@ -6,6 +6,7 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.SetArgs;
@@ -122,6 +123,7 @@ class NearCacheTest {
         await().until(() -> "new".equals(loading.getAll(keys).get("a")));
     }
 
+    @Large
     @Test
     void ownChangesAreSeenAtOnce() {
         for (int i = 0; i < 200; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
@@ -204,6 +205,7 @@ class FollowTest {
         assertThat(old.info("diverged_writes_saved")).isEqualTo("1");
     }
 
+    @Large
     @Test
     void aFormerPrimaryWhoseJournalIsTooShortSavesAllKeys() throws IOException {
         Node old = node("repl-backlog-size 1mb");
@@ -226,6 +228,7 @@ class FollowTest {
      * Without the stored addresses of its replicas, the primary would restart empty after a crash, and its first write
      * would empty them, too.
      */
+    @Large
     @Test
     void aPrimaryKnowsItsReplicasUntilOneOfThemLeads() throws IOException {
         Node old = node();
@@ -342,6 +345,7 @@ class FollowTest {
         assertThat(primary.ask("get a")).isEqualTo("1");
     }
 
+    @Large
     @Test
     void aRestartedPrimaryShowsThatItLoadsWhileItAsksItsReplica() throws IOException {
         try (Node primary = new Node(directory, "restarted")) {

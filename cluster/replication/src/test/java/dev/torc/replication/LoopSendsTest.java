@@ -3,6 +3,7 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -19,6 +20,7 @@ class LoopSendsTest {
     @TempDir
     Path directory;
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"auto", "netty"})
     void smallWritesWakeNoThreadAlsoAfterLargeOnes(String transport) throws IOException {

@@ -3,6 +3,7 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ class NearCacheTest {
     private volatile Node primary;
     private long next;
 
+    @Large
     @Test
     @Timeout(600)
     void noAnswerIsOlderThanTheLastPosition(@TempDir Path directory) throws Exception {

@@ -7,14 +7,14 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.peers.FreePort;
 import dev.torc.server.ServerReplication;
+import dev.torc.server.StandingClock;
 import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What ends a {@link Wait}, whichever feature has begun it. */
 @Timeout(120)
 class PostponedCommandsTest {
-    /** A command that waits until the test does something, because the server's clock stands still. */
+    /** A command that waits until the test does something, because it has no timeout or the wall clock stands still. */
     enum Waiting {
         PAUSED_WRITE("client pause 60000 write", "set k v"),
         SHIELDED_READ("get p:1", "get p:1"),
-        REPLICAS("set k v", "wait 1 100"),
-        SOURCE_OF_CHANGES("ping", "region wait 100 database:shop");
+        REPLICAS("set k v", "wait 1 0"),
+        SOURCE_OF_CHANGES("ping", "region wait 0 database:shop");
 
         final String cause;
         final String command;
@@ -42,43 +42,7 @@ class PostponedCommandsTest {
         }
     }
 
-    /** Surroundings with replication, in which no clock moves by itself. */
-    private static final class FrozenClocks implements TorcServer.Surroundings, ServerState.World {
-        private final long startNs = System.nanoTime();
-        private final long startMs = System.currentTimeMillis();
-        private final AtomicLong elapsedMs = new AtomicLong();
-
-        void advance(long ms) {
-            elapsedMs.addAndGet(ms);
-        }
-
-        @Override
-        public ServerReplication replication(TorcServer server) {
-            return new ReplicationNode(server);
-        }
-
-        @Override
-        public ServerState.World world() {
-            return this;
-        }
-
-        @Override
-        public long nanoTime() {
-            return startNs + elapsedMs.get() * 1_000_000;
-        }
-
-        @Override
-        public long wallMs() {
-            return startMs + elapsedMs.get();
-        }
-
-        @Override
-        public long random() {
-            return ThreadLocalRandom.current().nextLong();
-        }
-    }
-
-    private final FrozenClocks clock = new FrozenClocks();
+    private final StandingClock clock = new StandingClock();
 
     @AutoClose
     private final Node server;
@@ -90,7 +54,18 @@ class PostponedCommandsTest {
     private final AtomicInteger cancellations = new AtomicInteger();
 
     PostponedCommandsTest(@TempDir Path directory) throws IOException {
-        server = new Node(directory, "server", clock, "shield p:*", "user ann on nopass ~* +@all");
+        TorcServer.Surroundings surroundings = new TorcServer.Surroundings() {
+            @Override
+            public ServerReplication replication(TorcServer of) {
+                return new ReplicationNode(of);
+            }
+
+            @Override
+            public ServerState.World world() {
+                return clock;
+            }
+        };
+        server = new Node(directory, "server", surroundings, "shield p:*", "user ann on nopass ~* +@all");
         connection = server.connect();
         connection.ask("auth ann any");
         client = server.server()
@@ -157,13 +132,24 @@ class PostponedCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PAUSED_WRITE, +OK", "SHIELDED_READ, $-1", "REPLICAS, :0", "SOURCE_OF_CHANGES, -STALE"})
+    @CsvSource({"PAUSED_WRITE, +OK", "SHIELDED_READ, $-1"})
     void itsDeadlineEndsIt(Waiting waiting, String reply) throws IOException {
         begin(waiting);
 
-        clock.advance(61_000);
+        clock.advance(120_000);
 
         assertThat(connection.reply()).startsWith(reply);
+    }
+
+    /** The first timeout is longer than one timer. */
+    @ParameterizedTest
+    @CsvSource({"wait 1 %d, 1200, :0", "region wait %d database:shop, 50, -STALE"})
+    void aTimeoutEndsItButNotEarly(String command, long timeoutMs, String reply) throws IOException {
+        long startNs = System.nanoTime();
+
+        assertThat(connection.ask(command.formatted(timeoutMs))).startsWith(reply);
+
+        assertThat(System.nanoTime() - startNs).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(timeoutMs));
     }
 
     /** As in Redis, WAIT is not checked again: it shows no data, and changes none. */
@@ -173,7 +159,8 @@ class PostponedCommandsTest {
         begin(waiting);
 
         assertThat(server.ask("acl setuser ann -@all")).isEqualTo("+OK");
-        clock.advance(61_000);
+        server.ask("client unblock " + client.id());
+        clock.advance(120_000);
 
         assertThat(connection.reply()).startsWith(reply);
         assertThat(connection.ask("get k")).as("the next command is checked").startsWith("-NOPERM");

@@ -4,6 +4,7 @@ import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Keyspace;
@@ -30,6 +31,7 @@ class StreamCopyTest {
     @TempDir
     Path directory;
 
+    @Large
     @Test
     void replicasHaveEntriesGroupsAndPendingEntries() throws Exception {
         Random random = new Random(3);

@@ -3,6 +3,7 @@ package dev.torc.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.torc.peers.Large;
 import java.lang.management.ManagementFactory;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The most frequent commands allocate nothing on the heap, alone or in turn (split by {@code |}). */
+@Large
 class AllocationTest {
     private static final int WARM_UP = 30_000;
     private static final int MEASURED = 20_000;

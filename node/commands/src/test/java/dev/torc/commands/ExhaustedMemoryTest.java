@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The system refuses memory in the middle of a command. A command for one element then changes nothing. A command for
  * several may stop halfway, and the replica gets the same changes. {@code -Dtorc.rounds} plays more rounds.
  */
+@Large
 class ExhaustedMemoryTest {
     private static final int ROUNDS = Integer.getInteger("torc.rounds", 14);
     private static final int STEPS = 60;
@@ -101,7 +102,6 @@ class ExhaustedMemoryTest {
         playRounds(family, FIRST_ROUNDS);
     }
 
-    @Large
     @ParameterizedTest
     @EnumSource
     @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -3,6 +3,7 @@ package dev.torc.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.feature.server.DataDigest;
+import dev.torc.peers.Large;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.KeyGuard;
@@ -35,7 +36,14 @@ class ReplayTest {
     private int ungrouped;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @Large
+    @ValueSource(longs = {2, 3, 4})
+    void changesReplayedGiveTheSameDigestWithMoreSeeds(long seed) {
+        changesReplayedGiveTheSameDigest(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 1)
     void changesReplayedGiveTheSameDigest(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         try (CommandFixture origin = new CommandFixture();

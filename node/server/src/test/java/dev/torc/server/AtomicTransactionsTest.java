@@ -98,6 +98,7 @@ class AtomicTransactionsTest extends PersistenceFixture {
         return Integer.parseInt(header.substring(1));
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"CLIENT SETNAME x", "INFO", "CONFIG SET hz 10"})
     void noAcknowledgedUpdateIsLost(String between) throws Exception {

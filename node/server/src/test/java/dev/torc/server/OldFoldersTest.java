@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.persistence.DirectoryCheck;
 import dev.torc.persistence.DirectoryReport;
 import dev.torc.storage.FileStorage;
@@ -128,6 +129,7 @@ class OldFoldersTest extends PersistenceFixture {
     }
 
     /** Another server's base has good checksums, and an invalidation follows the misfit. */
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"rpush k", "sadd k", "append k", "pfadd other"})
     void aBaseWithOtherValuesIsDamage(String other) throws IOException {

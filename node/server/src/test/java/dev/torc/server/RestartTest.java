@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a server loads at its start, by the files that are there. */
 class RestartTest extends PersistenceFixture {
+    @Large
     @ParameterizedTest
     @ValueSource(strings = {"always", "everysec", "no"})
     void aRestartBringsBackWhatTheJournalHas(String policy) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.peers.Large;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 /** Event loops copy the records of a snapshot. While they are busy, the saving thread does. */
 @Timeout(60)
 class SaveDuringCommandTest extends PersistenceFixture {
+    @Large
     @Test
     void aSaveGetsOnWhileTheOnlyLoopIsInALongCommand() throws Exception {
         try (RunningServer server = start(SNAPSHOT, "event-loops 1", "snapshot-max-rate 10kb");

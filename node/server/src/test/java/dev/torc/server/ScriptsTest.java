@@ -232,6 +232,7 @@ class ScriptsTest extends PersistenceFixture {
                 .until(() -> client.ask("ping").startsWith("-BUSY"));
     }
 
+    @Large
     @Test
     void aScriptThatWantsAllMemoryEndsWithAnError() throws Exception {
         try (RunningServer server = new RunningServer();

@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ class ShutdownTest extends PersistenceFixture {
     }
 
     /** As in Redis, no command runs between the last snapshot and the process's end. */
+    @Large
     @Test
     void shutdownSavesAllThatWasAcknowledged() throws Exception {
         int writers = 4;

@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ class StreamRestartTest extends PersistenceFixture {
     private static final String EVERYTHING = "eval \"return cjson.encode({redis.call('xrange','s','-','+'),"
             + "redis.call('xinfo','groups','s'),redis.call('xpending','s','a'),redis.call('xpending','s','z')})\" 0";
 
+    @Large
     @ParameterizedTest
     @ValueSource(ints = {5, 100, 5_000})
     void aTrimmedStreamWithGroupsIsTheSameAfterARewriteAndARestart(int entries) throws IOException {

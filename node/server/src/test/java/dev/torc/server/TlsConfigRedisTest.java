@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares with redis-server which TLS settings are accepted, at the start and by CONFIG SET. */
+@Large
 class TlsConfigRedisTest {
     @TempDir
     private Path directory;
@@ -60,7 +61,6 @@ class TlsConfigRedisTest {
         return words.toArray(String[]::new);
     }
 
-    @Large
     @Test
     void configSetTakesAndRefusesWhatRedisDoes() throws IOException {
         Path junk = Files.writeString(directory.resolve("junk"), "no parameters");
@@ -101,7 +101,6 @@ class TlsConfigRedisTest {
         }
     }
 
-    @Large
     @ParameterizedTest
     @ValueSource(strings = {"auto", "java"})
     void aListLetsTheSameClientsInAsAtRedis(String library) throws IOException {
@@ -145,7 +144,6 @@ class TlsConfigRedisTest {
         }
     }
 
-    @Large
     @Test
     void aKeysPasswordMayHaveAnyLetters() throws IOException {
         Files.writeString(directory.resolve("password"), "ü");

@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ class WatchTest {
     private static final int WRITERS = 4;
     private static final int INCREMENTS = Integer.getInteger("torc.watch.increments", 400);
 
+    @Large
     @Test
     void incrementsByWatchAddUp() throws IOException, InterruptedException, ExecutionException {
         try (RunningServer server = new RunningServer();

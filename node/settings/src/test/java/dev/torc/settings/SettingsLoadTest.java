@@ -381,6 +381,7 @@ class SettingsLoadTest {
         assertThat(settings.warnings()).isEmpty();
     }
 
+    @Large
     @Test
     void answersAnyTextWithSettingsOrARefusal() {
         long seed = Long.getLong("torc.seed", 1);

@@ -146,6 +146,7 @@ class LoginsTest {
                 .isEqualTo(400);
     }
 
+    @Large
     @Test
     void oneUsersManyLoginsEndOnlyTheirOwn() throws Exception {
         console.setUser("ann", "+@all");

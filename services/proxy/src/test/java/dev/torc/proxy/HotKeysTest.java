@@ -221,6 +221,7 @@ class HotKeysTest {
         assertThat(hits(client)).as("replies of the proxy's own").isPositive();
     }
 
+    @Large
     @Test
     void watchedKeysAreReadFromTheirNode() throws IOException {
         TestClient client = connect(startProxy(startServer("torc")).port());

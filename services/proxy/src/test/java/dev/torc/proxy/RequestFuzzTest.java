@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.proxy.client.ClientLoop;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.client.ProxyState;
@@ -77,6 +78,7 @@ class RequestFuzzTest {
         play(input, new Random(input.length));
     }
 
+    @Large
     @Test
     void nodesGetWholeRequestsForAnyCombinationOfParts() {
         long seed = Long.getLong("torc.seed", 1);

@@ -39,6 +39,7 @@ class RegionSimulationTest {
     private long promised;
     private long fromSsd;
 
+    @Large
     @Test
     void noOldValueIsServedAndNewOnesLive() throws IOException {
         playAllFaults(0, FIRST_SEEDS);
@@ -50,6 +51,7 @@ class RegionSimulationTest {
         playAllFaults(FIRST_SEEDS, SEEDS - FIRST_SEEDS);
     }
 
+    @Large
     @Test
     void aGapEndsTheReplicatedValuesThatWereInvalidatedAndNoOthers() throws IOException {
         playGaps(0, 1);

@@ -3,6 +3,7 @@ package dev.torc.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Nothing but an SQLException leaves a method of JDBC. */
+@Large
 class JdbcFailuresTest extends WithShop {
     private static final Set<String> ENDINGS = Set.of("close", "abort", "free", "closeOnCompletion");
 

@@ -3,6 +3,7 @@ package dev.torc.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.torc.peers.Large;
 import dev.torc.storage.MemoryStorage;
 import dev.torc.store.Change;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
 /** Appending leaves nothing for the garbage collector. */
+@Large
 class AllocationTest {
     private static final int MEASURED = 1000;
 

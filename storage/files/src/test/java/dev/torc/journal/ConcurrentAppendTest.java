@@ -3,6 +3,7 @@ package dev.torc.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.storage.FileStorage;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ class ConcurrentAppendTest {
     @TempDir
     Path directory;
 
+    @Large
     @Test
     @Timeout(120)
     void eachThreadsChangesArriveWholeAndInOrder() throws Exception {

@@ -2,6 +2,7 @@ package dev.torc.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.storage.FaultyStorage;
 import dev.torc.storage.MemoryStorage;
 import java.io.IOException;
@@ -99,6 +100,7 @@ class EpochModelTest {
         }
     }
 
+    @Large
     @Test
     void whatIsCommonIsFoundWhateverHappened() throws Exception {
         for (long seed = 0; seed < SEEDS; seed++) {

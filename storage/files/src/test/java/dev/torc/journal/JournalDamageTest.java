@@ -67,6 +67,7 @@ class JournalDamageTest {
         assertThat(shortest).isPositive();
     }
 
+    @Large
     @Test
     void zerosThatFillTheLastBlockAreNoDamage() throws IOException {
         byte[] all = good.bytes(files.get(1));
@@ -106,6 +107,7 @@ class JournalDamageTest {
         }
     }
 
+    @Large
     @Test
     void anEarlierFileCutAnywhereIsRefused() throws IOException {
         byte[] all = good.bytes(files.get(0));
@@ -119,6 +121,7 @@ class JournalDamageTest {
         }
     }
 
+    @Large
     @Test
     void aBitFlippedAnywhereIsFound() throws IOException {
         int cuts = 0;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.storage.FileStorage;
 import dev.torc.storage.MemoryStorage;
 import java.io.IOException;
@@ -92,6 +93,7 @@ class JournalReaderTest {
      * Values may look like frames: like one with a right checksum, or like a reference to memory that is nobody's
      * business.
      */
+    @Large
     @Test
     void aReaderAtAnyPositionGivesFramesOrSaysThatThereAreNone() throws Exception {
         JournalSettings small = new JournalSettings(256 << 10, 1 << 20, 64 << 10, 1 << 20, 1, FsyncPolicy.ALWAYS);

@@ -116,6 +116,7 @@ class LanesTest {
         return new CheckedReplay(to, (change, key, nowMs) -> ChangeReplay.apply(to, change, key, nowMs), isExact);
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({"16, 0", "64, 3"})
     void aReplicaGetsTheDataOfOneThread(int partitions, int barriers) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.types.Dialect;
@@ -92,6 +93,7 @@ class CompactHashesTest {
     }
 
     /** The file has several parts, which workers load without having seen its head. */
+    @Large
     @Test
     void aFileHasTheNamesOnce() throws Exception {
         StringBuilder entries = new StringBuilder(TEMPLATE + "\376\0");

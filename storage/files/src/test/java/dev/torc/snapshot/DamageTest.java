@@ -61,6 +61,7 @@ class DamageTest {
         }
     }
 
+    @Large
     @Test
     void aFileCutAnywhereIsRefused() throws Exception {
         byte[] file = golden();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.journal.Downgrade;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Record;
@@ -53,6 +54,7 @@ class EveryTypeTest {
         assertThat(new Downgrade(type.formatLevel()).obstacle(0, type.number())).isNull();
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource(Kind.class)
     void itSurvivesARecordAPayloadEffectsAndADump(Kind kind) throws IOException {

@@ -2,6 +2,7 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.snapshot.Data.Entry;
 import dev.torc.snapshot.rdb.Strings;
 import dev.torc.store.Record;
@@ -50,6 +51,7 @@ class LargeValuesTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3, 8, 15, 21, 30})
     void areWrittenAsTheyWereAtTheCut(int stepsBefore) throws Exception {

@@ -101,6 +101,7 @@ class SharedLoadTest {
         assertThat(most.get() - copy.keyspace.pages().heldBytes()).isBetween(1L, file.bytes.length / 2L);
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFileThatIsCutOrLongerIsRefused(boolean asEntries) throws Exception {

@@ -2,6 +2,7 @@ package dev.torc.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,7 @@ class CompactionTest {
         assertThat(owner.compactFully()).as("moves when called again").isZero();
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource
     void keepsUpWithAHeapThatChangesBetweenSlices(Load load) {

@@ -2,6 +2,7 @@ package dev.torc.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -38,6 +39,7 @@ class HeapModelTest {
         pages.close();
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource
     void randomOperationsKeepEveryChunkIntact(Sizes sizes) {
@@ -166,6 +168,7 @@ class HeapModelTest {
         }
     }
 
+    @Large
     @Test
     void clearFreesEverything() {
         SplittableRandom random = new SplittableRandom(7);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import dev.torc.peers.Large;
 import java.lang.management.ManagementFactory;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +20,7 @@ class HeapTest {
         pages.close();
     }
 
+    @Large
     @Test
     void allocatesNothingOnTheJavaHeapInTheSteadyState() {
         Owner owner = new Owner(heap, Heap.RECORDS);
@@ -66,6 +68,7 @@ class HeapTest {
         assertThat(pages.heldBytes()).isZero();
     }
 
+    @Large
     @Test
     void growsAndShrinksThroughEverySize() {
         for (long size = 1; size < 80_000_000; size += 1 + size / 7) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.request;
 
+import dev.torc.peers.Large;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** Runs {@link MemoryTest} in a JVM that does not export {@code Unsafe}, where {@link Memory} uses a segment. */
+@Large
 class MemoryWithoutUnsafeTest {
     @Test
     void allAccessesWorkThroughASegment() throws Exception {

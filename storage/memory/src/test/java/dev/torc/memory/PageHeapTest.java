@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ class PageHeapTest {
     private static final int PAGE = PageHeap.PAGE_SIZE;
     private static final long MIB = 1 << 20;
 
+    @Large
     @Test
     void randomRunsNeverOverlapAndCountsStayExact() {
         SplittableRandom random = new SplittableRandom(29);
@@ -233,6 +235,7 @@ class PageHeapTest {
         }
     }
 
+    @Large
     @Test
     void theTailOfALargeRunTakesNoMemory() {
         assumeTrue(Resident.isKnown());

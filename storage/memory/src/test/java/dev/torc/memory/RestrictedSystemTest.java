@@ -3,6 +3,7 @@ package dev.torc.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /**
  * What the reservation does where the system grants less: each case is a process of its own under a limit of the shell.
  */
+@Large
 class RestrictedSystemTest {
     @Test
     void anUnlimitedSystemGrantsTheWholeRange() throws Exception {

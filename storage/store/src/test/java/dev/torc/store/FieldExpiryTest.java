@@ -3,6 +3,7 @@ package dev.torc.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.lock.LongWait;
@@ -56,6 +57,7 @@ class FieldExpiryTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 400, 30_000})
     void areFreedThoughNobodyAsks(int fields) {

@@ -175,6 +175,7 @@ class HitCurveTest {
         }
     }
 
+    @Large
     @Test
     void memoryIsBoundedAndFlushingFreesIt() {
         try (CacheUser user = new CacheUser(EvictionPolicy.ALLKEYS_TINYLFU, MB / 4)) {

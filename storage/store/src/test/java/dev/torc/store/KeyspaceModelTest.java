@@ -3,6 +3,7 @@ package dev.torc.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,7 +19,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Random operations against plain Java maps; the whole structure is checked after every run. */
 class KeyspaceModelTest {
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @Large
+    @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
+    void behavesLikeMapsWithMoreSeeds(long seed) {
+        behavesLikeMaps(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 1)
     void behavesLikeMaps(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int step = 0;
@@ -95,6 +103,7 @@ class KeyspaceModelTest {
         }
     }
 
+    @Large
     @Test
     void whatExpiresTogetherIsFreedAndTheRestStays() {
         try (StoreFixture store = new StoreFixture(5)) {
@@ -181,6 +190,7 @@ class KeyspaceModelTest {
         }
     }
 
+    @Large
     @Test
     void headersOfAllShapesRoundTrip() {
         try (StoreFixture store = new StoreFixture(9)) {

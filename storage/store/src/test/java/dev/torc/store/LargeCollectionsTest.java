@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
+import dev.torc.peers.Large;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Collections of many nodes: how they go, and how a snapshot reads them while they change. */
+@Large
 class LargeCollectionsTest {
     private static final long NOW = 1_700_000_000_000L;
 

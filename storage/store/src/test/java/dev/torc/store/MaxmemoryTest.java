@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.peers.Large;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
 import java.lang.foreign.Arena;
@@ -53,6 +54,7 @@ class MaxmemoryTest {
         }
     }
 
+    @Large
     @Test
     void noCommandEvictsForOthersNotEvenTheFirst() {
         SplittableRandom random = new SplittableRandom(1);
@@ -121,6 +123,7 @@ class MaxmemoryTest {
     }
 
     /** Each visit of a partition costs cache misses, the more the more partitions there are. */
+    @Large
     @ParameterizedTest
     @CsvSource({"16, 400", "256, 25"})
     void oneCommandMakesRoomForSeveral(int partitions, int unusedOneIn) {

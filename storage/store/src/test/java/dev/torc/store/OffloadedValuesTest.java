@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.types.ValueDigest;
@@ -205,6 +206,7 @@ class OffloadedValuesTest {
         store.keyspace.check();
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource(names = {"ALLKEYS_LRU", "ALLKEYS_TINYLFU"})
     void keepsUnreadValuesWhileTheSsdHasMostlyDeadOnes(EvictionPolicy policy) {
@@ -275,6 +277,7 @@ class OffloadedValuesTest {
         assertThat(reads).hasSize(1_024);
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void keyspaceWithAnSsdBehavesLikeMaps(long seed) {

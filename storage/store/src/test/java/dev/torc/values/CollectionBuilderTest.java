@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,7 @@ class CollectionBuilderTest {
     private final SplittableRandom random = new SplittableRandom(1);
     private final EncodingLimits limits = new EncodingLimits();
 
+    @Large
     @ParameterizedTest
     @EnumSource(Kind.class)
     void entriesInAnyOrderAndTwiceGiveTheSameCollection(Kind kind) {

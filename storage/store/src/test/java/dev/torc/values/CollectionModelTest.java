@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -90,6 +91,7 @@ class CollectionModelTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({"1, 20", "2, 300", "3, 3000"})
     void scansOfSetsFindWhatStays(long seed, int range) {

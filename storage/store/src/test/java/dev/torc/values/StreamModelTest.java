@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.values.stream.Entry;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
@@ -64,6 +65,7 @@ class StreamModelTest {
         return Memory.toLatin1(address, length);
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({"1, 3", "2, 40", "3, 400", "4, 2000"})
     void streamsHaveWhatWasDoneToThem(long seed, int length) {

@@ -67,6 +67,7 @@ public final class TestedTorc {
         trainOnce();
         List<String> cached = new ArrayList<>(flags);
         cached.add("-XX:AOTCache=" + CACHE);
+        cached.add("-XX:-AOTReplayTraining"); // or each process would compile all that the whole cluster has used
         return command(cached, String.join(File.pathSeparator, JARS));
     }
 

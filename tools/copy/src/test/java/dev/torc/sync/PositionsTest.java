@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.copy.Losses;
 import dev.torc.copy.StateFile;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ class PositionsTest {
     Path directory;
 
     /** Releases stored the text of CLIENT POSITION. */
+    @Large
     @Test
     void theStateFileOfAReleaseGoesOn() throws IOException {
         try (SyncLab lab = new SyncLab(directory)) {

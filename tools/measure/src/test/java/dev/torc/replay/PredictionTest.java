@@ -3,6 +3,7 @@ package dev.torc.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.torc.peers.Large;
 import dev.torc.terminal.CommandRunner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys are asked for at random, so the hit ratio that a cache of some size has is known. */
+@Large
 class PredictionTest {
     private static CommandRunner predict(String options) {
         String line = "--quiet --distribution uniform --drift 0 --scans 0 --value-size 4000 " + options;

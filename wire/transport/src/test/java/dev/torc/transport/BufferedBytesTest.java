@@ -34,6 +34,7 @@ class BufferedBytesTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @MethodSource("dev.torc.transport.TransportKind#availableWithTls")
     void aRecordHalfInHoldsAboutWhatHasComeOfIt(TransportKind kind) throws IOException {

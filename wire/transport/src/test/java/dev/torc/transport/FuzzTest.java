@@ -40,6 +40,7 @@ class FuzzTest {
         this.kind = kind;
     }
 
+    @Large
     @Test
     void survivesRandomClients(@TempDir Path folder) throws Exception {
         play(1, folder);

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which library serves which settings, and that a policy holds in both directions. */
 @Timeout(180)
 @OnLinux
+@Large
 class TlsLibraryTest {
     @AutoClose
     private final TlsTransport transport = new NettyTransport(TransportKind.config(1, _ -> new OneLine("secret\n")));
@@ -75,7 +76,6 @@ class TlsLibraryTest {
         assertThat(transport.tlsLibrary()).isEqualTo("BoringSSL");
     }
 
-    @Large
     @ParameterizedTest
     @CsvSource({
         "'', '', TLS_AES_128_GCM_SHA256, tls-ciphersuites, -tls1_3, TLS_AES_128_GCM_SHA256",
@@ -97,7 +97,6 @@ class TlsLibraryTest {
         assertThat(new OpensslProgram(folder).negotiate(port, client)).isEqualTo(negotiated);
     }
 
-    @Large
     @ParameterizedTest
     @EnumSource(names = {"BORINGSSL", "JAVA"})
     void onlyTheNamedVersionsAreSpokenAndTheClientsOrderDecides(Library library) throws IOException {
@@ -110,7 +109,6 @@ class TlsLibraryTest {
         assertThat(openssl.negotiate(port, "-cipher ECDHE+SHA1+AES128:AESGCM")).isEqualTo("ECDHE-RSA-AES128-SHA");
     }
 
-    @Large
     @ParameterizedTest
     @ValueSource(strings = {"ed25519", "ec -pkeyopt ec_paramgen_curve:P-521", "rsa-pss"})
     void unusualKeysWorkForServersAndForClients(String kind) throws IOException {
@@ -140,7 +138,6 @@ class TlsLibraryTest {
         return ask(client).getCreationTime() == first;
     }
 
-    @Large
     @Test
     void aSecurityLevelRefusesShortKeysOnEverySide() throws IOException {
         TlsConfig weak = new OpensslProgram(folder).certificate("weak", "-subj /CN=weak -newkey rsa:1024");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 
 import dev.torc.client.error.ValueException;
+import dev.torc.peers.Large;
 import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -154,6 +155,7 @@ class BehaviourTest {
                 named("lambda", (IntUnaryOperator) i -> i));
     }
 
+    @Large
     @ParameterizedTest
     @MethodSource("withBehaviour")
     void itIsRefusedAtAnyPlaceAndAfterAnyNumberOfPlainValues(Object value) {

@@ -3,6 +3,7 @@ package dev.torc.topology.simulation;
 import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Paths;
@@ -44,6 +45,7 @@ class BlindManagerTest {
         });
     }
 
+    @Large
     @Test
     void aShardWithoutAPrimaryCountsMoreThanAnyNumberOfOtherNodes() {
         play(3, 1, 0, world -> {
@@ -104,6 +106,7 @@ class BlindManagerTest {
         });
     }
 
+    @Large
     @Test
     void whateverLinksAreCutTheManagersSettle() {
         play(3, 1, 0, world -> {

@@ -4,6 +4,7 @@ import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows what happens after a single fault, both if writes wait for a replica and if they do not. */
+@Large
 class FailoverTest {
     private static final String SHARD = "shard-1";
     private static final int RUNS = Integer.getInteger("torc.runs", 10);

@@ -3,6 +3,7 @@ package dev.torc.topology.simulation;
 import static dev.torc.topology.PatchingCoordination.MAX_PATCHES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +14,7 @@ class LargeClusterTest {
     private static final int SHARDS = Integer.getInteger("torc.shards", 20);
     private static final double BYTES_PER_SHARD = SHARDS == 20 ? 1e9 : 10e12 / 166;
 
+    @Large
     @Test
     void manyPrimariesFailAtOnceAndManyShardsJoin() {
         LargeCluster cluster = new LargeCluster(SHARDS, SHARDS * BYTES_PER_SHARD);

@@ -3,6 +3,7 @@ package dev.torc.topology.simulation;
 import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
@@ -26,6 +27,7 @@ class LoadingTest {
         return world;
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({"0,REVIEW", "0,CONTINUE", "0,CONTINUE_EMPTY", "1,REVIEW", "1,CONTINUE", "1,CONTINUE_EMPTY"})
     void theLongestJournalIsWaitedForWhileItLoads(int acks, NobodyLeft nobodyLeft) {

@@ -3,6 +3,7 @@ package dev.torc.topology.simulation;
 import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Place;
 import dev.torc.topology.Shard;
@@ -16,6 +17,7 @@ import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with addresses of their own, such as pods, that name their machines. */
+@Large
 class MachinesTest {
     private static World cluster(long seed, int shards, int replicas, int acks, IntUnaryOperator machines) {
         Plan plan = new Plan(shards, replicas, Plan.NobodyLeft.REVIEW, true);

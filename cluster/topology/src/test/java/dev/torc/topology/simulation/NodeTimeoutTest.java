@@ -3,6 +3,7 @@ package dev.torc.topology.simulation;
 import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Timing;
 import java.util.LongSummaryStatistics;
 import java.util.function.BooleanSupplier;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@link Invariants} checks that two primaries never acknowledge writes together, and that no write is lost if writes
  * wait for a replica.
  */
+@Large
 class NodeTimeoutTest {
     private static final String SHARD = "shard-1";
     private static final int RUNS = 20;

@@ -4,6 +4,7 @@ import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Request;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows which nodes answer reads while the network is split. {@link Invariants} checks the age of each answer. */
+@Large
 class ReadsTest {
     private static final String SHARD = "shard-1";
     private static final int RUNS = Integer.getInteger("torc.runs", 10);

@@ -18,7 +18,7 @@ class SimulationTest {
     private static final int SEEDS = Integer.getInteger("torc.seeds", 2000);
 
     /** The quick run plays the first seeds. */
-    private static final int FIRST_SEEDS = Math.min(SEEDS, 100);
+    private static final int FIRST_SEEDS = Math.min(SEEDS, 25);
 
     private static final int TRACE_LINES = 400;
 

@@ -3,6 +3,7 @@ package dev.torc.topology.simulation;
 import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.topology.Place;
 import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
@@ -85,6 +86,7 @@ class SizeTest {
         }
     }
 
+    @Large
     @ParameterizedTest(name = "{0} shards with {1} replicas to {2} with {3}")
     @CsvSource({"3,1,2,1", "3,1,1,0", "2,2,2,1", "3,1,2,2", "4,1,2,2", "2,3,3,1", "3,0,1,1", "2,1,3,0"})
     void theClusterTakesAnotherSizeAndGoesBackWithoutLoss(int shards, int replicas, int nextShards, int nextReplicas) {
@@ -130,6 +132,7 @@ class SizeTest {
     }
 
     /** {@code -Dtorc.runs=1000} plays more, and {@code -Dtorc.seed=42} plays one. */
+    @Large
     @Test
     void sizesAreReachedDespiteFaultsAndInterruptions() {
         long first = Long.getLong("torc.seed", 1);

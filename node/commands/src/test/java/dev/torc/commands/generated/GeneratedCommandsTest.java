@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>{@code -Dtorc.samples} says how many forms a command gets in each of these ways.
  */
+@Large
 class GeneratedCommandsTest {
     static final long SEED = Long.getLong("torc.seed", 1);
     static final CommandRegistry REGISTRY = CommandFixture.ALL_COMMANDS;
@@ -106,7 +107,6 @@ class GeneratedCommandsTest {
         playUntilEachOptionSucceeds(spec, FIRST);
     }
 
-    @Large
     @ParameterizedTest
     @MethodSource("commandsOnKeys")
     void aCommandSucceedsInMoreForms(CommandSpec spec) {
@@ -149,7 +149,6 @@ class GeneratedCommandsTest {
     }
 
     /** Also plays the commands that the short form leaves out. */
-    @Large
     @ParameterizedTest
     @MethodSource("commands")
     void aCommandStaysWithinItsGuardsInMoreForms(CommandSpec spec) {
@@ -194,7 +193,6 @@ class GeneratedCommandsTest {
         playBesideRival(spec, FIRST);
     }
 
-    @Large
     @ParameterizedTest
     @MethodSource("queuedCommands")
     void aCommandKeepsItsTransactionAtomicInMoreForms(CommandSpec spec) {

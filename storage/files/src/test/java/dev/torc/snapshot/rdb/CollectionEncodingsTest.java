@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.snapshot.Collections;
 import dev.torc.snapshot.Native;
 import dev.torc.store.CollectionBuffer;
@@ -127,6 +128,7 @@ class CollectionEncodingsTest {
         }
     }
 
+    @Large
     @Test
     void damagedOnesAreReadOrRefused() {
         long seed = Long.getLong("torc.seed", 1);

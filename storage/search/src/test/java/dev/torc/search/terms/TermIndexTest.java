@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import dev.torc.search.document.Document;
 import dev.torc.search.document.Place;
 import dev.torc.search.query.Matcher;
@@ -103,6 +104,7 @@ class TermIndexTest {
         pages.close();
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void queriesFindWhatAPlainScanFindsWhileDocumentsComeAndGo(long seed) {
@@ -125,6 +127,7 @@ class TermIndexTest {
         }
     }
 
+    @Large
     @Test
     void memoryStaysAfterTenTurnoversAndGoesWithTheDocuments() {
         add(2_000, () -> sample(3));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Heap;
 import dev.torc.memory.PageHeap;
+import dev.torc.peers.Large;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -214,6 +215,7 @@ class EvictorTest {
         assertThat(evictor.memoryBytes()).isEqualTo(512);
     }
 
+    @Large
     @ParameterizedTest
     @EnumSource
     void anyPolicyTakesStatesThatAnyOtherLeft(EvictionPolicy policy) {

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.Project;
 import dev.torc.peers.Large;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,6 +46,8 @@ class MarkdownLinksTest {
             cd "$stage/deb"
             lay_out_deb
             """;
+
+    private final Map<Path, Set<String>> anchorsByPage = new HashMap<>();
 
     @Test
     void everyRelativeLinkLeadsSomewhere() throws IOException {
@@ -81,7 +86,7 @@ class MarkdownLinksTest {
                 .containsExactly("a.md: c.md", "a.md: #twice", "a.md: b.md#comment", "a.md: d.png");
     }
 
-    private static List<String> brokenLinks(Path root) throws IOException {
+    private List<String> brokenLinks(Path root) throws IOException {
         List<String> broken = new ArrayList<>();
         for (Path page : Pages.below(root)) {
             Matcher links = LINK.matcher(CODE_SPAN.matcher(prose(page)).replaceAll(""));
@@ -95,17 +100,19 @@ class MarkdownLinksTest {
         return broken;
     }
 
-    private static boolean leadsSomewhere(Path page, String link) throws IOException {
+    private boolean leadsSomewhere(Path page, String link) {
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
         return Files.exists(target)
                 && (parts.length == 1
                         || !Pages.isPage(target)
-                        || anchors(target).contains(parts[1]));
+                        || anchorsByPage
+                                .computeIfAbsent(target.normalize(), MarkdownLinksTest::anchors)
+                                .contains(parts[1]));
     }
 
     /** Returns the anchors that GitHub gives to a page's headings. It numbers those that repeat. */
-    private static Set<String> anchors(Path page) throws IOException {
+    private static Set<String> anchors(Path page) {
         Set<String> anchors = new HashSet<>();
         Matcher headings = HEADING.matcher(prose(page));
         while (headings.find()) {
@@ -122,7 +129,11 @@ class MarkdownLinksTest {
         return anchors;
     }
 
-    private static String prose(Path page) throws IOException {
-        return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+    private static String prose(Path page) {
+        try {
+            return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -54,6 +54,10 @@ final class VersionedRows implements AutoCloseable {
     private final AtomicLong tellingHits = new AtomicLong();
 
     private final List<Thread> threads = new ArrayList<>();
+
+    /** For each key, the index of the node that has answered last. Like real clients, readers ask that one first. */
+    private final Map<String, Integer> lastOwners = new ConcurrentHashMap<>();
+
     private int leaps;
     private volatile boolean isOpen = true;
 
@@ -148,13 +152,17 @@ final class VersionedRows implements AutoCloseable {
 
         /** Returns the watermark of the node that has answered, or 0 if none has. */
         long read(int id, boolean isPage) {
-            for (int port : ports) {
+            String key = (isPage ? "page:" : "item:") + id;
+            int first = lastOwners.getOrDefault(key, 0);
+            for (int i = first; i < first + ports.size(); i++) {
+                int port = ports.get(i % ports.size());
                 try {
-                    if (!nodes.containsKey(port)) {
-                        nodes.put(port, new RespConnection(TestCluster.HOST, port, ANSWER_MS));
+                    if (!nodes.containsKey(port) && !connect(port)) {
+                        continue;
                     }
-                    long heardMs = read(nodes.get(port), id, (isPage ? "page:" : "item:") + id);
+                    long heardMs = read(nodes.get(port), id, key);
                     if (heardMs > 0) {
+                        lastOwners.put(key, i % ports.size());
                         return heardMs;
                     }
                 } catch (IOException | UncheckedIOException | SQLException e) {
@@ -162,6 +170,16 @@ final class VersionedRows implements AutoCloseable {
                 }
             }
             return 0;
+        }
+
+        /** A node that is down is no reason to close the other connections. */
+        private boolean connect(int port) {
+            try {
+                nodes.put(port, new RespConnection(TestCluster.HOST, port, ANSWER_MS));
+                return true;
+            } catch (IOException _) {
+                return false;
+            }
         }
 
         /** The marks are read before and after the value, since a slot may arrive with lower ones. */

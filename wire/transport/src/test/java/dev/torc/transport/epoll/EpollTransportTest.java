@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.torc.peers.Large;
 import dev.torc.peers.OnLinux;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.Endpoint;
@@ -45,6 +46,7 @@ class EpollTransportTest {
         return SocketChannel.open(new InetSocketAddress("127.0.0.1", listener.port()));
     }
 
+    @Large
     @Test
     void aTurnAllocatesNothing() throws Exception {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -181,6 +183,7 @@ class EpollTransportTest {
         }
     }
 
+    @Large
     @Test
     void housekeepingMaySleepLessThanAMillisecond() throws Exception {
         assumeThat(Libc.waitsPrecisely()).isTrue();

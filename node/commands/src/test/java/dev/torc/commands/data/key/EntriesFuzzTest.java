@@ -3,6 +3,7 @@ package dev.torc.commands.data.key;
 import static dev.torc.commands.data.key.EntryServer.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Record;
@@ -45,6 +46,7 @@ class EntriesFuzzTest {
     /** Effects, and the whole value to which they apply; that is empty for a missing key. */
     private record Step(String before, String effects) {}
 
+    @Large
     @Test
     void changedEffectsNeverLeaveAMalformedValue() {
         long seed = Long.getLong("torc.seed", 1);

@@ -9,6 +9,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.data.set.SetCommands;
 import dev.torc.commands.feature.formats.FormatLimit;
 import dev.torc.commands.feature.formats.OlderServers;
+import dev.torc.peers.Large;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,7 @@ class EntriesTest {
         }
     }
 
+    @Large
     @ParameterizedTest
     @CsvSource({
         "append k #~, get k",
@@ -66,6 +68,7 @@ class EntriesTest {
         }
     }
 
+    @Large
     @Test
     void aStreamWithGroupsCanBeSavedAfterEachPiece() {
         source.times(3000, "xadd k #-1 f v");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.memory.MemoryExhaustedException;
+import dev.torc.peers.Large;
 import org.junit.jupiter.api.Test;
 
 class MovedElementsTest {
+    @Large
     @Test
     void anElementStaysIfItsNewPlaceHasNoRoom() {
         try (CommandFixture commands = new CommandFixture()) {

@@ -15,6 +15,7 @@ class KeyNameBudgetTest {
         return number + "x".repeat(15 << 20);
     }
 
+    @Large
     @Test
     void leasesHaveAShare() {
         try (CommandFixture commands = new CommandFixture()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.client.Client;
+import dev.torc.peers.Large;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.hashing.Key;
@@ -227,6 +228,7 @@ class TagsTest {
     }
 
     /** Compares random commands with a model of each key's tags, and with a replica that applies their effects. */
+    @Large
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void aReplicaAgreesWhateverHappens(long seed) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
 import dev.torc.commands.call.client.Client;
+import dev.torc.peers.Large;
 import org.junit.jupiter.api.Test;
 
 class MessageRelayTest {
+    @Large
     @Test
     void anotherServerGetsMessagesWhenSubscribersHaveTakenAllMemory() {
         try (CommandFixture commands = new CommandFixture()) {

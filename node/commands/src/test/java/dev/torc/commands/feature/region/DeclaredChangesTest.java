@@ -7,6 +7,7 @@ import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.peers.Large;
 import dev.torc.store.Change;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -127,6 +128,7 @@ class DeclaredChangesTest {
                 .isEmpty();
     }
 
+    @Large
     @ParameterizedTest
     @MethodSource("telling")
     void anotherRegionForgetsAKeyThatThisOneNeverHad(String command) {

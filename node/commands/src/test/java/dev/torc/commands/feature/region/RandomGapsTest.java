@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ class RandomGapsTest {
         regions.forEach(Region::close);
     }
 
+    @Large
     @Test
     void allValuesComeBackThatWereNotInvalidated() {
         for (String name : List.of("eu", "us", "ap")) {

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -34,6 +35,7 @@ class RandomWritesTest {
     private final StringBuilder story = new StringBuilder();
     private SplittableRandom random = new SplittableRandom();
 
+    @Large
     @Test
     void regionsAgreeInTheEnd() {
         long first = Long.getLong("torc.seed", 1);

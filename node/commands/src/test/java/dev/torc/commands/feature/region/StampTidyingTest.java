@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.store.Keyspace;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,7 @@ class StampTidyingTest {
         assertThat(stamps()).isZero();
     }
 
+    @Large
     @Test
     void theirMemoryHasABudget() {
         eu.commands.run("config", "set", "region-deletes-memory", "1mb");

@@ -94,6 +94,7 @@ class ScriptCacheTest {
         return Digests.hex("SHA-1", LuaString.of("return " + number).bytes());
     }
 
+    @Large
     @Test
     void anEventLoopKeepsNothingOfItsLastScript() {
         String large = "x".repeat(8 << 20);

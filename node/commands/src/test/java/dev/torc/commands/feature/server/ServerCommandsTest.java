@@ -8,6 +8,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.feature.stats.CommandLogs;
 import dev.torc.commands.feature.stats.LatencyMonitor;
+import dev.torc.peers.Large;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +142,7 @@ class ServerCommandsTest {
     }
 
     /** 32 arguments of 152 bytes: about 5 KB an entry. */
+    @Large
     @Test
     void slowLogIsBoundedInBytesWhateverItsLength() {
         commands.run("CONFIG", "SET", "slowlog-log-slower-than", "0", "slowlog-max-len", "1000000");

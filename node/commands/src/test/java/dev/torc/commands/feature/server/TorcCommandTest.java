@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.feature.stats.HotKeys;
 import dev.torc.commands.feature.stats.LoopStats;
+import dev.torc.peers.Large;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +30,7 @@ class TorcCommandTest {
         assertThat(commands.run("TORC", "HOTKEYS", "COUNT", "1")).contains("\r\n$3\r\nhot\r\n");
     }
 
+    @Large
     @Test
     void estimatesUsesASecondAndForgets() {
         for (int second = 0; second < 60; second++) {

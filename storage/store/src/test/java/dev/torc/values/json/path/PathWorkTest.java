@@ -67,6 +67,7 @@ class PathWorkTest {
         }
     }
 
+    @Large
     @Test
     void pathThatMultipliesItsWorkIsStoppedAtTheBase() {
         refused("$..*..*..*..*..*.x", DEEPEST, "too much work (expected: at most 400");

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -12,6 +13,7 @@ class MergeTest {
     private static final int SET = 3;
 
     /** More of them: {@code -Dtorc.seeds=100000}. A failure names its seed and prints its story. */
+    @Large
     @Test
     void regionsAgreeWhateverHappensToTheirEvents() {
         int seeds = Integer.getInteger("torc.seeds", 5_000);
