@@ -49,7 +49,7 @@ class SharingTest {
             # Each write, transaction or script claims one frame; Ring says why. Neighbouring frames share a line.
             100 journal      Ring.claim() Appender Effects Frame InvalidatedTags
             # A write that finds the journal's thread or a replica's sender asleep: the first one after an idle moment.
-            100 journal      Journal.awaited JournalReader LoopDelegation AbstractLoop EpollLoop Timers
+            100 journal      Journal.sleeping Journal.awaited JournalReader LoopDelegation AbstractLoop EpollLoop Timers
             # Once in a turn whose replies wait for a replica: it asks the sender, and the answer wakes its loop.
             100 replica      InSyncReplicas Acknowledgements ReplicaSender ConnectedReplica
             100 replica      HeldReplies Session EpollConnection
