@@ -62,7 +62,7 @@ final class TryPrompt {
         out.println(welcome);
         Thread.ofPlatform().name("input").daemon().start(this::readInput);
         try (Connection connection = database.connect()) {
-            CompletableFuture<?> _ = end.thenRun(() -> abort(connection));
+            CompletableFuture<?> _ = end.thenRun(() -> Database.abort(connection));
             for (String sql = nextLine(); !sql.matches("(?i)(quit|exit|\\\\q);?"); sql = nextLine()) {
                 if (!sql.isEmpty()) {
                     execute(connection, sql);
@@ -74,14 +74,6 @@ final class TryPrompt {
         IOException failure = inputsFailure;
         if (failure != null) {
             throw failure;
-        }
-    }
-
-    private static void abort(Connection connection) {
-        try {
-            connection.abort(Runnable::run);
-        } catch (SQLException _) {
-            // It is closed already.
         }
     }
 

@@ -6,6 +6,7 @@ import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyPositions;
+import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.call.state.States;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
@@ -322,6 +323,11 @@ public final class Call implements Arguments {
     public String text(int i) {
         takeText(i);
         return Memory.toLatin1(address(i), length(i));
+    }
+
+    /** Returns the error for a number of arguments that the spec allows and the handler does not. */
+    public CommandException wrongArity() {
+        return new CommandException(Rejection.wrongArity(spec()));
     }
 
     /** Returns the arguments from a position on, each as {@link #text} does. */

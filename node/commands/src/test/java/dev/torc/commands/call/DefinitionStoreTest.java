@@ -49,7 +49,7 @@ class DefinitionStoreTest {
     private ChangeResult put(String... texts) {
         return store.changeLocally(changes -> {
             Stream.of(texts).forEach(text -> changes.put(new Subject(Kind.USER, text.substring(0, 1)), text));
-            return ChangeResult.OK;
+            return ChangeResult.ok();
         });
     }
 
@@ -59,7 +59,7 @@ class DefinitionStoreTest {
 
     @Test
     void readersSeeNoStepOfAChange() {
-        assertThat(put("a2", "b1")).isEqualTo(ChangeResult.OK);
+        assertThat(put("a2", "b1")).isEqualTo(ChangeResult.ok());
 
         assertThat(announced).containsExactly("[a1]", "[a2, b1]");
         assertThat(journaled()).containsExactly("a2", "b1");

@@ -194,4 +194,13 @@ public final class Database {
     public String toString() {
         return "postgresql://" + hosts + "/" + name;
     }
+
+    /** Closes a connection's socket. An orderly close would first wait for a running query or transaction. */
+    public static void abort(Connection connection) {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SQLException _) {
+            // It is closed already.
+        }
+    }
 }

@@ -108,7 +108,7 @@ final class PostgresReading implements ChangeSource.Reading {
     void beat(Database database, Heartbeat.Look look) {
         heartbeat.start(database, look, why -> {
             heartbeatsFailure = why;
-            abort();
+            Database.abort(connection);
         });
     }
 
@@ -204,19 +204,10 @@ final class PostgresReading implements ChangeSource.Reading {
         }
     }
 
-    /** Closes the socket. An orderly end of the stream would first read a running transaction to its end. */
-    private void abort() {
-        try {
-            connection.abort(Runnable::run);
-        } catch (SQLException _) {
-            // It is closed already.
-        }
-    }
-
     @Override
     public void close() {
         heartbeat.close();
-        abort();
+        Database.abort(connection);
         visibility.close();
     }
 }

@@ -3,6 +3,7 @@ package dev.torc.proxy.resp;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.request.Requests;
+import dev.torc.protocol.text.Numbers;
 
 /**
  * Gives access to the words of one command in a client's input, without copying them. One object serves all commands of
@@ -31,8 +32,8 @@ public final class CommandWords implements Arguments {
         count = requests.count(command);
         long end = input + requests.end(command);
         long before = input + (command == 0 ? 0 : requests.end(command - 1));
-        int countLine = 1 + digits(count) + 2;
-        start = address(0) - countLine - 1 - digits(length(0)) - 2;
+        int countLine = 1 + Numbers.length(count) + 2;
+        start = address(0) - countLine - 1 - Numbers.length(length(0)) - 2;
         // A command typed by hand has no dollar sign before its first word.
         boolean asItCame = address(0) < end
                 && start >= before
@@ -51,14 +52,6 @@ public final class CommandWords implements Arguments {
             }
         }
         return true;
-    }
-
-    private static int digits(int number) {
-        int digits = 1;
-        for (int n = number; n >= 10; n /= 10) {
-            digits++;
-        }
-        return digits;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.torc.load.traffic;
 
 import dev.torc.load.wire.ValueBytes;
+import dev.torc.protocol.text.Numbers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -102,18 +103,10 @@ public final class RequestTemplate {
                 case DIGITS -> KeySpace.putDigits(out, keys.next(), keyDigits);
                 case LENGTH -> {
                     size = sizes.next(random);
-                    KeySpace.putDigits(out, size, decimalDigits(size));
+                    KeySpace.putDigits(out, size, Numbers.length(size));
                 }
                 case VALUE -> out.put(value, 0, size);
             }
         }
-    }
-
-    private static int decimalDigits(int n) {
-        int digits = 1;
-        for (int left = n; left >= 10; left /= 10) {
-            digits++;
-        }
-        return digits;
     }
 }

@@ -102,8 +102,8 @@ final class InlineRequest {
     }
 
     /**
-     * Whether a byte ends a word. Unlike in {@link #isSpace}, a vertical tab or form feed belongs to the word, as in
-     * Redis.
+     * Whether a byte ends a word. Unlike in {@link QuotedWords#isSpace}, a vertical tab or form feed belongs to the
+     * word, as in Redis.
      */
     private static boolean endsWord(byte c) {
         return c == ' ' || c == '\t' || c == '\r' || c == '\n';

@@ -4,8 +4,6 @@ import dev.torc.protocol.reply.Reply;
 
 /** The reply to a command that changes {@link Definitions}. */
 public sealed interface ChangeResult {
-    ChangeResult OK = new Ok();
-
     record Ok() implements ChangeResult {}
 
     record Count(long value) implements ChangeResult {}
@@ -14,6 +12,10 @@ public sealed interface ChangeResult {
 
     /** @param error begins with its code, such as {@code ERR} */
     record Failure(String error) implements ChangeResult {}
+
+    static ChangeResult ok() {
+        return new Ok();
+    }
 
     default void writeTo(Reply reply) {
         switch (this) {

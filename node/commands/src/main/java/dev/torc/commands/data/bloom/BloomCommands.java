@@ -180,7 +180,7 @@ public final class BloomCommands {
 
     private static void info(Call call) {
         if (call.count() > 3) {
-            throw Insertion.wrongArity(call);
+            throw call.wrongArity();
         }
         OpaqueBytes filter = OpaqueValues.of(call).find(call.key(), BloomType.TYPE, Access.READ);
         if (filter == null) {

@@ -2,7 +2,6 @@ package dev.torc.commands.data.bloom;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.values.bloom.Sizing;
 
@@ -23,7 +22,7 @@ record Insertion(Sizing sizing, boolean creates, int firstItem) {
     /** Reads the arguments of BF.RESERVE. Like Redis, it passes over options that it does not know. */
     static Insertion ofReserve(Call call) {
         if (call.count() > RESERVE_WORDS_MAX) {
-            throw wrongArity(call);
+            throw call.wrongArity();
         }
         double rate = rate(call, 2, BloomErrors.RESERVE_RATE, BloomErrors.RESERVE_RATE_RANGE);
         int capacity = capacity(call, 3, BloomErrors.RESERVE_CAPACITY, BloomErrors.RESERVE_CAPACITY_RANGE);
@@ -84,13 +83,9 @@ record Insertion(Sizing sizing, boolean creates, int firstItem) {
     /** Returns the position of the argument that must follow a keyword. */
     private static int behind(Call call, int keyword) {
         if (keyword + 1 >= call.count()) {
-            throw wrongArity(call);
+            throw call.wrongArity();
         }
         return keyword + 1;
-    }
-
-    static CommandException wrongArity(Call call) {
-        return new CommandException(Rejection.wrongArity(call.spec()));
     }
 
     private static double rate(Call call, int i, String noNumber, String outOfRange) {

@@ -1,9 +1,7 @@
 package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.data.collection.ElementScan;
 import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
@@ -59,7 +57,7 @@ public final class HashCommands {
     /** Runs HSET, which replies with the number of new fields, or HMSET, which replies OK. */
     private static void set(Call call, boolean saysOk) {
         if (call.count() % 2 != 0) {
-            throw new CommandException(Rejection.wrongArity(call.spec()));
+            throw call.wrongArity();
         }
         Collection hash = write(call);
         int added = 0;

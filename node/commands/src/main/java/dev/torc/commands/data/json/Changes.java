@@ -74,7 +74,7 @@ final class Changes {
 
     static void appendText(Call call, Documents documents) {
         if (call.count() > 4) {
-            throw JsonErrors.wrongArity(call);
+            throw call.wrongArity();
         }
         JsonPath path = call.count() == 3 ? PathCache.LEGACY_ROOT : documents.path(2);
         Document document = documents.change();

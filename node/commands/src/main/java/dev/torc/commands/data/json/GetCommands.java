@@ -49,7 +49,7 @@ final class GetCommands {
         boolean isLegacy = true;
         for (int i = 2; i < call.count(); i++) {
             if (takesValue(call, i) && i + 1 == call.count()) {
-                throw JsonErrors.wrongArity(call);
+                throw call.wrongArity();
             } else if (call.is(i, "indent")) {
                 layout = new Layout(call.bytes(++i), layout.newline(), layout.space());
             } else if (call.is(i, "newline")) {

@@ -1,8 +1,6 @@
 package dev.torc.commands.data.json;
 
-import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.values.json.JsonException;
 import dev.torc.values.json.JsonKind;
 import java.util.Locale;
@@ -55,9 +53,5 @@ final class JsonErrors {
     static CommandException of(JsonException problem) {
         String text = String.valueOf(problem.getMessage());
         return new CommandException(text.contains("(expected: ") ? "ERR " + text : text);
-    }
-
-    static CommandException wrongArity(Call call) {
-        return new CommandException(Rejection.wrongArity(call.spec()));
     }
 }

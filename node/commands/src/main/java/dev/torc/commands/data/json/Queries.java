@@ -153,7 +153,7 @@ final class Queries {
 
     static void index(Call call, Documents documents) {
         if (call.count() > 6) {
-            throw JsonErrors.wrongArity(call);
+            throw call.wrongArity();
         }
         JsonPath path = documents.path(2);
         long start = call.count() > 4 ? Changes.integer(call, 4) : 0;

@@ -35,7 +35,7 @@ final class Removals {
 
     static void clear(Call call, Documents documents) {
         if (call.count() > 3) {
-            throw JsonErrors.wrongArity(call);
+            throw call.wrongArity();
         }
         JsonPath path = documents.path(2);
         Document document = documents.change();

@@ -23,7 +23,7 @@ final class SetCommands {
 
     static void set(Call call, Documents documents) {
         if (call.count() == 5 && (call.is(4, "fpha") || call.is(4, "format"))) {
-            throw JsonErrors.wrongArity(call);
+            throw call.wrongArity();
         }
         long options = Options.parse(call, 4, Options.OF_JSON_SET);
         if (options == Options.INVALID) {

@@ -48,7 +48,7 @@ final class SeveralDocuments {
 
     static void mSet(Call call, Documents documents) {
         if (call.count() % TRIPLE != 1) {
-            throw JsonErrors.wrongArity(call);
+            throw call.wrongArity();
         }
         Map<String, List<Integer>> triplesByKey = new LinkedHashMap<>();
         for (int i = 1; i < call.count(); i += TRIPLE) {

@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Options;
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.EntriesReply;
 import dev.torc.memory.Memory;
@@ -72,7 +71,7 @@ public final class ListCommands {
 
     private static void pop(Call call, boolean left) {
         if (call.count() > 3) {
-            throw new CommandException(Rejection.wrongArity(call.spec()));
+            throw call.wrongArity();
         }
         boolean hasCount = call.count() == 3;
         long count = hasCount ? Options.positive(call, 2) : 1;

@@ -3,7 +3,6 @@ package dev.torc.commands.data.sortedset;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.data.collection.ElementScan;
 import dev.torc.commands.data.collection.Elements;
 import dev.torc.commands.data.collection.RandomElements;
@@ -90,7 +89,7 @@ public final class SortedSetCommands {
     private static void rank(Call call, boolean fromEnd) {
         boolean withScore = call.count() == 4;
         if (call.count() > 4) {
-            throw new CommandException(Rejection.wrongArity(call.spec()));
+            throw call.wrongArity();
         }
         if (withScore && !call.is(3, "withscore")) {
             throw new CommandException(Errors.SYNTAX);

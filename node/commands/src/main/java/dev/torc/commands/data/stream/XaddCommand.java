@@ -2,7 +2,6 @@ package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.memory.Memory;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
@@ -28,7 +27,7 @@ final class XaddCommand {
         options.trimming.check(true);
         int fields = call.count() - id - 1;
         if (fields < 2 || fields % 2 == 1) {
-            throw new CommandException(Rejection.wrongArity(call.spec()));
+            throw call.wrongArity();
         }
         if (StreamId.MIN.equals(given) && !choosesSeq) {
             throw new CommandException(StreamErrors.STREAM_ID_ZERO);

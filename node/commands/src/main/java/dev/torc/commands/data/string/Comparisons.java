@@ -2,7 +2,6 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.memory.Memory;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -68,7 +67,7 @@ final class Comparisons {
     /** DELEX. Without a condition it deletes a value of any type. */
     static void delEx(Call call) {
         if (call.count() != 2 && call.count() != 4) {
-            throw new CommandException(Rejection.wrongArity(call.spec()));
+            throw call.wrongArity();
         }
         delete(call);
     }

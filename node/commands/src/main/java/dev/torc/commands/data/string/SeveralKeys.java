@@ -2,7 +2,6 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Partition.Access;
@@ -89,7 +88,7 @@ final class SeveralKeys {
 
     private static void requirePairs(Call call) {
         if (call.count() % 2 == 0) {
-            throw new CommandException(Rejection.wrongArity(call.spec()));
+            throw call.wrongArity();
         }
     }
 

@@ -64,7 +64,7 @@ final class FunctionCommands {
 
     static void delete(Call call) {
         String name = call.text(2);
-        change(call, draft -> draft.delete(name) ? ChangeResult.OK : new Failure("ERR Library not found"));
+        change(call, draft -> draft.delete(name) ? ChangeResult.ok() : new Failure("ERR Library not found"));
     }
 
     static void flush(Call call) {
@@ -77,7 +77,7 @@ final class FunctionCommands {
         SharedLuaState.of(call.server()).json(ScriptKind.FUNCTION).reset();
         change(call, draft -> {
             draft.clear();
-            return ChangeResult.OK;
+            return ChangeResult.ok();
         });
     }
 
@@ -195,7 +195,7 @@ final class FunctionCommands {
                     }
                     draft.put(library);
                 }
-                return ChangeResult.OK;
+                return ChangeResult.ok();
             });
         } catch (RdbFormatException e) {
             call.reply().error("ERR failed loading functions payload: " + e.getMessage());

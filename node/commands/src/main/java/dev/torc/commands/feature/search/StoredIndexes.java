@@ -117,18 +117,18 @@ public final class StoredIndexes {
                     + COUNT_MAX + " indexes, whose definitions have " + BYTES_MAX / 1000 + " KB in all)");
         }
         changes.put(new Subject(Kind.INDEX, definition.name()), text);
-        return ChangeResult.OK;
+        return ChangeResult.ok();
     }
 
     /** FT.DROPINDEX as a {@link Definitions.Edit}. */
     ChangeResult drop(String name, Map<Subject, String> changes) {
         changes.put(new Subject(Kind.INDEX, name), Definitions.NONE);
-        return all().containsKey(name) ? ChangeResult.OK : new Failure(missing(name));
+        return all().containsKey(name) ? ChangeResult.ok() : new Failure(missing(name));
     }
 
     private ChangeResult dropAll(Map<Subject, String> changes) {
         all().keySet().forEach(name -> changes.put(new Subject(Kind.INDEX, name), Definitions.NONE));
-        return ChangeResult.OK;
+        return ChangeResult.ok();
     }
 
     /**

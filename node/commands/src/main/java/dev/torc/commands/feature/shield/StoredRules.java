@@ -59,7 +59,7 @@ public final class StoredRules {
         after.values().stream()
                 .filter(rule -> !rule.equals(before.get(rule.pattern())))
                 .forEach(rule -> changes.put(new Subject(Kind.RULE, rule.pattern()), Long.toString(rule.options())));
-        return ChangeResult.OK;
+        return ChangeResult.ok();
     }
 
     /** SHIELD REMOVE as a {@link Definitions.Edit}. */

@@ -128,7 +128,7 @@ public final class ClusterUsers {
                     + " bytes (expected: at most 10,000 users, 250 KB each and 4 MB in all)");
         }
         changes.put(new Subject(Kind.USER, name), text);
-        return ChangeResult.OK;
+        return ChangeResult.ok();
     }
 
     /** ACL DELUSER as a {@link Definitions.Edit}. */

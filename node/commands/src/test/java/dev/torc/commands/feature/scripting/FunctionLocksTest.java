@@ -158,7 +158,7 @@ class FunctionLocksTest {
         Library next = Library.load(library("", READS_ANOTHER_KEY), commands.server(), new LoadBudget());
         fcall.afterChoiceOfLocks = () -> libraries.store.changeLocally(libraries.edit(draft -> {
             draft.put(next);
-            return ChangeResult.OK;
+            return ChangeResult.ok();
         }));
 
         assertThat(commands.run("fcall", "f", "1", "a")).isEqualTo(":1\r\n");
