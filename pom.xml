@@ -64,8 +64,6 @@
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
          modules of a request's path take 4 for their large tests, which compute much, and some count allocations. -->
     <torc.test.compiler>1</torc.test.compiler>
-    <!-- Classes that get both compilers although the rest of their module does not. -->
-    <torc.test.optimized/>
     <!-- Classes that run one at a time, beside other tests. A cluster under steady load uses CPU time for as long as its
          test lasts, so two that slow each other down cost more than one after the other. -->
     <torc.test.serial/>

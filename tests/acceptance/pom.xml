@@ -7,7 +7,6 @@
   <properties>
     <torc.test.jvms>2</torc.test.jvms>
     <torc.test.serial>failover.*,partitions.*</torc.test.serial>
-    <torc.test.optimized>MatrixTest</torc.test.optimized>
     <torc.test.large>true</torc.test.large>
     <!-- The light tests of clients run first, beside other modules. The clusters of "failover" then find free cores. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.app.process.ArgumentFiles;
 import dev.torc.peers.FakeServer;
+import dev.torc.peers.Large;
 import dev.torc.terminal.CommandRunner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -110,6 +111,7 @@ class AllCommandsTest {
         assertThat(naming).contains("torc bench", "torc console", "torc proxy", "torc restore", "torc sync check");
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -3,6 +3,7 @@ package dev.torc.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Large;
 import dev.torc.server.RunningServer;
 import dev.torc.server.TorcServer;
 import dev.torc.terminal.CommandRunner;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code torc check} says of a directory is what a start does with it. */
 @Timeout(60)
+@Large
 class CheckCommandTest {
     private static final int LOADS = 0;
     private static final int CUTS = 1;

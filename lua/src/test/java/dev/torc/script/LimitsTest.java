@@ -162,6 +162,7 @@ class LimitsTest {
         assertThat(sandbox.run("return 7")).isEqualTo("7");
     }
 
+    @Large
     @ParameterizedTest
     @ValueSource(
             strings = {

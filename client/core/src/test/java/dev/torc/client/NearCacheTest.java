@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
+@Large
 class NearCacheTest {
     private static LocalServer server;
     private static Torc torc;
@@ -123,7 +124,6 @@ class NearCacheTest {
         await().until(() -> "new".equals(loading.getAll(keys).get("a")));
     }
 
-    @Large
     @Test
     void ownChangesAreSeenAtOnce() {
         for (int i = 0; i < 200; i++) {

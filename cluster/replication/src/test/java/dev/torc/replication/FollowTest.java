@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Large
 class FollowTest {
     @TempDir
     Path directory;
@@ -205,7 +206,6 @@ class FollowTest {
         assertThat(old.info("diverged_writes_saved")).isEqualTo("1");
     }
 
-    @Large
     @Test
     void aFormerPrimaryWhoseJournalIsTooShortSavesAllKeys() throws IOException {
         Node old = node("repl-backlog-size 1mb");
@@ -228,7 +228,6 @@ class FollowTest {
      * Without the stored addresses of its replicas, the primary would restart empty after a crash, and its first write
      * would empty them, too.
      */
-    @Large
     @Test
     void aPrimaryKnowsItsReplicasUntilOneOfThemLeads() throws IOException {
         Node old = node();
@@ -345,7 +344,6 @@ class FollowTest {
         assertThat(primary.ask("get a")).isEqualTo("1");
     }
 
-    @Large
     @Test
     void aRestartedPrimaryShowsThatItLoadsWhileItAsksItsReplica() throws IOException {
         try (Node primary = new Node(directory, "restarted")) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Pause;
 import dev.torc.peers.FreePort;
+import dev.torc.peers.Large;
 import dev.torc.server.RunningServer;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TestClient;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Replies that wait for the disk, for replicas or for a lease. The test moves the server's clock and stops its disk.
  */
 @Timeout(120)
+@Large
 class HeldRepliesTest {
     private static final Duration HOUR = Duration.ofHours(1);
 

@@ -3,6 +3,7 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.server.TestClient;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client that caches keys uses CLIENT POSITION and CLIENT MISSED after a broken link. */
 @Timeout(120)
+@Large
 class MissedChangesTest {
     private static final String UNKNOWN = "unknown";
 

@@ -4,6 +4,7 @@ import static dev.torc.replication.FollowTest.awaitTrue;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica hides the keys of an INVALIDATE MATCH that its primary has yet to delete, and keeps later values. */
+@Large
 class PatternsOnReplicasTest {
     private Path directory;
     private Node primary;

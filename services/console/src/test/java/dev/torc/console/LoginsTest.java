@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The servers say at each request who somebody is, and what they may do. */
 @SuppressWarnings("NullAway.Init")
+@Large
 class LoginsTest {
     private static final String BACKUP = "{\"action\": \"backup\", \"preview\": true}";
 
@@ -146,7 +147,6 @@ class LoginsTest {
                 .isEqualTo(400);
     }
 
-    @Large
     @Test
     void oneUsersManyLoginsEndOnlyTheirOwn() throws Exception {
         console.setUser("ann", "+@all");
@@ -176,7 +176,6 @@ class LoginsTest {
         assertThat(activity.get("problems").toString()).contains("NOPERM");
     }
 
-    @Large
     @Test
     void anotherUserWatchesTheNodesWhenTheFirstIsDeleted() throws Exception {
         console.setUser("ann", "+@all");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.journal.Effects;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.peers.Large;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of entries, as tools and servers write and read them. */
+@Large
 class EntryFileTest {
     private final Data data = new Data(1);
     private final List<byte[]> effects = new ArrayList<>();

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Large
 class CompactionTest {
     private final PageHeap pages = new PageHeap(1L << 30);
     private final Heap heap = new Heap(pages);
@@ -64,7 +65,6 @@ class CompactionTest {
         assertThat(owner.compactFully()).as("moves when called again").isZero();
     }
 
-    @Large
     @ParameterizedTest
     @EnumSource
     void keepsUpWithAHeapThatChangesBetweenSlices(Load load) {

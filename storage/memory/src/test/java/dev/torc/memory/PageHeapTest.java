@@ -153,6 +153,7 @@ class PageHeapTest {
         }
     }
 
+    @Large
     @Test
     void pagesPreparedInBulkAreReadyAndFewOfThemAhead() {
         assumeTrue(Resident.isKnown());

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The version and what stops a release. {@code .ci/run} makes the files of one, and tries them. */
 class ReleaseTest {
-    private static final String RELEASE = Commands.ROOT.resolve("scripts/release").toString();
+    private static final String RELEASE =
+            Commands.ROOT.resolve("scripts/release").toString();
     private static final Pattern DEPENDENCY =
             Pattern.compile("<artifactId>torc-[a-z-]+</artifactId>\\s*<version>(.*?)</version>");
 

@@ -4,6 +4,5 @@ package dev.torc.runner;
  * Classes of one module that share their JVMs. Most modules have a single lane.
  *
  * @param maxJvms how many of the classes may run at a time
- * @param compiler the JVM's highest compilation level
  */
-record Lane(TestModule module, int maxJvms, int compiler) {}
+record Lane(TestModule module, int maxJvms) {}

@@ -2,6 +2,7 @@ package dev.torc.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.Console;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -16,16 +17,14 @@ final class Main {
     static final int NO_SUCH_TEST = 2;
     static final int BUILD_FAILED = 70;
 
-    /** Shorter classes do not affect the schedule, and would only make the recorded table long. */
-    private static final long MIN_RECORDED_MS = 2000;
-
     private Main() {}
 
     static void main(String[] arguments) throws Exception {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
-        System.exit(run(Options.parse(Path.of("").toAbsolutePath(), arguments), System.out, System.console() != null));
+        boolean isTerminal = System.console() instanceof Console console && console.isTerminal();
+        System.exit(run(Options.parse(Path.of("").toAbsolutePath(), arguments), System.out, isTerminal));
     }
 
     /** Returns the exit code. */
@@ -42,10 +41,9 @@ final class Main {
                 return BUILD_FAILED;
             }
             report.showSummary();
-            new Times().replace(options.size(), report.results(), 0).write(work.resolve("times.tsv"));
+            new Times().replace(options.size(), report.results()).write(work.resolve("times.tsv"));
             if (options.record()) {
-                recorded.replace(options.size(), report.results(), MIN_RECORDED_MS)
-                        .write(recordedFile);
+                recorded.replace(options.size(), report.results()).write(recordedFile);
             }
             if (report.failures() > 0) {
                 return FAILED;

@@ -7,7 +7,9 @@ import java.io.Serializable;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 
-/** Exchanges objects between the runner and a test JVM. Their socket is in a directory that only its owner can enter. */
+/**
+ * Exchanges objects between the runner and a test JVM. Their socket is in a directory that only its owner can enter.
+ */
 final class Messages {
     private Messages() {}
 

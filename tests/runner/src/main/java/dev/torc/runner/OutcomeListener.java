@@ -17,7 +17,8 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** Collects the outcome of one class, and logs its slow methods and the full stack traces of its failures. */
 final class OutcomeListener implements TestExecutionListener {
-    private static final Pattern LIBRARY_FRAME = Pattern.compile("\\s+(at (?!dev\\.torc\\.(?!runner))|\\.\\.\\. \\d+).*");
+    private static final Pattern LIBRARY_FRAME =
+            Pattern.compile("\\s+(at (?!dev\\.torc\\.(?!runner))|\\.\\.\\. \\d+).*");
     private static final int MAX_LINES = 40;
     private static final int MAX_COLUMNS = 500;
     private static final double SLOW_SECONDS = 0.5;

@@ -2,6 +2,7 @@ package dev.torc.runner;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,7 +22,6 @@ record TestModule(String name, Path directory, Map<String, String> properties) {
 
     private static final Pattern IN_POM = Pattern.compile("<(torc\\.[\\w.]+)>([^<]*)<");
     private static final Pattern IN_FLAGS = Pattern.compile("-D(torc\\.[\\w.]+)=(.*)");
-    private static final int BOTH_COMPILERS = 4;
 
     static TestModule read(Options options, String name) throws IOException {
         Path directory = options.root().resolve(name);
@@ -39,11 +39,19 @@ record TestModule(String name, Path directory, Map<String, String> properties) {
         return Boolean.parseBoolean(properties.get("torc.test.large"));
     }
 
+    /** Guesses from the class file, without loading it. Only the order of the tests depends on the answer. */
+    boolean hasLargeTests(String className) throws IOException {
+        Path file = directory.resolve("target/test-classes/" + className.replace('.', '/') + ".class");
+        return isLarge() || Files.readString(file, StandardCharsets.ISO_8859_1).contains("dev/torc/peers/Large");
+    }
+
     Lane laneOf(String className) {
-        return new Lane(
-                this,
-                lists("torc.test.serial", className) ? 1 : number("torc.test.jvms"),
-                lists("torc.test.optimized", className) ? BOTH_COMPILERS : number("torc.test.compiler"));
+        return new Lane(this, lists("torc.test.serial", className) ? 1 : number("torc.test.jvms"));
+    }
+
+    /** Returns the highest compilation level of the module's JVMs. */
+    int compiler() {
+        return number("torc.test.compiler");
     }
 
     private boolean lists(String property, String className) {

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 final class Times {
     private static final String HEADER = "size\tmodule\tclass\twall seconds\tCPU seconds";
 
-    /** Assumed for a class that the table does not list. */
-    private static final long UNLISTED_MS = 200;
+    // Assumed for a class that the table does not list.
+    private static final long UNLISTED_QUICK_MS = 200;
+    private static final long UNLISTED_LARGE_MS = 20_000;
 
     private record Time(double wallSeconds, double cpuSeconds) {}
 
@@ -34,19 +35,22 @@ final class Times {
         return table;
     }
 
-    long expectedMs(Size size, TestModule module, String className) {
+    long expectedMs(Size size, TestModule module, String className) throws IOException {
         if (size == Size.ALL) {
             return expectedMs(Size.QUICK, module, className) + expectedMs(Size.LARGE, module, className);
         }
         Time time = times.get(key(size, module, className));
-        return time == null ? UNLISTED_MS : Math.round(time.wallSeconds * 1000);
+        if (time != null) {
+            return Math.round(time.wallSeconds * 1000);
+        }
+        return size == Size.LARGE && module.hasLargeTests(className) ? UNLISTED_LARGE_MS : UNLISTED_QUICK_MS;
     }
 
-    /** Replaces the times of one size with the results that took at least {@code minWallMs}. */
-    Times replace(Size size, List<Result> results, long minWallMs) {
+    /** Replaces the times of one size. */
+    Times replace(Size size, List<Result> results) {
         times.keySet().removeIf(key -> key.startsWith(size + "\t"));
         for (Result result : results) {
-            if (result.outcome().tests() > 0 && result.wallMs() >= minWallMs) {
+            if (result.outcome().tests() > 0) {
                 times.put(
                         key(size, result.job().module(), result.job().className()),
                         new Time(result.wallMs() / 1e3, result.cpuMs() / 1e3));

@@ -44,8 +44,8 @@ class RunnerTest {
         assertThat(console.toString(UTF_8))
                 .contains("FAILED dev.torc.runner.Specimen: fails()", "the reason")
                 .contains("Skipped in Specimen: a program is missing", "Tests run: 3, Failures: 1, Skipped: 1")
-                .doesNotContain("chatter", "org.junit");
-        assertThat(root.resolve(".torc/test.log")).content().contains("chatter", "org.junit");
+                .doesNotContain("chatter");
+        assertThat(root.resolve(".torc/test.log")).content().contains("chatter", "Specimen.fails(");
         assertThat(root.resolve(".torc/times.tsv")).content().contains("quick\ttests\tdev.torc.runner.Specimen\t");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.memory.Platform;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -22,6 +23,7 @@ import org.opentest4j.TestAbortedException;
 @ParameterizedClass
 @MethodSource("dev.torc.transport.TransportKind#available")
 @Timeout(60)
+@Large
 class ListenersTest {
     /** Only Linux answers on all of 127.0.0.0/8. Elsewhere the second listener differs by its port alone. */
     private static final String SECOND_ADDRESS = Platform.HAS_LINUX_CALLS ? "127.0.0.2" : "127.0.0.1";

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code tls-auth-clients-user}, compared with Redis and Valkey. */
 @Timeout(180)
+@Large
 class CertificateLoginTest {
     /** Options of {@code openssl req}. */
     private static final List<String> SUBJECTS = List.of(
@@ -86,7 +87,6 @@ class CertificateLoginTest {
         return new TestClient(port, certificates.client(certificate).getSocketFactory());
     }
 
-    @Large
     @ParameterizedTest
     @CsvSource({"redis, cn, java", "valkey, CN, boringssl", "valkey, uri, java", "redis, off, java"})
     void clientsBecomeTheSameUsersAsThere(String peer, String field, String library) throws IOException {

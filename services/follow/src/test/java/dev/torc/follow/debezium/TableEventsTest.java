@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -231,6 +232,7 @@ class TableEventsTest {
     }
 
     /** The row stands twice in the event, and the damage is in one place. So one copy names the key, or none counts. */
+    @Large
     @Test
     void aDamagedUpdateStillEndsItsKeyAndNeverThrows() {
         long seed = Long.getLong("torc.seed", 47);

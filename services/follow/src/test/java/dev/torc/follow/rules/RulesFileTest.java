@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.torc.peers.Large;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,6 +108,7 @@ class RulesFileTest {
                 .withMessageContaining(cause);
     }
 
+    @Large
     @Test
     void aliasesThatExplodeAndDeepNestingAreRefused() {
         StringBuilder doubling = new StringBuilder("a0: &a0 [x, x]\n");
@@ -120,6 +122,7 @@ class RulesFileTest {
         }
     }
 
+    @Large
     @Test
     void damagedFileGivesRulesOrAnError() {
         Random random = new Random(47);

@@ -8,6 +8,7 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Node;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.commands.call.environment.ServerProcess;
+import dev.torc.peers.Large;
 import dev.torc.store.hashing.Slots;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two servers have the same keys. A client follows the cursor and MOVED. */
+@Large
 class ClusterScanTest {
     private static final List<Node> NODES = List.of(node(0), node(1));
 

@@ -156,6 +156,7 @@ class DeclaredChangesTest {
         assertThat(told).containsExactly("r:k");
     }
 
+    @Large
     @ParameterizedTest
     @MethodSource("silent")
     void aCommandThatDeclaresNothingIsNotTold(String command) {
