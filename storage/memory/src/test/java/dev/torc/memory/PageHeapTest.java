@@ -264,6 +264,10 @@ class PageHeapTest {
 
     @Test
     void aClosedHeapGivesItsRangeBack() {
+        // The first range may merge with one that an earlier test gave back. Only later ones have a stable address.
+        try (PageHeap pages = new PageHeap(1L << 30)) {
+            pages.allocate(500);
+        }
         long first;
         try (PageHeap pages = new PageHeap(1L << 30)) {
             first = pages.allocate(500);
