@@ -15,6 +15,7 @@ import io.netty.channel.IoEvent;
 import io.netty.channel.IoHandle;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -394,6 +395,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         if (buffered || (wanting && unread)) {
             enqueue();
         }
+        // The JDK's sockets notice a hang-up only while they are read, so a handler that waits is read ahead once.
+        boolean waiting = !ending && !buffered && !output && (state & (DRAINING | ENDED)) == 0;
+        wanting |= waiting && channel instanceof NioSocketChannel;
         // Netty's Unix sockets have no half close: they close at the end of input. So they are not read while output is
         // waiting, and do not notice that end.
         boolean read = wanting && !unread && (!socket.unix() || unsentBytes == 0);
