@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.torc.app.logging.Logging;
 import dev.torc.peers.Large;
 import dev.torc.peers.OnLinux;
 import dev.torc.protocol.client.RespClient;
@@ -40,6 +41,7 @@ class WarmUpTest {
 
     @Test
     void theRealServerShowsNothingOfItButThatItIsWarm() throws Exception {
+        Logging.setLevel("notice"); // other tests of this JVM run commands that silence the log
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         try (WarmUp warmUp = new WarmUp(5);
