@@ -64,6 +64,10 @@
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
          modules of a request's path take 4 for their large tests, which compute much, and some count allocations. -->
     <torc.test.compiler>1</torc.test.compiler>
+    <!-- The static checks cover all files, unless the lint script narrows them to those changed since a commit. -->
+    <torc.format.since>NONE</torc.format.since>
+    <torc.analysis.classes>.*</torc.analysis.classes>
+
     <!-- Classes that run one at a time, beside other tests. A cluster under steady load uses CPU time for as long as its
          test lasts, so two that slow each other down cost more than one after the other. -->
     <torc.test.serial/>
@@ -74,6 +78,8 @@
     <dependencies>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>4.2.18.Final</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>net.minidev</groupId><artifactId>json-smart</artifactId><version>2.6.1</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${aws.version}</version></dependency>
@@ -99,13 +105,20 @@
       <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.2.39</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>
       <dependency>
-        <groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><version>1.41.0</version>
+        <groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><version>1.42.0</version>
         <exclusions>
           <!-- Calcite needs these only for model files, precomputed aggregates and pictures of plans. -->
           <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>com.yahoo.datasketches</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>net.hydromatic</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>commons-io</groupId><artifactId>*</artifactId></exclusion>
+          <!-- Only Avatica's remote driver and the adapter for other JDBC databases use these. -->
+          <exclusion><groupId>org.apache.httpcomponents.client5</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.httpcomponents.core5</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId></exclusion>
+          <!-- An empty jar, and annotations that are not read at run time. -->
+          <exclusion><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId></exclusion>
+          <exclusion><groupId>com.google.j2objc</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
@@ -174,7 +187,9 @@
         <version>3.11.0</version>
         <inherited>false</inherited>
         <configuration>
+          <ratchetFrom>${torc.format.since}</ratchetFrom>
           <java>
+
             <includes><include>*/src/*/java/**/*.java</include><include>*/*/src/*/java/**/*.java</include></includes>
             <palantirJavaFormat><version>2.103.0</version><formatJavadoc>true</formatJavadoc></palantirJavaFormat>
             <formatAnnotations/>
@@ -247,7 +262,7 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:.*/(src/test|generated-test-sources)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:LongDoubleConversion:OFF -XepExcludedPaths:(?!.*/src/main/.*/(${torc.analysis.classes})[.]java).* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.torc -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:AddressSelection:OFF -Xep:EffectivelyPrivate:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:BadInstanceof:OFF -Xep:EnumOrdinal:OFF -Xep:UnnecessaryLambda:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>

@@ -15,8 +15,7 @@
       <!-- Calcite runs in a process of its own, and stays off the class path of servers. -->
       <exclusions><exclusion><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- The version that Calcite brings into lib/. -->
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.18.4.1</version></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-kit</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-server</artifactId><version>${project.version}</version><scope>test</scope></dependency>

@@ -26,15 +26,20 @@ final class TypeFactory extends JavaTypeFactoryImpl {
             }
 
             @Override
-            @SuppressWarnings("deprecation") // Calcite still asks this method, and getMaxPrecision follows it.
-            public int getMaxNumericPrecision() {
-                return FieldType.WHOLE_DIGITS_MAX + FieldType.PLACES_MAX;
+            public int getMaxPrecision(SqlTypeName type) {
+                return type == SqlTypeName.DECIMAL
+                        ? FieldType.WHOLE_DIGITS_MAX + FieldType.PLACES_MAX
+                        : super.getMaxPrecision(type);
             }
 
             @Override
-            @SuppressWarnings("deprecation") // Calcite still asks this method, and getMaxScale follows it.
-            public int getMaxNumericScale() {
-                return FieldType.PLACES_MAX;
+            public int getDefaultPrecision(SqlTypeName type) {
+                return type == SqlTypeName.DECIMAL ? getMaxPrecision(type) : super.getDefaultPrecision(type);
+            }
+
+            @Override
+            public int getMaxScale(SqlTypeName type) {
+                return type == SqlTypeName.DECIMAL ? FieldType.PLACES_MAX : super.getMaxScale(type);
             }
 
             @Override
