@@ -21,17 +21,23 @@ has_linter() {
     return 1
 }
 
+# Prints a regular expression for the names of the product classes that were added or edited since a commit.
+classes_changed_since() {
+    { git diff --name-only -M100% --diff-filter=AM "$1" && git ls-files --others --exclude-standard; } |
+        sed -n 's|.*/src/main/.*/\(.*\)\.java$|\1|p' | sort -u | paste -s -d '|' -
+}
+
 # The command `./torc lint`.
 run_lint() {
     cd "$home" && mkdir -p "$work" || exit
     case $* in
-        '' | --fix) ;;
-        *) die 2 "$* (expected: --fix, or nothing)" ;;
+        '' | --fix | --since=?*) ;;
+        *) die 2 "$* (expected: --fix, --since=COMMIT, or nothing)" ;;
     esac
     need_exact_java
     find_maven
     maven_log=$work/lint.log
-    if [ $# -gt 0 ]; then
+    if [ "$*" = --fix ]; then
         run_maven "formatting" -N spotless:apply
         return
     fi
@@ -42,7 +48,14 @@ run_lint() {
     if has_linter ruff; then
         scripts_for python3 | xargs ruff check --quiet --no-cache bench/harness || exit 1
     fi
+    base=${1:+${1#--since=}}
+    set --
+    if [ -n "$base" ] && git cat-file -e "$base^{commit}" 2>/dev/null; then
+        set -- "-Dtorc.format.since=$base" "-Dtorc.analysis.classes=$(classes_changed_since "$base")"
+    elif [ -n "$base" ]; then
+        say "checking all files, because this tree has no commit $base"
+    fi
     # mdep.skip: tests may be using the jars that the build would copy.
-    run_maven "running Spotless, Error Prone and NullAway" -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true compile
+    run_maven "running Spotless, Error Prone and NullAway" -Panalysis -Dmaven.test.skip=true -Dmdep.skip=true "$@" compile
     say "the static checks have passed"
 }

@@ -7,6 +7,7 @@
   <properties>
     <torc.test.jvms>2</torc.test.jvms>
     <torc.test.serial>failover.*,partitions.*</torc.test.serial>
+    <torc.test.optimized>MatrixTest</torc.test.optimized>
     <torc.test.large>true</torc.test.large>
     <!-- The light tests of clients run first, beside other modules. The clusters of "failover" then find free cores. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
@@ -23,10 +24,9 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><scope>test</scope></dependency>
-    <!-- Lettuce parses JSON documents with it. Jackson 3 needs its own, newer annotations. -->
+    <!-- Lettuce parses JSON documents with it. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.18.4</version><scope>test</scope>
-      <exclusions><exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></exclusion></exclusions>
+      <groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope>
     </dependency>
     <dependency><groupId>org.redisson</groupId><artifactId>redisson</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.session</groupId><artifactId>spring-session-data-redis</artifactId><version>4.2.0</version><scope>test</scope></dependency>

@@ -20,7 +20,7 @@ final class Poison {
 
     private static final int STEP = PageHeap.SYSTEM_PAGE;
     private static final MemorySegment ALL = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
-    private static final MemorySegment ZEROS = Arena.global().allocate(STEP, Long.BYTES);
+
     private static final MemorySegment POISON = Arena.global().allocate(STEP, Long.BYTES);
     private static final MemorySegment CLEAN =
             Arena.global().allocate(STEP, Long.BYTES).fill((byte) UNDEFINED);
@@ -47,16 +47,25 @@ final class Poison {
     static void remove(long address, long bytes) {
         for (long at = address, end = address + bytes; at < end; at += STEP) {
             long length = Math.min(STEP, end - at);
-            if (holds(at, length, POISON)) {
+            if (holds(at, length, WORD)) {
                 MemorySegment.copy(CLEAN, 0, ALL, at, length);
-            } else if (!holds(at, length, ZEROS)) {
+            } else if (!holds(at, length, 0)) {
                 removeByWords(at, at + length);
             }
         }
     }
 
-    private static boolean holds(long address, long length, MemorySegment pattern) {
-        return MemorySegment.mismatch(ALL, address, address + length, pattern, 0, length) < 0;
+    private static boolean holds(long address, long length, long word) {
+        if (length < Long.BYTES) {
+            return false;
+        }
+        long last = address + length - Long.BYTES;
+        for (long at = address; at < last; at += Long.BYTES) {
+            if (Memory.peekLong(at) != word) {
+                return false;
+            }
+        }
+        return Memory.peekLong(last) == word;
     }
 
     private static void removeByWords(long from, long to) {
@@ -76,7 +85,7 @@ final class Poison {
      */
     static void spreadOverPages(long address, long bytes) {
         for (long at = address; at < address + bytes; at += STEP) {
-            if (!holds(at, STEP, ZEROS)) {
+            if (!holds(at, STEP, 0)) {
                 spread(at, STEP);
             }
         }

@@ -54,7 +54,7 @@ final class TestJvm {
         if (System.getenv("JAZZER_FUZZ") == null) {
             command.add("-Djazzer.hooks=false"); // Only the search for new inputs needs the slow instrumentation.
         }
-        command.add("-XX:TieredStopAtLevel=" + lane.module().compiler());
+        command.add("-XX:TieredStopAtLevel=" + lane.compiler());
         lane.module().properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(options.jvmFlags());
         String classPath = lane.module().classPath() + File.pathSeparator + System.getProperty("java.class.path");

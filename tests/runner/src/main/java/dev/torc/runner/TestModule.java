@@ -46,12 +46,10 @@ record TestModule(String name, Path directory, Map<String, String> properties) {
     }
 
     Lane laneOf(String className) {
-        return new Lane(this, lists("torc.test.serial", className) ? 1 : number("torc.test.jvms"));
-    }
-
-    /** Returns the highest compilation level of the module's JVMs. */
-    int compiler() {
-        return number("torc.test.compiler");
+        return new Lane(
+                this,
+                lists("torc.test.serial", className) ? 1 : number("torc.test.jvms"),
+                lists("torc.test.optimized", className) ? 4 : number("torc.test.compiler"));
     }
 
     private boolean lists(String property, String className) {

@@ -16,7 +16,7 @@ class ScheduleTest {
 
     private static Job job(String module, int maxJvms, int seconds) {
         return new Job(
-                new Lane(new TestModule(module, Path.of(module), Map.of()), maxJvms),
+                new Lane(new TestModule(module, Path.of(module), Map.of()), maxJvms, 1),
                 module + seconds,
                 ".*",
                 seconds * 1000L);
