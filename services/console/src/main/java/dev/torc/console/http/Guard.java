@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Refuses requests that a page of another site may have sent through the browser of somebody who can reach this port.
  *
  * <ul>
- *   <li>The {@code IndexContext} has to be an address, {@code localhost} or a name that the operator gave. Otherwise a
- *       site could point its own name at this address and read the replies (DNS rebinding).
+ *   <li>The {@code Host} has to be an address, {@code localhost} or a name that the operator gave. Otherwise a site
+ *       could point its own name at this address and read the replies (DNS rebinding).
  *   <li>An {@code Origin} has to be that host, or a name that the operator gave, since a proxy may replace the
- *       {@code IndexContext}. Browsers send it with all requests that change something.
+ *       {@code Host}. Browsers send it with all requests that change something.
  *   <li>Browsers say by {@code Sec-Fetch-Site} that a request comes from another site. Only links may.
  *   <li>POST needs a content type that no HTML form can send.
  * </ul>
