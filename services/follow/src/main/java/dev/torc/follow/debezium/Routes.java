@@ -4,6 +4,7 @@ import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.apply.ChangedException;
 import dev.torc.follow.apply.LogName;
 import dev.torc.follow.rules.Rule;
+import dev.torc.follow.schema.ForeignKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,10 +43,11 @@ final class Routes {
     private final boolean needsSchema;
     private final Map<String, List<TableEvents>> byTopic = new HashMap<>();
     private final Map<String, List<TableEvents>> byPartition = new HashMap<>();
-    private final Map<String, List<Cascade>> byParent = new HashMap<>();
+    private final Map<String, List<ForeignKey>> byParent = new HashMap<>();
     private final Set<String> markedTopics = new HashSet<>();
     private final SortedSet<String> parentsWithoutTopic = new TreeSet<>();
     private List<String> undefined = List.of();
+    private Cascades cascades;
     private boolean isMysql;
     private boolean hasNewStatements;
 
@@ -81,6 +83,7 @@ final class Routes {
         Schema schema = schemaTopic.schema();
         Map<String, List<String>> topics =
                 layout.topics().keySet().stream().collect(Collectors.groupingBy(layout::tableOf));
+        cascades = new Cascades(schema, rules);
         byParent.clear();
         parentsWithoutTopic.clear();
         for (String parent : schema.ancestors()) {
@@ -89,8 +92,7 @@ final class Routes {
                 parentsWithoutTopic.add(parent);
             }
             for (String topic : found) {
-                List<Cascade> cascades = byParent.computeIfAbsent(topic, _ -> new ArrayList<>());
-                schema.keysTo(parent).forEach(key -> cascades.add(new Cascade(key, schema, rules)));
+                byParent.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(schema.keysTo(parent));
             }
         }
         Set<String> defined = schema.tables().stream().map(TopicLayout::inTopic).collect(Collectors.toSet());
@@ -137,8 +139,8 @@ final class Routes {
         }
         long timeMs = event.isOf(layout.prefix()) ? event.timeMs() : 0;
         isMysql |= timeMs != 0 && event.vendor() == Vendor.MYSQL;
-        for (Cascade cascade : byParent.getOrDefault(topic, List.of())) {
-            cascade.add(event, record.headers().lastHeader(NEW_KEY) != null, batch);
+        for (ForeignKey key : byParent.getOrDefault(topic, List.of())) {
+            cascades.add(key, event, record.headers().lastHeader(NEW_KEY) != null, batch);
         }
         List<TableEvents> ofTopic = byTopic.get(topic);
         if (ofTopic != null) {

@@ -1,7 +1,7 @@
 package dev.torc.follow.debezium;
 
-import dev.torc.follow.debezium.ForeignKey.Action;
-import java.util.Collection;
+import dev.torc.follow.schema.Ddl;
+import dev.torc.follow.schema.ForeignKey;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -33,7 +33,7 @@ final class Schema {
 
     void apply(Ddl.Step step) {
         switch (step) {
-            case Ddl.Altered _, Ddl.Written _, Ddl.DatabaseDropped _ -> {}
+            case Ddl.Altered _, Ddl.DatabaseDropped _ -> {}
             case Ddl.Created(String table, boolean isNew) -> {
                 tables.add(table);
                 keys.removeIf(key -> isNew && key.child().equals(table));
@@ -87,47 +87,5 @@ final class Schema {
             }
         }
         return found;
-    }
-
-    /** Returns the tables that any change of a table may reach through foreign keys. */
-    Set<String> descendants(String table) {
-        Set<String> found = new HashSet<>();
-        for (ForeignKey key : keysTo(table)) {
-            found.add(key.child());
-            found.addAll(behind(key, key.onDelete() == Action.CASCADE));
-            found.addAll(behind(key, false));
-        }
-        return found;
-    }
-
-    /**
-     * Returns the tables that change in turn when a foreign key has changed its child.
-     *
-     * @param deletes whether it has deleted rows. Otherwise it has updated its columns
-     */
-    Set<String> behind(ForeignKey key, boolean deletes) {
-        Set<Hop> hops = new HashSet<>();
-        follow(new Hop(key, deletes), hops);
-        Set<String> found = new HashSet<>();
-        hops.forEach(hop -> found.add(hop.key.child()));
-        return found;
-    }
-
-    private record Hop(ForeignKey key, boolean deletes) {}
-
-    private void follow(Hop last, Set<Hop> hops) {
-        for (ForeignKey key : keysTo(last.key.child())) {
-            Action action = last.deletes
-                    ? key.onDelete()
-                    : mayOverlap(last.key.columns(), key.parentColumns()) ? key.onUpdate() : Action.NONE;
-            Hop next = new Hop(key, last.deletes && action == Action.CASCADE);
-            if (action != Action.NONE && hops.add(next)) {
-                follow(next, hops);
-            }
-        }
-    }
-
-    private static boolean mayOverlap(Collection<String> some, Collection<String> others) {
-        return some.isEmpty() || others.isEmpty() || !Collections.disjoint(some, others);
     }
 }

@@ -3,6 +3,7 @@ package dev.torc.follow.debezium;
 import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.apply.ChangedException;
 import dev.torc.follow.rules.Rule;
+import dev.torc.follow.schema.Ddl;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,7 +51,7 @@ final class SchemaTopic {
     }
 
     private Schema emptySchema() {
-        return new Schema(table -> !Cascade.rulesOf(Set.of(table), rules).isEmpty());
+        return new Schema(table -> rules.stream().anyMatch(rule -> TopicLayout.endsWith(table, rule.table())));
     }
 
     Schema schema() {
@@ -115,7 +116,7 @@ final class SchemaTopic {
     /** Other databases' statements are in other dialects, or missing. Their events name the table. */
     private static List<Ddl.Step> stepsOf(ChangeEvent event) {
         return event.vendor() == Vendor.MYSQL
-                ? Ddl.stepsOf(event.ddl(), event.defaultDatabase())
+                ? new Ddl(event.ddl(), event.defaultDatabase()).steps()
                 : List.of(new Ddl.Altered(event.table()));
     }
 
@@ -138,16 +139,22 @@ final class SchemaTopic {
         }
         List<Ddl.Step> steps = stepsOf(event);
         learn(record, steps);
-        Set<String> tables = new HashSet<>();
+        Cascades tables = new Cascades(schema, rules);
         for (Ddl.Step step : steps) {
-            tables.add(step.table());
             if (step instanceof Ddl.DatabaseDropped(String database)) {
-                tables.addAll(tablesOf(database, layout));
-            } else if (!(step instanceof Ddl.Altered || step instanceof Ddl.ColumnRenamed)) {
-                tables.addAll(schema.descendants(step.table()));
+                tablesOf(database, layout)
+                        .forEach(table -> tables.rulesOf(table).forEach(batch::addTable));
+            } else if (step instanceof Ddl.Altered || step instanceof Ddl.ColumnRenamed) {
+                tables.rulesOf(step.table()).forEach(batch::addTable);
+            } else {
+                tables.reachedRules(step.table()).forEach(batch::addTable);
             }
         }
-        Cascade.rulesOf(tables, rules).forEach(batch::addTable);
+        if (event.vendor() == Vendor.MYSQL) {
+            new Ddl(event.ddl(), event.defaultDatabase())
+                    .writtenTables()
+                    .forEach(table -> tables.reachedRules(table).forEach(batch::addTable));
+        }
         return true;
     }
 

@@ -152,7 +152,8 @@ final class TableEvents {
 
     private void addNames(Row row, ChangeEvent event, ChangeBatch batch) {
         if (rowsOfTransaction < ChangeBatch.HUGE_ROWS) {
-            Spellings.add(rule, row, event.vendor(), batch);
+            Vendor vendor = event.vendor();
+            batch.addRow(rule, row.withSpellings((_, text) -> vendor.otherSpelling(text)));
         }
     }
 }

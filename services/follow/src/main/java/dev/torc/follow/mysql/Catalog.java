@@ -3,9 +3,11 @@ package dev.torc.follow.mysql;
 import static java.util.stream.Collectors.joining;
 
 import dev.torc.follow.apply.MissingSetup;
-import dev.torc.follow.mysql.WatchedTable.Action;
 import dev.torc.follow.mysql.WatchedTable.Name;
 import dev.torc.follow.rules.Rule;
+import dev.torc.follow.schema.ForeignKey;
+import dev.torc.follow.schema.ForeignKey.Action;
+import dev.torc.follow.schema.Tables;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Events may be older than the catalog, so that it misreads them. That is safe: the statement that made the
  * difference follows in the log and invalidates the table, and the watermark cannot pass before it is read.
  */
-final class Catalog {
+final class Catalog implements Tables {
     private static final String TABLE = """
             SELECT TABLE_TYPE FROM information_schema.TABLES WHERE TABLE_SCHEMA = %s AND TABLE_NAME = %s""";
     private static final String COLUMNS = """
@@ -46,7 +48,7 @@ final class Catalog {
     private final Session session;
     private final ServerCheck server;
     private final List<Rule> rules;
-    private final Map<Name, WatchedTable> tables = new LinkedHashMap<>();
+    private final Map<String, WatchedTable> tables = new LinkedHashMap<>();
     private final Deque<WatchedTable> unread = new ArrayDeque<>();
     private final MissingSetup needs = new MissingSetup();
     private final Set<WatchedTable> unseen = new HashSet<>();
@@ -68,7 +70,7 @@ final class Catalog {
         while (!unread.isEmpty()) {
             read(unread.remove());
         }
-        unseen.forEach(table -> troubled.addAll(table.reachedRules()));
+        unseen.forEach(table -> troubled.addAll(reachedRules(table.name.toString())));
     }
 
     private Name name(String schema, String table) {
@@ -78,7 +80,8 @@ final class Catalog {
     }
 
     private WatchedTable watch(String schema, String table) {
-        return tables.computeIfAbsent(name(schema, table), name -> {
+        Name name = name(schema, table);
+        return tables.computeIfAbsent(name.toString(), _ -> {
             unread.add(new WatchedTable(name));
             return unread.getLast();
         });
@@ -143,9 +146,16 @@ final class Catalog {
             Action onDelete = action(key.text(1));
             Action onUpdate = action(key.text(2));
             if (!parts.isEmpty() && (onDelete != Action.NONE || onUpdate != Action.NONE)) {
-                watch(parts.getFirst().text(1), parts.getFirst().text(2))
-                        .referrers
-                        .add(new WatchedTable.ForeignKey(child, names(parts, 3), names(parts, 4), onDelete, onUpdate));
+                WatchedTable parent =
+                        watch(parts.getFirst().text(1), parts.getFirst().text(2));
+                parent.referrers.add(new ForeignKey(
+                        key.text(0),
+                        child.name.toString(),
+                        names(parts, 3),
+                        parent.name.toString(),
+                        names(parts, 4),
+                        onDelete,
+                        onUpdate));
             }
         }
     }
@@ -155,11 +165,40 @@ final class Catalog {
     }
 
     private static Action action(String rule) {
-        return rule.equals("CASCADE") ? Action.CASCADE : rule.startsWith("SET") ? Action.SET_NULL : Action.NONE;
+        return rule.equals("CASCADE") ? Action.CASCADE : rule.startsWith("SET") ? Action.SET : Action.NONE;
     }
 
     @Nullable WatchedTable table(String schema, String table) {
-        return tables.get(name(schema, table));
+        return tables.get(name(schema, table).toString());
+    }
+
+    private WatchedTable watched(String table) {
+        return Objects.requireNonNull(tables.get(table));
+    }
+
+    @Override
+    public List<Rule> rulesOf(String table) {
+        return watched(table).rules;
+    }
+
+    @Override
+    public List<ForeignKey> keysTo(String parent) {
+        return watched(parent).referrers;
+    }
+
+    @Override
+    public String otherSpelling(String table, String column, String text) {
+        return watched(table).columns.get(column) instanceof Column known ? known.otherSpelling(text) : text;
+    }
+
+    @Override
+    public boolean isMatchedExactly(String table, String column, String text) {
+        return watched(table).columns.get(column) instanceof Column known && known.hasOneSpelling();
+    }
+
+    @Override
+    public boolean keepsHistory(String table) {
+        return watched(table).keepsHistory;
     }
 
     Collection<WatchedTable> tables() {

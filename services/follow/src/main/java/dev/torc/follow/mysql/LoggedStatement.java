@@ -1,119 +1,75 @@
 package dev.torc.follow.mysql;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.follow.rules.Rule;
+import dev.torc.follow.schema.Ddl;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.Locale;
+import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A statement in the log, and the tables that it may have changed. It goes by words, not by a grammar, and errs towards
- * more tables. The text has one character for each byte, since the client's character set may be any.
- */
+/** A statement in the binary log, and the watched tables that it changes. */
 final class LoggedStatement {
-    private static final int OPTIONS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
-
-    /** Spaces and comments, and the opening of a comment that the server runs. */
-    private static final Pattern LEADING =
-            Pattern.compile("(?:\\s++|/\\*M?!\\d*+|/\\*.*?\\*/|\\*/|(?:--\\s|#)[^\\n]*+)*+", OPTIONS);
-
-    private static final Pattern WORD = Pattern.compile("[a-z_$][a-z0-9_$]*");
-    private static final Pattern REFERENCE = Pattern.compile("\\bREFERENCES\\s+[\\w$`.]+\\s*\\(", OPTIONS);
-
-    /** Statements that change no row of an application. Amazon RDS writes to tables of its own every few minutes. */
-    private static final Pattern HARMLESS = Pattern.compile("""
-            (ANALYZE|OPTIMIZE|FLUSH|GRANT|REVOKE|SAVEPOINT|RELEASE|ROLLBACK|SET\\s+(PASSWORD|DEFAULT\\s+ROLE))\\b
-            | (CREATE|ALTER|DROP|RENAME)\\s+(OR\\s+REPLACE\\s+)?(ALGORITHM\\s*=|DEFINER\\s*=|(UNIQUE|FULLTEXT|SPATIAL|INDEX
-                |USER|ROLE|VIEW|TRIGGER|PROCEDURE|FUNCTION|EVENT)\\b)
-            | DROP\\s+(/\\*!\\d+\\s+)?TEMPORARY\\b
-            | (INSERT\\s+INTO|DELETE\\s+FROM)\\s+mysql\\.rds_""", OPTIONS | Pattern.COMMENTS);
-
-    private static final Pattern DEFINITION = Pattern.compile(
-            "(SET\\s+STATEMENT\\s[\\w\\s=,.]*?\\sFOR\\s+)?(CREATE|ALTER|DROP|RENAME|TRUNCATE|REPAIR)\\b", OPTIONS);
-    private static final Pattern WRITE = Pattern.compile("(INSERT|UPDATE|DELETE|REPLACE)\\b", OPTIONS);
-    private static final Pattern NEW_TABLE = Pattern.compile("CREATE\\s+(TEMPORARY\\s+)?TABLE\\b", OPTIONS);
-    private static final Pattern END_OF_SCHEMA =
-            Pattern.compile("(DROP|CREATE\\s+OR\\s+REPLACE)\\s+(DATABASE|SCHEMA)\\b", OPTIONS);
-
-    /** Without one of these, a statement about a parent cannot have ended or moved a foreign key. */
-    private static final Set<String> MOVING = Set.of("drop", "rename", "replace", "change");
-
-    private final String schema;
     private final String text;
-    private @Nullable Set<String> words;
+    private final Ddl ddl;
 
     /** @param schema the session's default */
     LoggedStatement(String schema, byte[] sql) {
-        String all = new String(sql, ISO_8859_1);
-        Matcher leading = LEADING.matcher(all);
-        this.schema = schema;
-        this.text = leading.lookingAt() ? all.substring(leading.end()) : all;
+        text = new String(sql, UTF_8);
+        ddl = new Ddl(text, schema);
     }
 
-    /** Returns the text behind leading comments. */
     String text() {
         return text;
     }
 
-    private boolean begins(Pattern pattern) {
-        return pattern.matcher(text).lookingAt();
-    }
-
-    /** Whether it writes rows that the log lacks. Through triggers, views and functions they may be any table's. */
     boolean hidesRows() {
-        return !begins(HARMLESS) && (!begins(DEFINITION) || (begins(NEW_TABLE) && words().contains("select")));
+        return ddl.hidesRows();
     }
 
-    /** Whether the catalog may have to be read again for a table. */
+    /** Whether the catalog has to be read again for a table. */
     boolean concerns(WatchedTable table) {
-        if (begins(HARMLESS) || begins(WRITE)) {
-            return false;
-        }
-        boolean hasSchema = mentions(table.name.schema());
-        return begins(END_OF_SCHEMA)
-                ? hasSchema
-                : (hasSchema || schema.equalsIgnoreCase(table.name.schema())) && mentions(table.name.table());
+        return ddl.steps().stream().anyMatch(step -> names(step, table));
     }
 
-    /** Returns the rules whose values a definition may have changed. */
-    Set<Rule> outdated(Collection<WatchedTable> tables) {
+    /** Returns the rules whose values the statement may have changed. */
+    Set<Rule> outdated(Catalog catalog) {
         Set<Rule> rules = new HashSet<>();
-        for (WatchedTable table : tables) {
-            if (!begins(NEW_TABLE) && concerns(table)) {
-                rules.addAll(Collections.disjoint(words(), MOVING) ? table.rules : table.reachedRules());
+        for (Ddl.Step step : ddl.steps()) {
+            for (WatchedTable table : catalog.tables()) {
+                if (names(step, table)) {
+                    rules.addAll(outdated(step, table, catalog));
+                }
             }
         }
         return rules;
     }
 
-    /** Only a name's words of ASCII count, since the rest may have any encoding. */
-    private boolean mentions(String name) {
-        if (name.chars().allMatch(c -> c < 128)) {
-            return words().containsAll(wordsOf(name));
-        }
-        String all = text.toLowerCase(Locale.ROOT);
-        return wordsOf(name).stream().allMatch(all::contains) && all.chars().anyMatch(c -> c >= 128);
+    private static Collection<Rule> outdated(Ddl.Step step, WatchedTable table, Catalog catalog) {
+        return switch (step) {
+            case Ddl.Created created when !created.isNew() -> List.of();
+            case Ddl.KeyAdded _ -> List.of();
+            case Ddl.Altered _ -> table.rules;
+            // Earlier events may have been read without a foreign key that this step has removed or moved.
+            default -> catalog.reachedRules(table.name.toString());
+        };
     }
 
-    private Set<String> words() {
-        if (words == null) {
-            words = wordsOf(REFERENCE.matcher(text).replaceAll("("));
-        }
-        return words;
+    private static boolean names(Ddl.Step step, WatchedTable table) {
+        String name = table.name.toString();
+        return switch (step) {
+            case Ddl.DatabaseDropped(String database) -> mayEqual(database, table.name.schema());
+            case Ddl.Renamed(String from, String to) -> mayEqual(from, name) || mayEqual(to, name);
+            default -> mayEqual(step.table(), name);
+        };
     }
 
-    private static Set<String> wordsOf(String text) {
-        return WORD.matcher(text.toLowerCase(Locale.ROOT))
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toSet());
+    /** The client's character set may be any, so names are compared only up to their first character beyond ASCII. */
+    private static boolean mayEqual(String written, String actual) {
+        int ascii = (int) actual.chars().takeWhile(c -> c < 128).count();
+        return ascii == actual.length()
+                ? written.equalsIgnoreCase(actual)
+                : written.length() > ascii && written.regionMatches(true, 0, actual, 0, ascii);
     }
 }

@@ -4,12 +4,19 @@ import com.github.shyiko.mysql.binlog.network.ServerException;
 import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.apply.ChangeSource;
 import dev.torc.follow.apply.ChangedException;
+import dev.torc.follow.apply.Changes;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.follow.apply.LogName;
+import dev.torc.follow.apply.UnseenChanges;
+import dev.torc.follow.mysql.LateReaders.Commits;
+import dev.torc.follow.rules.Rule;
+import dev.torc.follow.schema.RowEffects;
 import dev.torc.nodes.Work;
 import dev.torc.retry.Backoff;
 import dev.torc.store.marks.Marks;
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,6 +43,13 @@ final class MysqlReading implements ChangeSource.Reading {
     /** The server cannot send its log from the wanted place on. */
     private static final int LOG_UNREADABLE = 1236;
 
+    /**
+     * How far the log was read, and the time before which all commits are in that part.
+     *
+     * @param owesTables whether the tables that were invalidated at the start still wait for a replica
+     */
+    private record Progress(Gtids start, long timeMs, boolean owesTables) {}
+
     private final MysqlSource source;
     private final Session primary;
     private final FollowStatus status;
@@ -47,6 +61,8 @@ final class MysqlReading implements ChangeSource.Reading {
     private final Transactions transactions;
     private final Watermark watermark;
     private final LateReaders late;
+    private final UnseenChanges<Commits, Progress, IOException> unseen;
+    private Progress progress;
     private MysqlSource.Setup setup;
     private long checkedNs = System.nanoTime();
 
@@ -59,6 +75,9 @@ final class MysqlReading implements ChangeSource.Reading {
         Gtids end = dialect.logged(primary); // definitions that change from now on are in the stream
         setup = source.setup(primary);
         log = setup.log();
+        if (setup.server().identity().isGaleraNode()) {
+            ServerIdentity.readCausally(primary); // so the watermark covers the commits of all nodes
+        }
         marks = new GtidMarks(log.hasOriginOf(heard.log()) ? heard : Marks.NONE);
         Gtids known = marks.read(dialect.history(primary));
         hasGap = known == null || source.cannotGoOnFrom(dialect.start(known));
@@ -70,14 +89,22 @@ final class MysqlReading implements ChangeSource.Reading {
         transactions = new Transactions(events, start);
         watermark = new Watermark(primary);
         try {
-            late = new LateReaders(primary, source.replicas(), start, status);
+            late = new LateReaders(primary, source.replicas());
         } catch (IOException e) {
             events.close();
             throw e;
         }
-        late.owe(setup.catalog().rules().stream()
+        unseen = new UnseenChanges<>(late);
+        progress = new Progress(start, 0, false);
+        List<Rule> owed = setup.catalog().rules().stream()
                 .filter(rule -> hasGap || marks.owesTables() || !log.agreesOn(rule, heard.log()))
-                .toList());
+                .toList();
+        if (!owed.isEmpty() && !source.replicas().isEmpty()) {
+            unseen.addFirst(
+                    List.of(new Commits(start, Set.of(), System.nanoTime())),
+                    Changes.ofTables(owed),
+                    new Progress(start, 0, true));
+        }
         setup.report(status);
     }
 
@@ -100,11 +127,17 @@ final class MysqlReading implements ChangeSource.Reading {
                 source.logWasReset();
                 throw new ChangedException("the binary log was reset");
             }
+            if (isDue && setup.server().hasNewUnloggedWrites()) {
+                throw new ChangedException("the server's own replication has started or stopped");
+            }
             Transactions.Piece next = transactions.piece();
             if (isDue || next.outdatesCatalog || !next.changes.isEmpty()) {
                 handOver(transactions.take(), batch);
             }
-            late.release(batch);
+            unseen.moveSeenTo(batch);
+            if (unseen.complaint() instanceof String complaint) {
+                status.stoppedBy(complaint);
+            }
         } catch (ChangedException e) {
             throw e;
         } catch (IOException e) {
@@ -137,7 +170,13 @@ final class MysqlReading implements ChangeSource.Reading {
             batch.countRow();
         }
         long timeMs = watermark.after(transactions.read(), transactions.isAtEnd());
-        late.add(piece, new LateReaders.Progress(transactions.start(), setup.isWhole() ? timeMs : 0));
+        List<Commits> awaited = piece.changes.isEmpty()
+                ? List.of()
+                : late.unseen(List.of(new Commits(piece.commits, piece.xaCommits, System.nanoTime())));
+        if (!awaited.isEmpty()) {
+            unseen.add(awaited, piece.changes, progress);
+        }
+        progress = new Progress(transactions.start(), setup.isWhole() ? timeMs : 0, false);
     }
 
     private void checkAgain() throws IOException {
@@ -165,8 +204,8 @@ final class MysqlReading implements ChangeSource.Reading {
 
     @Override
     public Marks position() {
-        LateReaders.Progress passed = late.passed();
-        return marks.write(log.text(), passed.start(), passed.timeMs(), late.owesTables());
+        Progress passed = unseen.settled(progress);
+        return marks.write(log.text(), passed.start(), passed.timeMs(), passed.owesTables());
     }
 
     /** The server keeps its log by time, not for a reader. So it needs no word. */

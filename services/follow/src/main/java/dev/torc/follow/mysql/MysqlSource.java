@@ -115,7 +115,11 @@ public final class MysqlSource implements ChangeSource {
         needs.addAll(server.ofRows(catalog.needsWholeRows()));
         needs.addAll(catalog.needs());
         String origin = primary.dialect() + "/" + server.logsCascades() + "/" + options.database.name();
-        LogName log = LogName.of(origin, rules, rule -> catalog.troubled().contains(rule) ? "troubled" : "");
+        if (server.identity().isGaleraNode()) {
+            origin += "/" + server.identity().name(); // each node may give the same GTID to another transaction
+        }
+        LogName log = LogName.of(
+                origin, rules, rule -> catalog.troubled().contains(rule) ? "troubled" : server.unloggedWrites());
         return new Setup(server, catalog, log, needs);
     }
 

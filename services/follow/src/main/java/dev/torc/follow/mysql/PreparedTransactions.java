@@ -1,5 +1,6 @@
 package dev.torc.follow.mysql;
 
+import dev.torc.follow.apply.Changes;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.HexFormat;

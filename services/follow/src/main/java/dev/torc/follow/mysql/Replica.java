@@ -1,10 +1,11 @@
 package dev.torc.follow.mysql;
 
+import dev.torc.follow.mysql.LateReaders.Commits;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A replica from which applications load values. A thread of its own asks how far it is, so that it blocks nobody. */
@@ -14,32 +15,37 @@ final class Replica implements AutoCloseable {
 
     private final MysqlDatabase database;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private volatile boolean isPrimary;
-    private volatile @Nullable Gtids replayed;
+    private volatile Predicate<Commits> shown = _ -> false;
     private volatile @Nullable String failure;
 
     private Replica(MysqlDatabase database) {
         this.database = database;
     }
 
-    static Replica watch(MysqlDatabase database, Dialect dialect, String primaryId) {
+    static Replica watch(MysqlDatabase database, Dialect dialect, ServerIdentity primary) {
         Replica replica = new Replica(database);
-        Thread.ofPlatform().name("replica").daemon().start(() -> replica.run(dialect, primaryId));
+        Thread.ofPlatform().name("replica").daemon().start(() -> replica.run(dialect, primary));
         return replica;
     }
 
-    /** Servers that replicate from each other have different ids. */
-    static String idOf(Session session) throws IOException {
-        return session.row("SELECT @@server_id").text(0);
-    }
-
-    private void run(Dialect dialect, String primaryId) {
+    private void run(Dialect dialect, ServerIdentity primary) {
         try {
             do {
                 try (Session session = database.connectToServer()) {
-                    isPrimary = idOf(session).equals(primaryId);
+                    ServerIdentity own = ServerIdentity.of(session);
+                    boolean isGaleraPeer =
+                            own.isGaleraNode() && own.galeraCluster().equals(primary.galeraCluster());
+                    if (isGaleraPeer) {
+                        ServerIdentity.readCausally(session);
+                    }
                     do {
-                        replayed = dialect.replayed(session);
+                        long askedNs = System.nanoTime();
+                        Gtids replayed = dialect.replayed(session);
+                        // The GTIDs of Galera nodes cannot be compared, but a causal read has waited for earlier
+                        // commits.
+                        shown = commits -> isGaleraPeer
+                                ? askedNs - commits.readNs() > 0
+                                : own.equals(primary) || dialect.hasReached(replayed, commits.gtids());
                         failure = null;
                     } while (!closing.await(PAUSE_MS, TimeUnit.MILLISECONDS));
                 } catch (IOException e) {
@@ -52,8 +58,8 @@ final class Replica implements AutoCloseable {
     }
 
     /** Whether its readers see some commits. That holds too if it has become the primary. */
-    boolean shows(Dialect dialect, Gtids commits) {
-        return isPrimary || dialect.hasReached(Objects.requireNonNullElseGet(replayed, Gtids::new), commits);
+    boolean shows(Commits commits) {
+        return shown.test(commits);
     }
 
     /** Says why it does not show a commit. */

@@ -3,9 +3,13 @@ package dev.torc.follow.mysql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.torc.follow.apply.ChangeBatch;
+import dev.torc.follow.apply.Changes;
+import dev.torc.follow.schema.RowEffects;
+import dev.torc.follow.schema.RowImage;
 import dev.torc.terminal.VisibleText;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -82,7 +86,7 @@ final class RowEvents {
     }
 
     /** Returns how many rows of watched tables it has read. */
-    int read(Events.Event event, Changes changes) throws IOException {
+    int read(Events.Event event, Catalog catalog, Changes changes) throws IOException {
         Mapped mapped = byId.get(event.body().number(ID_BYTES));
         if ((event.body().number(2) & LAST_OF_STATEMENT) != 0) {
             byId.clear();
@@ -92,16 +96,17 @@ final class RowEvents {
         }
         try {
             if (mapped.map != null) {
-                return read(event, mapped.table, mapped.map, changes);
+                return read(event, mapped.table, mapped.map, catalog, changes);
             }
         } catch (IOException | RuntimeException e) {
             complain(mapped.table, e);
         }
-        changes.addTables(mapped.table.reachedRules());
+        changes.addTables(catalog.reachedRules(mapped.table.name.toString()));
         return 0;
     }
 
-    private int read(Events.Event event, WatchedTable table, TableMap map, Changes changes) throws IOException {
+    private int read(Events.Event event, WatchedTable table, TableMap map, Catalog catalog, Changes changes)
+            throws IOException {
         boolean isPartial = event.type() == PARTIAL_UPDATE;
         int family = isPartial ? V2 : firstOfFamily(event.type());
         Kind kind = isPartial ? Kind.UPDATE : Kind.values()[event.type() - family];
@@ -116,6 +121,7 @@ final class RowEvents {
         if (content == null || (present.isEmpty() && written.isEmpty())) {
             throw new IOException("a row is larger than 16 MB, or the log has none of its columns");
         }
+        String name = table.name.toString();
         int count = 0;
         for (Bytes rows = new Bytes(content); rows.hasMore(); count++) {
             RowImage image = map.read(rows, present, new RowImage());
@@ -126,15 +132,20 @@ final class RowEvents {
             if (rowsOfTransaction.merge(table, 1L, Long::sum) >= ChangeBatch.HUGE_ROWS) {
                 continue;
             }
-            RowEffects effects = new RowEffects(changes);
+            RowEffects effects = new RowEffects(catalog, changes);
             switch (kind) {
-                case INSERT -> effects.inserted(table, image);
-                case UPDATE -> effects.updated(table, image, after, map.changed(written, image, after));
-                case DELETE -> effects.deleted(table, image);
+                case INSERT -> effects.inserted(name, image);
+                case UPDATE ->
+                    effects.updated(
+                            name,
+                            image,
+                            after,
+                            some -> !Collections.disjoint(some, map.changed(written, image, after)));
+                case DELETE -> effects.deleted(name, image);
             }
         }
         if (rowsOfTransaction.getOrDefault(table, 0L) >= ChangeBatch.HUGE_ROWS) {
-            changes.addTables(kind == Kind.INSERT ? table.rules : table.reachedRules());
+            changes.addTables(kind == Kind.INSERT ? table.rules : catalog.reachedRules(name));
         }
         return count;
     }

@@ -14,21 +14,62 @@ import org.jspecify.annotations.Nullable;
 final class ServerCheck {
     private static final int SYNTAX_ERROR = 1064;
     private static final int ACCESS_DENIED = 1227;
+    private static final String ONGOING = "ongoing";
     private static final String SETTINGS = """
             SHOW GLOBAL VARIABLES WHERE Variable_name IN ('log_bin', 'binlog_format', 'binlog_row_metadata',
-                'binlog_row_image', 'gtid_mode', 'innodb_native_foreign_keys', 'lower_case_table_names')""";
+                'binlog_row_image', 'gtid_mode', 'innodb_native_foreign_keys', 'lower_case_table_names',
+                'log_slave_updates', 'binlog_storage_engine')""";
 
     private final Session session;
     private final Map<String, String> settings = new HashMap<>();
+    private final ServerIdentity identity;
+    private final String unloggedWrites;
 
     ServerCheck(Session session) throws IOException {
         this.session = session;
         session.rows(SETTINGS).forEach(row -> settings.put(row.text(0), row.text(1)));
+        identity = ServerIdentity.of(session);
+        unloggedWrites = readUnloggedWrites();
+    }
+
+    static String statusOf(Session session, String name) throws IOException {
+        return session.rows("SHOW GLOBAL STATUS LIKE '" + name + "'").stream()
+                .map(row -> row.text(1))
+                .findFirst()
+                .orElse("");
+    }
+
+    ServerIdentity identity() {
+        return identity;
+    }
+
+    /** Returns a text that changes when the server has applied another server's writes without logging them. */
+    String unloggedWrites() {
+        return unloggedWrites;
+    }
+
+    boolean hasNewUnloggedWrites() throws IOException {
+        return !unloggedWrites.equals(readUnloggedWrites());
+    }
+
+    /** MySQL counts such writes in {@code gtid_executed}, so the {@link Watermark} notices them by itself. */
+    private String readUnloggedWrites() throws IOException {
+        if (!has("log_slave_updates", "OFF")) {
+            return "";
+        }
+        boolean isMariadb = session.dialect() == Dialect.MARIADB;
+        if (identity.isGaleraNode()
+                || (isMariadb && !statusOf(session, "Slaves_running").equals("0"))) {
+            return ONGOING;
+        }
+        return isMariadb ? session.row("SELECT @@global.gtid_slave_pos").text(0) : "";
     }
 
     /** A replica's log lacks the commits that are still on their way. So it cannot vouch for any time. */
     static void requirePrimary(Session session) throws IOException {
-        if (session.row("SELECT @@global.read_only").is(0)) {
+        // Aurora's readers set only the second one.
+        Session.Values readOnly = session.row("SELECT @@global.read_only, @@global.innodb_read_only");
+        if (readOnly.is(0) || readOnly.is(1)) {
             throw new IOException("the server is read-only (expected: the primary)");
         }
     }
@@ -51,6 +92,10 @@ final class ServerCheck {
         MissingSetup needs = new MissingSetup();
         if (!has("log_bin", "ON")) {
             needs.add("the binary log is off. Put log_bin into the server's option file, and restart it");
+        }
+        if (!settings.getOrDefault("binlog_storage_engine", "").isEmpty()) {
+            needs.add(
+                    "the binary log is stored in InnoDB, which the follower does not support. Remove binlog_storage_engine from the server's option file, and restart it");
         }
         if (session.dialect() == Dialect.MYSQL && !has("gtid_mode", "ON")) {
             needs.add(
@@ -126,9 +171,13 @@ final class ServerCheck {
                 .anyMatch(name -> ignoresCaseOfTables() ? name.equalsIgnoreCase(schema) : name.equals(schema));
     }
 
-    /** Returns the settings with which changes would invalidate whole tables instead of rows. */
+    /** Returns the settings with which changes would be missed, or would invalidate whole tables instead of rows. */
     MissingSetup ofRows(boolean needsWholeRows) {
         MissingSetup needs = new MissingSetup();
+        if (unloggedWrites.equals(ONGOING)) {
+            needs.add(
+                    "the server applies writes of other servers without logging them. Put log_slave_updates into its option file, and restart it");
+        }
         require("binlog_format", "ROW", needs);
         require("binlog_row_metadata", "FULL", needs);
         if (needsWholeRows && has("binlog_row_image", "MINIMAL")) {

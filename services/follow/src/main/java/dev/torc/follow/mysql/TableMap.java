@@ -2,6 +2,7 @@ package dev.torc.follow.mysql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.torc.follow.schema.RowImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;

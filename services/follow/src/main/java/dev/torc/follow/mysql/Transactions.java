@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.shyiko.mysql.binlog.event.MySqlGtid;
 import com.github.shyiko.mysql.binlog.event.deserialization.GtidTaggedEventDataDeserializer;
 import com.github.shyiko.mysql.binlog.io.ByteArrayInputStream;
+import dev.torc.follow.apply.Changes;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Locale;
@@ -132,7 +133,7 @@ final class Transactions {
             case XA_PREPARE -> prepare(body.octet() != 0);
             default -> {
                 if (RowEvents.hasRows(event.type())) {
-                    piece.rows += rows.read(event, changes());
+                    piece.rows += rows.read(event, catalog, changes());
                     if (ofXa != null && ofXa.weight() > PreparedTransactions.WEIGHT_MAX) {
                         ofXa.coarsen();
                     }
@@ -230,7 +231,7 @@ final class Transactions {
                 invalidateAll(
                         catalog, "a statement instead of its rows (expected: binlog_format = ROW in all sessions)");
             } else {
-                changes().addTables(statement.outdated(catalog.tables()));
+                changes().addTables(statement.outdated(catalog));
             }
             piece.outdatesCatalog |= catalog.tables().stream().anyMatch(statement::concerns);
         }

@@ -1,17 +1,14 @@
 package dev.torc.follow.mysql;
 
 import dev.torc.follow.rules.Rule;
-import java.util.ArrayDeque;
+import dev.torc.follow.schema.ForeignKey;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** A table whose changes matter: it has rules, or foreign keys carry its changes on to a table that has. */
 final class WatchedTable {
@@ -22,18 +19,6 @@ final class WatchedTable {
             return schema + "." + table;
         }
     }
-
-    /** What a foreign key does to the rows that refer to a deleted or changed row. */
-    enum Action {
-        NONE,
-        CASCADE,
-        /** SET NULL, or SET DEFAULT, which InnoDB refuses. */
-        SET_NULL
-    }
-
-    /** A foreign key of a child that refers to this table. Its columns match the parent's by their places. */
-    record ForeignKey(
-            WatchedTable child, List<String> columns, List<String> parentColumns, Action onDelete, Action onUpdate) {}
 
     final Name name;
     final List<Rule> rules = new ArrayList<>();
@@ -58,20 +43,7 @@ final class WatchedTable {
     Set<String> neededColumns() {
         Set<String> needed = new HashSet<>();
         rules.forEach(rule -> rule.columns().forEach(column -> needed.add(folded(column))));
-        referrers.forEach(key -> needed.addAll(key.parentColumns));
+        referrers.forEach(key -> needed.addAll(key.parentColumns()));
         return needed;
-    }
-
-    /** Returns the rules of this table, and of all that its foreign keys' actions can reach. */
-    Set<Rule> reachedRules() {
-        Set<WatchedTable> seen = new LinkedHashSet<>(List.of(this));
-        for (Deque<WatchedTable> next = new ArrayDeque<>(seen); !next.isEmpty(); ) {
-            for (ForeignKey key : next.remove().referrers) {
-                if (seen.add(key.child)) {
-                    next.add(key.child);
-                }
-            }
-        }
-        return seen.stream().flatMap(table -> table.rules.stream()).collect(Collectors.toSet());
     }
 }

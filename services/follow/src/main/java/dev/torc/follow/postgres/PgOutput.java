@@ -3,6 +3,8 @@ package dev.torc.follow.postgres;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.torc.follow.apply.ChangeBatch;
+import dev.torc.follow.apply.Changes;
+import dev.torc.follow.rules.Row;
 import dev.torc.follow.rules.Rule;
 import dev.torc.text.Plural;
 import java.io.IOException;
@@ -25,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PgOutput {
     private static final int BEAT_BYTES_MAX = 100;
-
-    /** A row with more spellings than these invalidates its table. */
-    private static final int SPELLINGS_MAX = 16;
 
     /** Why a message has no text for a value. */
     private enum Lacking {
@@ -66,7 +65,7 @@ final class PgOutput {
     private final Map<String, Long> rowsByTable = new HashMap<>();
     private final Map<Integer, Spelling> domains = new HashMap<>();
     private final List<Integer> transactions = new ArrayList<>();
-    private final List<Change> changes = new ArrayList<>();
+    private Changes changes = new Changes();
     private int transaction;
     private long position;
     private long timeMs;
@@ -89,8 +88,8 @@ final class PgOutput {
     }
 
     /** Returns the changes that were added to batches since {@link #forget}. */
-    List<Change> changes() {
-        return List.copyOf(changes);
+    Changes changes() {
+        return changes;
     }
 
     /** Returns the transactions of the {@link #changes}, in the order of their commits. */
@@ -99,7 +98,7 @@ final class PgOutput {
     }
 
     void forget() {
-        changes.clear();
+        changes = new Changes();
         transactions.clear();
     }
 
@@ -187,23 +186,24 @@ final class PgOutput {
         }
         boolean hasOld = message.get() != 'N';
         @Nullable Object[] first = values(message, layout);
-        List<@Nullable Object[]> rows = spellings(layout, first, first);
-        boolean isKnown = !rows.isEmpty();
-        if (hasOld && message.hasRemaining()) {
-            isKnown &= rows.addAll(spellings(layout, values(skip(message, 1), layout), first));
-        }
+        Row before = row(layout, first, first);
+        boolean hasBoth = hasOld && message.hasRemaining();
+        Row after = hasBoth ? row(layout, values(skip(message, 1), layout), first) : before;
+        Changes found = new Changes();
         batch.countRow();
         for (Rule rule : rules) {
             long rowsSoFar = rowsByTable.merge(rule.table(), 1L, Long::sum);
-            boolean isNamed = isKnown && (isInsert ? layout.withNew : layout.withOld).contains(rule);
-            if (isNamed && rowsSoFar < ChangeBatch.HUGE_ROWS) {
-                for (@Nullable Object[] values : rows) {
-                    add(new Change(rule, column -> (String) values[layout.names.getOrDefault(column, -1)]), batch);
+            boolean isNamed = (isInsert ? layout.withNew : layout.withOld).contains(rule);
+            if (before != null && after != null && isNamed && rowsSoFar < ChangeBatch.HUGE_ROWS) {
+                found.addRow(rule, before);
+                if (hasBoth) {
+                    found.addRow(rule, after);
                 }
             } else if (rowsSoFar <= ChangeBatch.HUGE_ROWS) {
-                add(new Change(rule, null), batch);
+                found.addTables(List.of(rule));
             }
         }
+        add(found, batch);
     }
 
     private @Nullable Object[] values(ByteBuffer message, Layout layout) throws IOException, SQLException {
@@ -229,27 +229,17 @@ final class PgOutput {
         return values;
     }
 
-    /** Returns a row in each of its spellings, or none if a value is in neither array. */
-    private static List<@Nullable Object[]> spellings(
-            Layout layout, @Nullable Object[] values, @Nullable Object[] old) {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        rows.add(values);
+    /** Returns a row, or null if one of its values is in neither array. */
+    private static @Nullable Row row(Layout layout, @Nullable Object[] values, @Nullable Object[] old) {
         for (int slot = 0; slot < values.length; slot++) {
             values[slot] = Lacking.UNCHANGED.equals(values[slot]) ? old[slot] : values[slot];
-        }
-        for (int slot = 0; slot < values.length; slot++) {
-            if (values[slot] instanceof String usual) {
-                String shortest = layout.spellings.get(slot).shortest(usual);
-                for (int i = shortest.equals(usual) ? 0 : rows.size(); i > 0; i--) {
-                    rows.add(rows.get(i - 1).clone());
-                    rows.getLast()[slot] = shortest;
-                }
-            }
-            if (values[slot] instanceof Lacking || rows.size() > SPELLINGS_MAX) {
-                return new ArrayList<>();
+            if (values[slot] instanceof Lacking) {
+                return null;
             }
         }
-        return rows;
+        Row row = column -> (String) values[layout.names.getOrDefault(column, -1)];
+        return row.withSpellings((column, text) ->
+                layout.spellings.get(layout.names.getOrDefault(column, -1)).shortest(text));
     }
 
     private void truncate(ByteBuffer message, ChangeBatch batch) {
@@ -257,14 +247,17 @@ final class PgOutput {
         skip(message, 1);
         for (int i = 0; i < count; i++) {
             for (Rule rule : rulesByRelation.getOrDefault(message.getInt(), List.of())) {
-                add(new Change(rule, null), batch);
+                add(Changes.ofTables(List.of(rule)), batch);
             }
         }
     }
 
-    private void add(Change change, ChangeBatch batch) {
-        change.addTo(batch);
-        changes.add(change);
+    private void add(Changes found, ChangeBatch batch) {
+        if (found.isEmpty()) {
+            return;
+        }
+        found.addTo(batch);
+        changes.addAll(found);
         if (transactions.isEmpty() || transactions.getLast() != transaction) {
             transactions.add(transaction);
         }

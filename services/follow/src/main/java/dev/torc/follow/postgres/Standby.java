@@ -1,5 +1,6 @@
 package dev.torc.follow.postgres;
 
+import dev.torc.follow.apply.UnseenChanges;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It is asked for a transaction and not for its place in the log, because Aurora's readers do not tell that.
  */
-final class Standby implements UnseenChanges.Server, AutoCloseable {
+final class Standby implements UnseenChanges.Readers<Integer, SQLException>, AutoCloseable {
     /** Tells running servers apart, also a primary and its copies. */
     static final String IDENTITY = "extract(epoch FROM pg_postmaster_start_time()) || '/' || current_setting('port')";
 

@@ -3,6 +3,8 @@ package dev.torc.follow.postgres;
 import static dev.torc.follow.postgres.Database.ask;
 
 import dev.torc.follow.apply.ChangeBatch;
+import dev.torc.follow.apply.Changes;
+import dev.torc.follow.apply.UnseenChanges;
 import dev.torc.follow.rules.Rule;
 import dev.torc.nodes.Work;
 import dev.torc.retry.Backoff;
@@ -61,7 +63,7 @@ final class Visibility implements AutoCloseable {
     /** Open transactions that wrote to some relations, and the tables of these. Both texts are arrays in SQL. */
     private record Writers(String transactions, String relations, List<Rule> tables) {}
 
-    private record Primary(Connection connection) implements UnseenChanges.Server {
+    private record Primary(Connection connection) implements UnseenChanges.Readers<Integer, SQLException> {
         @Override
         public List<Integer> unseen(List<Integer> transactions) throws SQLException {
             SeenTransactions now =
@@ -76,20 +78,20 @@ final class Visibility implements AutoCloseable {
     }
 
     private final Primary primary;
-    private final UnseenChanges atPrimary;
-    private final Map<Standby, UnseenChanges> atStandbys = new LinkedHashMap<>();
-    private final List<UnseenChanges> atAll = new ArrayList<>();
+    private final UnseenChanges<Integer, Mark, SQLException> atPrimary;
+    private final Map<Standby, UnseenChanges<Integer, Mark, SQLException>> atStandbys = new LinkedHashMap<>();
+    private final List<UnseenChanges<Integer, Mark, SQLException>> atAll = new ArrayList<>();
     private @Nullable Writers writers;
     private long writersLookNs = System.nanoTime();
 
     /** @param connection to the primary. It stays open after {@link #close} */
     Visibility(Connection connection, List<Database> standbys) throws SQLException {
         this.primary = new Primary(connection);
-        this.atPrimary = new UnseenChanges(primary);
+        this.atPrimary = new UnseenChanges<>(primary);
         String identity = String.valueOf(ask(connection, "SELECT " + Standby.IDENTITY));
         for (Database address : standbys) {
             Standby standby = new Standby(address, identity);
-            atStandbys.put(standby, new UnseenChanges(standby));
+            atStandbys.put(standby, new UnseenChanges<>(standby));
         }
         atAll.add(atPrimary);
         atAll.addAll(atStandbys.values());
@@ -101,13 +103,12 @@ final class Visibility implements AutoCloseable {
      * @param transactions theirs, in the order of the commits
      * @param before the place in the log before the changes
      */
-    void expect(List<Integer> transactions, List<Change> changes, Mark before)
-            throws SQLException, InterruptedIOException {
+    void expect(List<Integer> transactions, Changes changes, Mark before) throws SQLException, InterruptedIOException {
         long endNs = System.nanoTime() + ROWS_WAIT_NS;
         if (!await(() -> primary.unseen(transactions).isEmpty(), endNs)) {
             atPrimary.add(primary.unseen(transactions), changes, before);
         }
-        for (Map.Entry<Standby, UnseenChanges> at : atStandbys.entrySet()) {
+        for (var at : atStandbys.entrySet()) {
             if (!at.getValue().isEmpty() || !awaitStandby(at.getKey(), transactions, endNs)) {
                 at.getValue().add(List.of(transactions.getLast()), changes, before);
             }
@@ -127,9 +128,9 @@ final class Visibility implements AutoCloseable {
         List<Integer> now = List.of((int) id);
         long endNs = System.nanoTime() + TABLES_WAIT_NS;
         boolean isSeen = true;
-        for (Map.Entry<Standby, UnseenChanges> at : atStandbys.entrySet()) {
+        for (var at : atStandbys.entrySet()) {
             if (!awaitStandby(at.getKey(), now, endNs)) {
-                at.getValue().addFirst(now, Change.ofTables(tables), BEFORE_TABLES);
+                at.getValue().addFirst(now, Changes.ofTables(tables), BEFORE_TABLES);
                 isSeen = false;
             }
         }
@@ -139,7 +140,7 @@ final class Visibility implements AutoCloseable {
     /** Has whole tables invalidated as soon as the standbys show all that the primary shows now. */
     void owe(List<Rule> tables) throws SQLException, InterruptedIOException {
         if (expectTables(tables)) {
-            atPrimary.addFirst(List.of(), Change.ofTables(tables), BEFORE_TABLES);
+            atPrimary.addFirst(List.of(), Changes.ofTables(tables), BEFORE_TABLES);
         }
     }
 
@@ -171,12 +172,12 @@ final class Visibility implements AutoCloseable {
             writersLookNs = System.nanoTime();
             if (haveEnded(open)) {
                 expectTables(open.tables);
-                atPrimary.addFirst(List.of(), Change.ofTables(open.tables), BEFORE_WRITERS);
+                atPrimary.addFirst(List.of(), Changes.ofTables(open.tables), BEFORE_WRITERS);
                 writers = null;
             }
         }
         boolean hasAdded = false;
-        for (UnseenChanges unseen : atAll) {
+        for (var unseen : atAll) {
             hasAdded |= unseen.moveSeenTo(batch);
         }
         return hasAdded;
@@ -185,15 +186,19 @@ final class Visibility implements AutoCloseable {
     /** Returns how far the changes up to a place in the log need no second invalidation. */
     Mark settled(Mark read) {
         Mark place = writers == null ? read : BEFORE_WRITERS;
-        for (UnseenChanges unseen : atAll) {
-            place = unseen.limit(place);
+        for (var unseen : atAll) {
+            place = earlier(place, unseen.settled(place));
         }
         return place;
     }
 
     /** Like {@link #settled}, for the primary's readers alone. */
     Mark settledAtPrimary(Mark read) {
-        return atPrimary.limit(read);
+        return earlier(read, atPrimary.settled(read));
+    }
+
+    private static Mark earlier(Mark one, Mark other) {
+        return new Mark(Math.min(one.offset(), other.offset()), Math.min(one.timeMs(), other.timeMs()), false);
     }
 
     /** Returns what has kept {@link #settled} from rising for some seconds. */

@@ -8,6 +8,7 @@ import dev.torc.follow.apply.ChangeBatch;
 import dev.torc.follow.apply.ChangedException;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
+import dev.torc.follow.schema.Ddl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -207,7 +208,7 @@ class RoutesTest {
                     List.of("ALTER", "CREATE", "RENAME", "DROP").get(run % 4) + " TABLE ");
             random.ints(random.nextInt(30), 0, words.length)
                     .forEach(i -> sql.append(words[i]).append(' '));
-            assertThat(Ddl.stepsOf(sql.toString(), "shop"))
+            assertThat(new Ddl(sql.toString(), "shop").steps())
                     .as("seed %d: %s", seed, sql)
                     .allMatch(step -> step.table().contains("."));
         }

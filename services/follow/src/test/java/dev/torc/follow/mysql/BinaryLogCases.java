@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -215,7 +216,23 @@ abstract class BinaryLogCases {
     }
 
     @Test
-    void definitionsInvalidateTheTablesThatTheyName() throws IOException {
+    void everySpellingIsInvalidatedHoweverManyColumnsHaveTwo() throws IOException {
+        List<String> columns = List.of("a b c d e f g h i".split(" "));
+        String table = columns.stream()
+                .collect(Collectors.joining(" boolean DEFAULT true, ", "CREATE TABLE t (", " boolean DEFAULT true)"));
+        String rules = "{t: {keys: "
+                + columns.stream().map(name -> "'" + name + ":{" + name + "}'").toList() + "}, u: {keys: 'u:{"
+                + String.join("}{", columns) + "}'}}";
+        try (Following shop = new Following(server, rules, table, "CREATE TABLE u LIKE t").start()) {
+            assertThat(shop.gone("a:1 g:true i:true i:false", "INSERT INTO t () VALUES ()"))
+                    .containsExactly("a:1", "g:true", "i:true");
+            assertThat(shop.gone("u:11111111true a:1", "INSERT INTO u () VALUES ()"))
+                    .containsExactly("u:11111111true");
+        }
+    }
+
+    @Test
+    void definitionsInvalidateTheTablesThatTheyChange() throws IOException {
         try (Following shop = shop()) {
             for (String change : List.of(
                     "/* migration 7 */ ALTER TABLE `items` DROP COLUMN note",
@@ -237,6 +254,15 @@ abstract class BinaryLogCases {
                             "CREATE VIEW cheap AS SELECT id FROM items",
                             "CREATE TRIGGER noted AFTER INSERT ON notes FOR EACH ROW DELETE FROM items",
                             "FLUSH BINARY LOGS",
+                            "CREATE TABLE forms (kind ENUM('text', 'select'))",
+                            "ALTER TABLE notes ADD items int COMMENT 'drop table users'",
+                            "ALTER TABLE items ADD INDEX by_stock (stock)",
+                            "CREATE TABLE IF NOT EXISTS items (id int)",
+                            isMariadb() ? "SET STATEMENT max_statement_time = 60 FOR FLUSH TABLES" : "FLUSH TABLES",
+                            "USE mysql; CREATE TABLE rds_heartbeat2 (id int PRIMARY KEY, value bigint)",
+                            "SET binlog_format = STATEMENT",
+                            "INSERT INTO rds_heartbeat2 VALUES (1, 2) ON DUPLICATE KEY UPDATE value = 3",
+                            "DELETE FROM rds_heartbeat2 WHERE id = 1",
                             "CREATE DATABASE other; USE other; CREATE TABLE items (id int); DROP TABLE items"))
                     .isEmpty();
             assertThat(shop.status.gaps()).isZero();

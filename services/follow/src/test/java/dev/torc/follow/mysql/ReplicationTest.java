@@ -5,12 +5,18 @@ import static dev.torc.follow.mysql.BinaryLogCases.RULES;
 import static dev.torc.follow.mysql.BinaryLogCases.TABLES;
 import static dev.torc.follow.mysql.BinaryLogCases.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.MysqlServer;
 import dev.torc.peers.MysqlServer.Kind;
+import dev.torc.peers.Programs;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -50,6 +56,68 @@ class ReplicationTest {
             replicaThatIsDownStopsNoInvalidation(shop, replica);
             failoverGoesOn(shop, primary, replica);
             failoverThatLosesCommitsIsAGap(shop, replica, primary);
+        }
+    }
+
+    @Test
+    void writesThatAServerAppliesWithoutLoggingThemHoldTheWatermark() throws IOException {
+        try (MysqlServer other = MysqlServer.start(Kind.MARIADB);
+                MysqlServer followed = MysqlServer.start(Kind.MARIADB, "--log-slave-updates=0");
+                Following shop = new Following(followed, RULES, TABLES).start()) {
+            other.sql("SET sql_log_bin = 0", "CREATE DATABASE " + shop.name, "USE " + shop.name, TABLES[0], TABLES[2]);
+            replicate(other, followed);
+            shop.awaitProblem("log_slave_updates");
+            long committedMs = System.currentTimeMillis();
+            other.sql("USE " + shop.name, UPDATE);
+            await().until(() -> shop.run("SELECT price FROM items WHERE id = 1").equals("1"));
+            shop.cache.set("user:1");
+            shop.run("DELETE FROM users");
+            shop.awaitGone("user:1");
+
+            assertThat(shop.heardMs()).isLessThan(committedMs);
+            assertThat(shop.gone(KEYS, "STOP REPLICA")).contains("item:1");
+        }
+    }
+
+    private static MysqlServer galeraNode(int port, String join) {
+        String provider = "/usr/lib/galera/libgalera_smm.so";
+        Programs.require(Files.exists(Path.of(provider)), "Galera is not installed (Debian's package galera-4)");
+        MysqlServer node = MysqlServer.start(
+                Kind.MARIADB,
+                "--server-id=1",
+                "--wsrep-on",
+                "--wsrep-provider=" + provider,
+                "--wsrep-cluster-address=gcomm://" + join,
+                "--wsrep-node-address=127.0.0.1:" + port,
+                "--wsrep-sst-method=skip",
+                "--wsrep-provider-options=gcache.size=8M;gmcast.listen_addr=tcp://127.0.0.1:" + port
+                        + ";ist.recv_addr=127.0.0.1:" + FreePort.find());
+        await().until(() -> node.sql("SHOW STATUS LIKE 'wsrep_ready'").endsWith("ON"));
+        return node;
+    }
+
+    @Test
+    void aGaleraNodeWithTheSameServerIdIsWaitedFor() throws IOException {
+        int port = FreePort.find();
+        try (MysqlServer first = galeraNode(port, "");
+                MysqlServer second = galeraNode(FreePort.find(), "127.0.0.1:" + port);
+                Following shop = new Following(first, RULES, TABLES)) {
+            shop.replicas.add(shop.database.replica(shop.url(second)));
+            assertThat(shop.start().gone(List.of("item:1", "item:2"), () -> second.sql("USE " + shop.name, UPDATE)))
+                    .containsExactly("item:1");
+            try (Session lock = MysqlDatabase.at("mariadb://root@127.0.0.1:" + second.port() + "/mysql", "")
+                    .connect()) {
+                lock.run("FLUSH TABLES WITH READ LOCK");
+                shop.cache.set("item:1");
+                shop.run(UPDATE);
+                long committedMs = System.currentTimeMillis();
+                shop.awaitGone("item:1");
+                shop.awaitProblem("the replica");
+                shop.cache.set("item:1");
+                assertThat(shop.heardMs()).isLessThanOrEqualTo(committedMs);
+            }
+            shop.catchUp();
+            assertThat(shop.cache.existing("item:1", "item:2")).containsExactly("item:2");
         }
     }
 

@@ -1,41 +1,41 @@
-package dev.torc.follow.debezium;
+package dev.torc.follow.schema;
 
-import dev.torc.follow.debezium.ForeignKey.Action;
+import dev.torc.follow.schema.ForeignKey.Action;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what a statement of MySQL does to tables and foreign keys. The database has accepted the statement, so this
  * only looks for keywords. Names are in lower case, and tables are {@code DATABASE.TABLE}.
  */
-final class Ddl {
+public final class Ddl {
     /** One effect of a statement. */
-    sealed interface Step {
+    public sealed interface Step {
         /** Returns the table that it changes, or an empty text. */
         String table();
     }
 
     /** Queries of the table may return something else. */
-    record Altered(String table) implements Step {}
-
-    /** A statement that was logged instead of its rows names the table. It may have changed any row. */
-    record Written(String table) implements Step {}
+    public record Altered(String table) implements Step {}
 
     /** @param isNew false if the table may have existed, with other foreign keys */
-    record Created(String table, boolean isNew) implements Step {}
+    public record Created(String table, boolean isNew) implements Step {}
 
-    record Dropped(String table) implements Step {}
+    public record Dropped(String table) implements Step {}
 
-    record Renamed(String from, String table) implements Step {}
+    public record Renamed(String from, String table) implements Step {}
 
-    record ColumnRenamed(String table, String from, String to) implements Step {}
+    public record ColumnRenamed(String table, String from, String to) implements Step {}
 
-    record KeyAdded(String table, ForeignKey key) implements Step {}
+    public record KeyAdded(String table, ForeignKey key) implements Step {}
 
-    record KeyDropped(String table, String name) implements Step {}
+    public record KeyDropped(String table, String name) implements Step {}
 
-    record DatabaseDropped(String database) implements Step {
+    public record DatabaseDropped(String database) implements Step {
         @Override
         public String table() {
             return "";
@@ -46,16 +46,39 @@ final class Ddl {
     private final String database;
     private final List<Step> steps = new ArrayList<>();
 
-    private Ddl(String sql, String database) {
-        this.tokens = new SqlTokens(sql);
-        this.database = database.toLowerCase(Locale.ROOT);
-    }
+    private boolean hidesRows;
+
+    /** The first table of an INSERT, UPDATE, DELETE or REPLACE, or null. */
+    private @Nullable String written;
 
     /** @param database has the tables whose names say no other */
-    static List<Step> stepsOf(String sql, String database) {
-        Ddl ddl = new Ddl(sql, database);
-        ddl.statement();
-        return ddl.steps;
+    public Ddl(String sql, String database) {
+        this.tokens = new SqlTokens(sql);
+        this.database = database.toLowerCase(Locale.ROOT);
+        statement();
+    }
+
+    public List<Step> steps() {
+        return steps;
+    }
+
+    /**
+     * Whether the statement is unknown or writes rows. Through triggers, views and functions, these may be any table's.
+     */
+    public boolean hidesRows() {
+        return hidesRows;
+    }
+
+    /** Returns every name that may be a table, if the statement writes rows. Can be called once. */
+    public Set<String> writtenTables() {
+        Set<String> names = new HashSet<>();
+        if (written != null && hidesRows) {
+            names.add(written);
+            while (tokens.hasMore()) {
+                names.add(tokens.table(database));
+            }
+        }
+        return names;
     }
 
     private void statement() {
@@ -73,13 +96,26 @@ final class Ddl {
                 tokens.take("table");
                 steps.add(new Altered(tokens.table(database)));
             }
-            case "insert", "update", "delete", "replace" -> {
-                while (tokens.hasMore()) {
-                    steps.add(new Written(tokens.table(database)));
-                }
+            case "repair" -> {
+                tokens.skipAll("no_write_to_binlog", "local", "table", "tables");
+                do {
+                    steps.add(new Altered(tokens.table(database)));
+                } while (tokens.take(","));
             }
-            default -> {}
+            case "insert", "replace" -> write(true);
+            case "update", "delete" -> write(false);
+            case "set" -> hidesRows = !tokens.take("password") && !tokens.take("default", "role");
+            case "", "analyze", "optimize", "flush", "grant", "revoke", "savepoint", "release", "rollback" -> {}
+            default -> hidesRows = true;
         }
+    }
+
+    /** Amazon RDS writes to system tables of its own every few minutes, and these cannot have triggers. */
+    private void write(boolean isInsert) {
+        tokens.skipAll("low_priority", "high_priority", "delayed", "quick", "ignore", "into", "from");
+        written = tokens.table(database);
+        boolean isOnlyTable = isInsert || !tokens.hasMore() || tokens.takeAny("set", "where", "order", "limit");
+        hidesRows = !isOnlyTable || !written.startsWith("mysql.rds_");
     }
 
     private void create() {
@@ -89,6 +125,9 @@ final class Ddl {
             String table = tokens.table(database);
             steps.add(new Created(table, isNew));
             clauses(table);
+        } else if (tokens.take("temporary", "table")) {
+            clauses(tokens.table(database));
+            steps.clear(); // only its SELECT can affect other sessions
         } else if (replaces && tokens.takeAny("database", "schema")) {
             steps.add(new DatabaseDropped(tokens.next()));
         }
@@ -97,9 +136,13 @@ final class Ddl {
     private void alter() {
         tokens.take("online");
         boolean mayDeleteRows = tokens.take("ignore");
+        tokens.take("online");
         if (tokens.take("table")) {
             takeCondition();
             String table = tokens.table(database);
+            if (!tokens.take("nowait") && tokens.take("wait")) {
+                tokens.next();
+            }
             if (clauses(table) || mayDeleteRows) {
                 steps.add(new Altered(table));
             }
@@ -155,7 +198,7 @@ final class Ddl {
                 tokens.take("to");
                 steps.add(new ColumnRenamed(table, from, tokens.next()));
             } else if (tokens.take("rename")) {
-                tokens.takeAny("to", "as");
+                tokens.takeAny("to", "as", "=");
                 table = renamed(table);
             } else {
                 changesMore = true;
@@ -211,6 +254,8 @@ final class Ddl {
                 columns = tokens.names();
             } else if (tokens.take("references")) {
                 steps.add(new KeyAdded(table, reference(name, table, columns)));
+            } else if (tokens.take("select")) {
+                hidesRows = true;
             } else if (tokens.take("table")) {
                 steps.add(new Altered(tokens.table(database))); // a partition is exchanged with it
             } else {

@@ -1,15 +1,16 @@
-package dev.torc.follow.debezium;
+package dev.torc.follow.schema;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
- * A foreign key of MySQL. Names are in lower case, and tables are {@code DATABASE.TABLE}.
+ * A foreign key of MySQL. Columns are in lowercase, and tables are {@code DATABASE.TABLE}.
  *
  * @param name empty if the database has chosen it
  * @param columns of the child; empty if they are not known
  * @param parentColumns empty if they are not known
  */
-record ForeignKey(
+public record ForeignKey(
         String name,
         String child,
         List<String> columns,
@@ -18,18 +19,23 @@ record ForeignKey(
         Action onDelete,
         Action onUpdate) {
     /** What happens to the child's rows. */
-    enum Action {
+    public enum Action {
         NONE,
         CASCADE,
         /** SET NULL or SET DEFAULT. */
         SET
     }
 
-    boolean changesRows() {
+    public boolean changesRows() {
         return onDelete != Action.NONE || onUpdate != Action.NONE;
     }
 
-    ForeignKey withTableRenamed(String from, String to) {
+    /** Whether an action may update one of some columns of the child. An empty list stands for unknown ones. */
+    boolean mayChange(List<String> some) {
+        return some.isEmpty() || columns.isEmpty() || !Collections.disjoint(columns, some);
+    }
+
+    public ForeignKey withTableRenamed(String from, String to) {
         return new ForeignKey(
                 name,
                 child.equals(from) ? to : child,
@@ -40,7 +46,7 @@ record ForeignKey(
                 onUpdate);
     }
 
-    ForeignKey withColumnRenamed(String table, String from, String to) {
+    public ForeignKey withColumnRenamed(String table, String from, String to) {
         return new ForeignKey(
                 name,
                 child,

@@ -1,16 +1,17 @@
-package dev.torc.follow.debezium;
+package dev.torc.follow.schema;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A cursor over a statement of MySQL, in lower case and without its comments and strings. Any text makes one. */
 final class SqlTokens {
     /** A comment that begins with an exclamation mark is code, so only its beginning is skipped. */
     private static final Pattern TOKEN = Pattern.compile("""
-            (?<skip> /\\*m?!\\d*+ | /\\*.*?\\*/ | \\*/ | (?:--\\s|\\#)[^\\n]*+ | \\s++ )
+            (?<skip> /\\*[mM]?!\\d*+ | /\\*.*?\\*/ | \\*/ | (?:--\\s|\\#)[^\\n]*+ | \\s++ )
             | (?<string> '(?:[^'\\\\]++|\\\\.)*+' )
             | (?<quoted> `(?:[^`]++|``)*+` | "(?:[^"\\\\]++|\\\\.)*+" )
             | [\\w$\\P{ASCII}]++
@@ -19,29 +20,35 @@ final class SqlTokens {
 
     private record Token(String text, boolean isQuoted) {}
 
-    private final List<Token> tokens = new ArrayList<>();
-    private int at;
+    private final Matcher matcher;
+
+    /** Tokens are read on demand, because the beginning of a huge INSERT says enough. */
+    private final List<Token> ahead = new ArrayList<>();
 
     SqlTokens(String sql) {
-        Matcher matcher = TOKEN.matcher(sql.toLowerCase(Locale.ROOT));
-        while (matcher.find()) {
-            String text = matcher.group();
-            if (matcher.start("quoted") >= 0) {
-                tokens.add(new Token(text.substring(1, text.length() - 1).replace("``", "`"), true));
-            } else if (matcher.start("skip") < 0 && matcher.start("string") < 0) {
-                tokens.add(new Token(text, false));
+        matcher = TOKEN.matcher(sql);
+    }
+
+    private boolean has(int count) {
+        while (ahead.size() < count && matcher.find()) {
+            if (matcher.start("skip") < 0 && matcher.start("string") < 0) {
+                String text = matcher.group().toLowerCase(Locale.ROOT);
+                boolean isQuoted = matcher.start("quoted") >= 0;
+                ahead.add(new Token(
+                        isQuoted ? text.substring(1, text.length() - 1).replace("``", "`") : text, isQuoted));
             }
         }
+        return ahead.size() >= count;
     }
 
     boolean hasMore() {
-        return at < tokens.size();
+        return has(1);
     }
 
     /** Whether some keywords or signs come next. */
     boolean isAt(String... words) {
         for (int i = 0; i < words.length; i++) {
-            if (at + i >= tokens.size() || !tokens.get(at + i).equals(new Token(words[i], false))) {
+            if (!has(i + 1) || !ahead.get(i).equals(new Token(words[i], false))) {
                 return false;
             }
         }
@@ -51,7 +58,9 @@ final class SqlTokens {
     /** Passes some keywords or signs if they come next. */
     boolean take(String... words) {
         boolean found = isAt(words);
-        at += found ? words.length : 0;
+        if (found) {
+            ahead.subList(0, words.length).clear();
+        }
         return found;
     }
 
@@ -60,13 +69,21 @@ final class SqlTokens {
         return List.of(words).stream().anyMatch(this::take);
     }
 
+    /** Passes optional keywords, in any order. */
+    void skipAll(String... words) {
+        while (Stream.of(words).anyMatch(this::isAt)) {
+            next();
+        }
+    }
+
     /** Passes and returns the next token. At the end it is empty. */
     String next() {
-        return hasMore() ? tokens.get(at++).text : "";
+        return hasMore() ? ahead.removeFirst().text : "";
     }
 
     /** Reads a table's name, and returns it as {@code DATABASE.TABLE}. */
     String table(String defaultDatabase) {
+        take(".");
         String first = next();
         return take(".") ? first + "." + next() : defaultDatabase + "." + first;
     }
