@@ -12,6 +12,7 @@
     <maven.compiler.target>25</maven.compiler.target>
   </properties>
   <dependencies>
+    <dependency><groupId>dev.torc</groupId><artifactId>torc-common</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-peers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
   </dependencies>
   <build>

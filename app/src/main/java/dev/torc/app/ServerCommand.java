@@ -54,7 +54,7 @@ import picocli.CommandLine.ExitCode;
             "docs/settings.md lists all settings.",
             "",
             "Exit code: 0 after SHUTDOWN, SIGTERM or SIGINT; 1 for a wrong setting, if the",
-            "server cannot listen, or after a second SIGINT."
+            "server cannot listen, or after a second SIGINT; 3 if the Java heap is exhausted."
         })
 final class ServerCommand implements Callable<Integer> {
     static final String NAME = "server";
@@ -170,6 +170,7 @@ final class ServerCommand implements Callable<Integer> {
                     ProcessHandle.current().pid());
             tellReady(systemd);
             warmUp.begin(server.state());
+            HeapWatchdog.start();
         }
         server.awaitEnd();
         return ExitCode.OK;

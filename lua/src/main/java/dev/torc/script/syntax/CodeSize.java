@@ -40,4 +40,9 @@ public final class CodeSize {
     public long bytes() {
         return bytes;
     }
+
+    /** Returns about how many bytes compiling takes, if a text of this length is all code. */
+    public static long estimate(int sourceBytes) {
+        return Math.min(BYTES_MAX, (long) sourceBytes * BYTES_A_SIGN);
+    }
 }

@@ -2,6 +2,7 @@ package dev.torc.commands;
 
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.call.environment.TaskPool;
+import dev.torc.heap.SharedHeap;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -27,6 +28,33 @@ public final class FakeProcess implements ServerProcess {
     /** Whether it was asked to end. */
     public boolean isShutdown() {
         return shutdown;
+    }
+
+    private final SharedHeap heapBudget = new SharedHeap(new SharedHeap.Jvm() {
+        @Override
+        public long maxBytes() {
+            return heapMaxBytes();
+        }
+
+        @Override
+        public long usedBytes() {
+            return heapUsedBytes();
+        }
+
+        @Override
+        public void collect() {
+            collections++;
+        }
+
+        @Override
+        public long nanoTime() {
+            return 0;
+        }
+    });
+
+    @Override
+    public SharedHeap heapBudget() {
+        return heapBudget;
     }
 
     @Override

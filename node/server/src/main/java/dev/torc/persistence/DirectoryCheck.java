@@ -150,7 +150,7 @@ public final class DirectoryCheck {
             return next.after(keyspace, result, "loads " + name + " (" + Plural.of(keys, "key") + ")");
         } catch (RdbFormatException e) {
             contents.put(name, label + "DAMAGED or not for this version: " + e.getMessage());
-            return new Start(Outcome.REFUSES, "refuses " + name + ": " + e.getMessage());
+            return new Start(Outcome.REFUSES, "refuses " + name + ": " + Recovery.explain(e, storage, name));
         } catch (MemoryExhaustedException e) {
             throw new IOException("no memory for the keys and collections of " + name + ": " + e.getMessage(), e);
         }

@@ -6,6 +6,7 @@ import dev.torc.journal.JournalDamagedException;
 import dev.torc.journal.JournalFiles;
 import dev.torc.memory.PageHeap;
 import dev.torc.settings.PersistenceSettings;
+import dev.torc.snapshot.RdbDamage;
 import dev.torc.snapshot.SnapshotLoader;
 import dev.torc.snapshot.UnsupportedKeys;
 import dev.torc.snapshot.rdb.RdbFormatException;
@@ -198,7 +199,19 @@ final class Recovery {
             }
             return result;
         } catch (RdbFormatException e) {
-            throw new IOException("snapshot '" + name + "' in " + storage.location() + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "snapshot '" + name + "' in " + storage.location() + ": " + explain(e, storage, name), e);
+        }
+    }
+
+    /** Returns why a snapshot cannot be loaded. It may read the whole file again. */
+    static String explain(RdbFormatException problem, Storage storage, String name) throws IOException {
+        try (PageHeap readAhead = new PageHeap(PageHeap.RANGE);
+                StorageFile file = storage.openToLoad(name, readAhead)) {
+            return RdbDamage.hasWrongChecksum(new FileSource(file, _ -> {}))
+                    ? "the file is damaged: its checksum does not match, and loading failed at offset "
+                            + problem.offset() + ". Restore it from a backup, or move it away to start empty"
+                    : String.valueOf(problem.getMessage());
         }
     }
 

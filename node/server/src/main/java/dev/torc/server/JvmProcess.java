@@ -2,6 +2,7 @@ package dev.torc.server;
 
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.call.environment.TaskPool;
+import dev.torc.heap.SharedHeap;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.TransportConfig;
 import java.io.IOException;
@@ -136,6 +137,11 @@ abstract class JvmProcess implements ServerProcess {
     public long heapUsedBytes() {
         Runtime runtime = Runtime.getRuntime();
         return runtime.totalMemory() - runtime.freeMemory();
+    }
+
+    @Override
+    public SharedHeap heapBudget() {
+        return SharedHeap.PROCESS;
     }
 
     @Override

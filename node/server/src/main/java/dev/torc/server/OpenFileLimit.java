@@ -1,5 +1,6 @@
 package dev.torc.server;
 
+import dev.torc.server.session.ConnectionReserve;
 import dev.torc.settings.NetworkSettings;
 import dev.torc.settings.Settings;
 import java.io.IOException;
@@ -23,6 +24,7 @@ final class OpenFileLimit {
     private final Path process;
     private final Logger log;
     private long mostClients = Long.MAX_VALUE;
+    private int reserved = ConnectionReserve.DESCRIPTORS_MAX;
 
     /** @param process {@code /proc/self} */
     OpenFileLimit(Settings settings, Path process, Logger log) {
@@ -54,6 +56,11 @@ final class OpenFileLimit {
                         + mostClients);
     }
 
+    /** Returns how many descriptors {@link #follow} has left for the {@link ConnectionReserve}. */
+    int reserved() {
+        return reserved;
+    }
+
     /** Returns how many clients the limit allows. The JVM has raised it as far as the system allows. */
     private long mostClients() throws IOException {
         String limit;
@@ -67,7 +74,9 @@ final class OpenFileLimit {
             return Long.MAX_VALUE;
         }
         try (Stream<Path> open = Files.list(process.resolve("fd"))) {
-            return Math.max(1, Long.parseLong(limit) - open.count() - SPARE);
+            long free = Long.parseLong(limit) - open.count() - SPARE;
+            reserved = Math.clamp(free / 8, SPARE, ConnectionReserve.DESCRIPTORS_MAX);
+            return Math.max(1, free - reserved);
         }
     }
 }

@@ -277,7 +277,9 @@ public final class TorcServer implements AutoCloseable {
             throw new IOException("There is nothing to listen on (expected: a port and an address, or a unixsocket)");
         }
         followAddresses();
-        new OpenFileLimit(settings, Path.of("/proc/self"), LOG).follow();
+        OpenFileLimit files = new OpenFileLimit(settings, Path.of("/proc/self"), LOG);
+        files.follow();
+        sessions.reserve().descriptors(files.reserved());
         new OomScore(settings.memory, Path.of("/proc/self/oom_score_adj"), LOG).follow();
         memoryKeeper.start();
         transport.start();

@@ -37,11 +37,11 @@ class OpenFileLimitTest {
     @Test
     void clientsAreNoMoreThanTheSystemHasFilesFor() throws IOException {
         follow("1024", 40);
-        assertThat(settings.network.maxClients.longValue()).isEqualTo(952);
-        assertThat(set(953))
-                .endsWith("The operating system is not able to handle the specified number of clients, try with 952");
-        assertThat(settings.network.maxClients.longValue()).isEqualTo(952);
-        assertThat(set(952)).isEqualTo("null");
+        assertThat(settings.network.maxClients.longValue()).isEqualTo(833);
+        assertThat(set(834))
+                .endsWith("The operating system is not able to handle the specified number of clients, try with 833");
+        assertThat(settings.network.maxClients.longValue()).isEqualTo(833);
+        assertThat(set(833)).isEqualTo("null");
     }
 
     @Test

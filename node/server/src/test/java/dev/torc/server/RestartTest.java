@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.Large;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -108,6 +109,26 @@ class RestartTest extends PersistenceFixture {
         }
         assertThat(directory.resolve("dump.rdb.kept-123456")).hasBinaryContent(dump);
         start(SNAPSHOT).close();
+    }
+
+    @Test
+    void aFlippedBitInADumpIsReportedAsDamage() throws IOException {
+        try (RunningServer server = start(SNAPSHOT);
+                TestClient client = server.connect()) {
+            client.ask("set the-key v");
+            client.ask("save");
+        }
+        Path file = directory.resolve("dump.rdb");
+        byte[] intact = Files.readAllBytes(file);
+        int version = "REDIS00".length();
+        int valueType = new String(intact, StandardCharsets.ISO_8859_1).indexOf("the-key") - 2;
+        for (int offset : List.of(version, valueType)) {
+            byte[] damaged = intact.clone();
+            damaged[offset] ^= (byte) (offset == version ? 0x04 : 0x40);
+            Files.write(file, damaged);
+
+            assertThatThrownBy(() -> start(SNAPSHOT)).hasMessageContainingAll("dump.rdb", "is damaged", "backup");
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,6 +175,11 @@ public final class Copier implements AutoCloseable {
      * @param isRepeatable whether the command may be sent again after a connection has broken
      */
     public boolean runEverywhere(Command command, boolean isRepeatable) throws IOException {
+        return runEverywhere(command, isRepeatable, _ -> false);
+    }
+
+    /** @param isDone recognizes the errors which mean that the command's effect is there already */
+    public boolean runEverywhere(Command command, boolean isRepeatable, Predicate<String> isDone) throws IOException {
         finish();
         client.select(command.database());
         ClusterClient.Dialogue<RespValue> dialogue =
@@ -188,6 +194,9 @@ public final class Copier implements AutoCloseable {
             }
             return true;
         } catch (RefusedException e) {
+            if (isDone.test(e.error())) {
+                return true;
+            }
             failed(command, e.error());
             return false;
         }

@@ -210,7 +210,10 @@ final class CommandReplayer {
                 }
             }
             default -> {
-                if (command.keys().isEmpty()) {
+                if (ReplicatedIndexCommand.matches(command.name())) {
+                    target.runEverywhere(
+                            ReplicatedIndexCommand.translate(command), true, ReplicatedIndexCommand.IS_DONE);
+                } else if (command.keys().isEmpty()) {
                     target.runEverywhere(new Command(0, command.words(), List.of()), true); // such as SCRIPT LOAD
                 } else if (canReplay(command, end)) {
                     target.run(command);

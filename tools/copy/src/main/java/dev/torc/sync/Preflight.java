@@ -7,6 +7,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.snapshot.rdb.DumpPayload;
 import dev.torc.store.types.OpaqueType;
 import dev.torc.store.types.ValueType;
 import dev.torc.terminal.Json;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -169,11 +171,26 @@ record Preflight(List<String> lines, long sourceKeys, long targetKeys, String pr
                     questions.add(NodeClient.words("TYPE", name));
                 }
             }
-            for (RespValue type : client.attemptAll(questions)) {
-                types.add(type.isError() ? "none" : type.text()); // an error if the key is moving
+            List<RespValue> answers = client.attemptAll(questions);
+            for (int i = 0; i < answers.size(); i++) {
+                String name =
+                        answers.get(i).isError() ? "none" : answers.get(i).text(); // an error if the key is moving
+                if (types.add(name) && ValueType.named(name) instanceof OpaqueType type && type.hasRedisEncoding()) {
+                    unknownEncoding(type, client.attempt("DUMP", questions.get(i)[1]))
+                            .ifPresent(types::add);
+                }
             }
         }
         types.removeAll(USUAL_TYPES);
         return types;
+    }
+
+    /** Describes a module's value if its dump has an encoding that Torc cannot read. */
+    private static Optional<String> unknownEncoding(OpaqueType type, RespValue dump) throws IOException {
+        byte[] payload = dump.isError() ? null : dump.bytes();
+        int version = payload == null ? -1 : DumpPayload.moduleVersion(payload);
+        return version < 0 || type.readsEncoding(version)
+                ? Optional.empty()
+                : Optional.of(type.name() + " in encoding " + version);
     }
 }

@@ -1,6 +1,7 @@
 package dev.torc.sync;
 
 import static dev.torc.nodes.LocalServers.ACCESS;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.copy.Command;
@@ -19,6 +20,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandReplayerTest {
+    @ParameterizedTest
+    @CsvSource({
+        "FT._CREATEIFNX i SCHEMA t TEXT, FT.CREATE i SCHEMA t TEXT",
+        "_FT._DROPINDEXIFX i _FORCEKEEPDOCS, FT.DROPINDEX i",
+        "ft._dropifx i, FT.DROPINDEX i",
+        "FT._ALIASADDIFNX a i, FT.ALIASADD a i"
+    })
+    void internalIndexCommandsBecomePublicOnes(String replicated, String expected) {
+        Command command = new Command(0, List.of(NodeClient.words((Object[]) replicated.split(" "))), List.of());
+
+        assertThat(ReplicatedIndexCommand.matches(command.name())).isTrue();
+        assertThat(ReplicatedIndexCommand.translate(command).words())
+                .map(word -> new String(word, UTF_8))
+                .containsExactly(expected.split(" "));
+    }
+
     @Large
     @Test
     void aCommandThatAFetchedValueContainsIsNotReplayedOverTheNextLink(@TempDir Path directory) throws IOException {

@@ -31,6 +31,11 @@ public interface Connection {
         return socket().unix();
     }
 
+    /** Whether the transport has room for only a few more connections of this kind. */
+    default boolean isNearTransportLimit() {
+        return false;
+    }
+
     boolean isTls();
 
     /** Returns the socket's file descriptor, or -1 if the transport does not know it. For display only. */

@@ -5,6 +5,7 @@ import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.AllShards.Gatherer;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.environment.ClusterView.Shard;
+import dev.torc.heap.SharedHeap;
 import dev.torc.messaging.shards.ShardLink.Answer;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.hashing.Slots;
@@ -84,7 +85,7 @@ final class ScatterGather extends Rounds {
 
     /** Takes room for some bytes. Without it, ends the question and returns false. */
     private boolean hold(int bytes) {
-        if (!room.tryAcquire(bytes)) {
+        if (!SharedHeap.PROCESS.hasRoom(bytes, heldBytes) || !room.tryAcquire(bytes)) {
             outcome.complete(NO_ROOM);
             return false;
         }

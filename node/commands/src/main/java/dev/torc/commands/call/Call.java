@@ -8,6 +8,7 @@ import dev.torc.commands.call.spec.KeyFinder;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.call.state.States;
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
@@ -340,6 +341,7 @@ public final class Call implements Arguments {
         if (textLeft < 0) {
             throw new TextTooLongException();
         }
+        SharedHeap.PROCESS.require(length(i), TextTooLongException.TEXT_BYTES_MAX - textLeft - length(i));
     }
 
     /** Returns argument {@code i} as C prints it, up to a zero byte. */

@@ -30,6 +30,7 @@ import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.RegionWait;
+import dev.torc.heap.HeapExhaustedException;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
@@ -229,8 +230,8 @@ final class Admission {
             for (int i = 0; i < call.count(); i++) {
                 words.add(call.bytes(i));
             }
-        } catch (TextTooLongException e) {
-            reject(Errors.ARGUMENTS_TOO_LONG.text(), spec);
+        } catch (TextTooLongException | HeapExhaustedException e) {
+            reject(String.valueOf(e.getMessage()), spec);
             return Verdict.REFUSED;
         }
         String answer =

@@ -32,6 +32,7 @@ import dev.torc.commands.feature.stats.KeySampler;
 import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.commands.feature.survey.EditSampler;
+import dev.torc.heap.HeapExhaustedException;
 import dev.torc.memory.CheckedMode;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.protocol.reply.Errors;
@@ -294,6 +295,7 @@ final class Execution {
         reply.truncate(mark);
         switch (problem) {
             case MemoryExhaustedException _ -> reply.error(Errors.MEMORY_EXHAUSTED);
+            case HeapExhaustedException _ -> reply.error(HeapExhaustedException.REPLY);
             case TextTooLongException _ -> reply.error(Errors.ARGUMENTS_TOO_LONG);
             case ValueOffloadedException offloaded -> {
                 SsdTier tier = Objects.requireNonNull(keyspace.ssd());

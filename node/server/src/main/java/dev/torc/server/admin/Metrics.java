@@ -20,6 +20,7 @@ import dev.torc.commands.feature.stats.LatencyMonitor;
 import dev.torc.commands.feature.stats.LoopStats;
 import dev.torc.commands.feature.stats.Monitors;
 import dev.torc.commands.feature.stats.RegionClocks;
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Heap;
 import dev.torc.store.Keyspace;
 import java.util.List;
@@ -344,6 +345,10 @@ final class Metrics {
         out.gauge("torc_network_memory_max_bytes", "Bytes that clients' buffers may take", process.networkBytesMax());
         out.gauge("torc_java_heap_used_bytes", "Bytes of the Java heap in use", process.heapUsedBytes());
         out.gauge("torc_java_heap_max_bytes", "Bytes that the Java heap may take", process.heapMaxBytes());
+        out.counter(
+                "torc_java_heap_refusals_total",
+                "Allocations that were refused because the Java heap was full",
+                SharedHeap.PROCESS.refusals());
         out.gauge("torc_warm", "Whether the process has warmed up since its start", process.isWarm() ? 1 : 0);
         out.gauge("torc_event_loops", "Threads that serve clients", process.eventLoops());
         out.gauge(

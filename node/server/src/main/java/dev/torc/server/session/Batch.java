@@ -127,6 +127,11 @@ final class Batch {
         }
     }
 
+    @Nullable CommandSpec firstCommand(Requests requests) {
+        point(requests, 0);
+        return dispatcher.resolve();
+    }
+
     boolean isRunning(Client client) {
         return running == client;
     }

@@ -146,6 +146,7 @@ public final class ClientEviction {
             candidates.add(new Candidate(client, bytes, goesOn ? bytes / GOING_ON_FACTOR : bytes));
         }
         candidates.removeIf(candidate -> candidate.client().replica()); // its link has a limit of its own
+        candidates.removeIf(candidate -> candidate.client().member() && candidate.bytes() < LIMIT_MIN);
         if (total <= networkLimit) {
             candidates.removeIf(candidate -> candidate.client().noEvict());
         }

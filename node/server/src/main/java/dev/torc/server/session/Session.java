@@ -5,6 +5,7 @@ import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.Mailbox;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.Activity;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.BufferPool;
@@ -21,6 +22,7 @@ import dev.torc.store.SsdTier;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import java.security.cert.X509Certificate;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ class Session implements ConnectionHandler, ClientConnection {
     /** Bytes of replies after which a turn ends with the current batch. */
     static final int TURN_REPLY_BYTES = 1 << 20;
 
+    private static final long FAREWELL_NS = 50_000_000;
     private static final int HASTENED_BYTES = 4 << 20;
 
     private static final int PENDING_BYTES_WHEN_TIGHT = 64 << 10;
@@ -86,6 +89,11 @@ class Session implements ConnectionHandler, ClientConnection {
 
     private boolean overSoftLimit;
 
+    /** Null unless this connection is beyond {@code maxclients}. */
+    private @Nullable ConnectionReserve reserve;
+
+    private boolean isOnProbation;
+
     Session(LoopContext context, Connection connection) {
         this.context = context;
         this.connection = connection;
@@ -103,6 +111,57 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public void identified(X509Certificate certificate) {
         CertificateLogin.attempt(context.server, client, certificate);
+    }
+
+    // ---- beyond maxclients
+
+    void beginProbation(ConnectionReserve from) {
+        reserve = from;
+        isOnProbation = true;
+        Session displaced = from.add(this);
+        if (displaced != null) {
+            displaced.onLoop(displaced::dismiss);
+        }
+    }
+
+    private boolean passesProbation(@Nullable CommandSpec spec) {
+        if (!ConnectionReserve.allows(client, spec)) {
+            refuse();
+            return false;
+        }
+        isOnProbation = !Objects.requireNonNull(reserve).promotes(this, spec);
+        return true;
+    }
+
+    void dismissIfSilent(long nowMs) {
+        if (isOnProbation
+                && Math.abs(nowMs - client.lastActiveMs()) >= ConnectionReserve.SILENCE_MS
+                && !client.isStopped()) {
+            dismiss();
+        }
+    }
+
+    private void dismiss() {
+        if (isIdle() && !client.closeAfterReply() && !client.replica()) {
+            refuse();
+            connection.wake();
+            connection.loop().schedule(this::closeIfOpen, FAREWELL_NS); // a TLS handshake may never end
+        } else {
+            closeIfOpen();
+        }
+    }
+
+    private void closeIfOpen() {
+        if (!broken) {
+            connection.closeNow();
+        }
+    }
+
+    private void refuse() {
+        byte[] error = Errors.MAX_CLIENTS.encoded(false);
+        output.write(error, 0, error.length);
+        client.closeAfterReply(true);
+        context.server.clients().countRefused();
     }
 
     // ---- input
@@ -287,10 +346,13 @@ class Session implements ConnectionHandler, ClientConnection {
                     length - done,
                     input.partial,
                     known ? limits : limits.unauthenticated(),
-                    known ? Batch.COMMANDS_MAX : 1);
+                    known && !isOnProbation ? Batch.COMMANDS_MAX : 1);
             int n = requests.commands();
             if (done == 0 && n > 0) {
                 input.putValueInto(requests);
+            }
+            if (isOnProbation && n > 0 && !passesProbation(context.batch.firstCommand(requests))) {
+                return length;
             }
             int executed = n == 0 ? 0 : context.batch.run(client, requests, nowMs, arrivedNs);
             checkOutputLimit();
@@ -503,6 +565,9 @@ class Session implements ConnectionHandler, ClientConnection {
             lent = null;
         }
         context.sessions.remove(this);
+        if (reserve != null) {
+            reserve.remove(this);
+        }
         countTransport(0);
         context.budget.count(-Client.OBJECT_BYTES);
         context.server.forget(client);

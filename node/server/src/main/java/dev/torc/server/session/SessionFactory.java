@@ -26,6 +26,7 @@ public final class SessionFactory implements HandlerFactory {
     private final PageHeap pages;
     private final DiskPersistence persistence;
     private final BusyLoops busyLoops;
+    private final ConnectionReserve reserve = new ConnectionReserve();
     private final ConcurrentHashMap<EventLoop, LoopContext> contexts = new ConcurrentHashMap<>();
 
     public SessionFactory(
@@ -52,6 +53,10 @@ public final class SessionFactory implements HandlerFactory {
         busyLoops.transport(transport);
     }
 
+    public ConnectionReserve reserve() {
+        return reserve;
+    }
+
     private LoopContext context(EventLoop loop) {
         return contexts.computeIfAbsent(
                 loop, l -> new LoopContext(l, server, budget, eviction, pages, persistence, busyLoops));
@@ -59,18 +64,20 @@ public final class SessionFactory implements HandlerFactory {
 
     @Override
     public @Nullable ConnectionHandler open(Connection connection) {
-        long most = server.settings().network.maxClients.longValue();
-        if (server.clients().count() >= most) {
-            return refuse(connection, Errors.MAX_CLIENTS);
-        }
+        long most = server.settings().network.maxClients.longValue() + reserve.size();
+
         if (isProtected() && !connection.isLocal()) {
             return refuse(connection, Errors.PROTECTED_MODE);
         }
         LoopContext context = context(connection.loop());
         Session session =
                 isMemcached(connection) ? new MemcachedSession(context, connection) : new Session(context, connection);
-        if (!server.clients().add(session.client(), most)) {
-            return refuse(connection, Errors.MAX_CLIENTS);
+        if (connection.isNearTransportLimit() || !server.clients().add(session.client(), most)) {
+            if (isMemcached(connection)) {
+                return refuse(connection, Errors.MAX_CLIENTS);
+            }
+            server.clients().addBeyondLimit(session.client());
+            session.beginProbation(reserve);
         }
         context.sessions.add(session);
         budget.count(Client.OBJECT_BYTES);

@@ -43,6 +43,7 @@ final class SessionUpkeep implements LoopTask {
         for (Session session : context.sessions) {
             hurries |= session.hastenReply();
             session.checkOutputLimit();
+            session.dismissIfSilent(nowMs);
             if (timeoutMs > 0) {
                 session.closeIfIdle(nowMs, timeoutMs);
             }

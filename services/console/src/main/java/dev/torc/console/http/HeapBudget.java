@@ -1,5 +1,6 @@
 package dev.torc.console.http;
 
+import dev.torc.heap.SharedHeap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -31,7 +32,8 @@ public final class HeapBudget implements AutoCloseable {
                     "the request needs more than " + (BUDGET_BYTES >> 20)
                             + " MB of the console's memory (expected: fewer or smaller values)");
         }
-        if (ofAll.addAndGet(bytes) > BUDGET_BYTES) {
+        boolean isLarge = (held + bytes) / SharedHeap.SMALL_BYTES > held / SharedHeap.SMALL_BYTES;
+        if (ofAll.addAndGet(bytes) > BUDGET_BYTES || (isLarge && !SharedHeap.PROCESS.hasRoom(bytes, held))) {
             ofAll.addAndGet(-bytes);
             throw new Problem(Problem.TOO_MANY, "other requests hold the console's memory: try again later");
         }

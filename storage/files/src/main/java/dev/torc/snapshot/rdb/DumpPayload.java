@@ -212,4 +212,11 @@ public final class DumpPayload {
         short version = new MemoryRange().set(payload, length).getShort(footer);
         reader.payload(payload, length - FOOTER_BYTES, Short.toUnsignedInt(version));
     }
+
+    /** Returns the encoding version of a module's value, or -1 for any other payload. */
+    public static int moduleVersion(byte[] payload) {
+        int idAt = 2; // behind the type, and the prefix of a 64-bit length
+        boolean isModule = payload.length >= idAt + Long.BYTES && payload[0] == Rdb.TYPE_MODULE_2;
+        return isModule ? ModuleData.version(ByteBuffer.wrap(payload).getLong(idAt)) : -1;
+    }
 }

@@ -16,12 +16,14 @@ public final class ModuleReader implements AutoCloseable {
     private static final int KEPT_MAX = 1 << 20;
 
     private final OpaqueBuffer value;
+    private final OpaqueBuffer converted;
     private final Scratch decoded;
     private final RdbString string = new RdbString();
     private final OpaqueBytes item = new OpaqueBytes();
 
     public ModuleReader(PageHeap pages) {
         this.value = new OpaqueBuffer(pages);
+        this.converted = new OpaqueBuffer(pages);
         this.decoded = new Scratch(pages);
     }
 
@@ -45,6 +47,7 @@ public final class ModuleReader implements AutoCloseable {
         } finally {
             from.endCollection();
             decoded.limit(KEPT_MAX);
+            converted.clear();
         }
     }
 
@@ -76,6 +79,11 @@ public final class ModuleReader implements AutoCloseable {
             return item.of(string.decoded(decoded), string.length());
         }
 
+        @Override
+        public OpaqueBuffer scratch() {
+            return converted;
+        }
+
         void expect(int code, String what) {
             long found = from.length();
             if (found != code) {
@@ -87,6 +95,7 @@ public final class ModuleReader implements AutoCloseable {
     @Override
     public void close() {
         value.close();
+        converted.close();
         decoded.close();
     }
 }

@@ -15,6 +15,7 @@ import dev.torc.values.json.JsonException;
 import dev.torc.values.json.JsonKind;
 import dev.torc.values.json.Place;
 import dev.torc.values.json.path.JsonPath;
+import dev.torc.values.json.path.PathWork;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
@@ -35,6 +36,7 @@ final class JsonValue implements ValueReader.Reusable {
     private final OpaqueView view = new OpaqueView();
     private final dev.torc.values.json.Document json = new dev.torc.values.json.Document();
     private final Map<String, JsonPath> paths = new HashMap<>();
+    private final PathWork work = new PathWork();
     private @Nullable Partition owner;
 
     /** What the running call of {@link #document} has copied. */
@@ -51,6 +53,7 @@ final class JsonValue implements ValueReader.Reusable {
         }
         OpaqueBytes bytes = view.open(record);
         owner = partition;
+        work.reset();
         try {
             if (bytes.isIncomplete()) {
                 return false;
@@ -63,7 +66,7 @@ final class JsonValue implements ValueReader.Reusable {
     }
 
     private List<Place> find(String identifier) {
-        return path(identifier).find(json);
+        return path(identifier).find(json, work);
     }
 
     private JsonPath path(String identifier) {

@@ -23,6 +23,13 @@ final class Generation {
      */
     private static final int BUILD_EXCESS_PART = 32;
 
+    /**
+     * A search waits longer for the build of a tiny index, whose time goes into loading classes and waiting for a CPU.
+     */
+    private static final long TINY_BUILD_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int TINY_DOCUMENTS = 100;
+
     private static final long FREE_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final IndexContext host;
@@ -109,6 +116,7 @@ final class Generation {
             if (!makeRoomToBuild()) {
                 throw incomplete("OOM", "the rest does not fit into maxmemory (raise it, or delete keys)");
             }
+            deadline.grace(contents.size() < TINY_DOCUMENTS ? TINY_BUILD_NS : 0);
             try {
                 help(next, deadline);
             } catch (SearchException e) {

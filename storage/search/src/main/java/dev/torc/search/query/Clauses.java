@@ -112,8 +112,7 @@ final class Clauses {
         if (!first.isTerm()) {
             throw lexer.syntaxError(first);
         }
-        String value = lexer.value(first);
-        StringBuilder tag = new StringBuilder(first.kind() == Kind.PARAMETER ? Token.unescape(value) : value);
+        StringBuilder tag = new StringBuilder(lexer.term(first));
         while (!first.isPrefix() && lexer.peek().kind() == Kind.WORD) {
             tag.append(' ').append(lexer.expect(Kind.WORD).plain());
         }

@@ -126,6 +126,11 @@ final class Lexer {
         return value;
     }
 
+    /** Returns a word or a tag without escapes, also if it is a parameter. */
+    String term(Token token) {
+        return token.kind() == Kind.PARAMETER ? Token.unescape(value(token)) : token.plain();
+    }
+
     String parameter(String name) {
         String value = options.params().get(name);
         if (value == null) {

@@ -238,7 +238,7 @@ public final class QueryParser {
 
     private @Nullable Query word(Token token, List<Field> fields) {
         clauses.count();
-        String word = Latin1.lowerCase(lexer.value(token));
+        String word = Latin1.lowerCase(lexer.term(token));
         if (word.isEmpty()) {
             return emptyText(fields);
         } else if (!token.isPrefix() && stopWords().contains(word)) {

@@ -13,6 +13,7 @@ import dev.torc.search.schema.Latin1;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +39,9 @@ final class Planner {
 
     /** The names and columns of the last GROUPBY's rows, or null before the first one. */
     private @Nullable Map<String, Integer> grouped;
+
+    /** For each column of those rows that has the first of several values, the column that has all of them. */
+    private Map<Integer, Integer> groupedArrays = Map.of();
 
     private boolean loadsContent;
 
@@ -84,7 +88,8 @@ final class Planner {
         }
         Field field = schema.field(source);
         if (field == null) {
-            return source.equals(Column.KEY.name()) ? Column.KEY : new Column(Kind.TEXT, source);
+            Kind kind = showsArrays() && source.startsWith("$") ? Kind.FIRST_VALUE : Kind.TEXT;
+            return source.equals(Column.KEY.name()) ? Column.KEY : new Column(kind, source);
         }
         return new Column(field.type() instanceof FieldType.Numeric ? Kind.NUMBER : Kind.TEXT, field.identifier());
     }
@@ -109,7 +114,7 @@ final class Planner {
     private Column unloaded(String name) {
         Column column = columnOf(name);
         Field field = schema.field(name);
-        if (column.kind() != Kind.TEXT) {
+        if (column.kind() != Kind.TEXT && column.kind() != Kind.FIRST_VALUE) {
             return column;
         }
         if (field == null) {
@@ -150,17 +155,29 @@ final class Planner {
 
     /** @param names those of the grouping's columns and reducers */
     void add(Grouping grouping, List<String> names) {
-        steps.add(grouping);
+        List<Integer> groupColumns = new ArrayList<>(grouping.columns());
+        int width = groupColumns.size();
+        Map<Integer, Integer> nextArrays = new HashMap<>();
+        for (int i = 0; i < width; i++) {
+            int array = shownFor(groupColumns.get(i));
+            if (array != groupColumns.get(i)) {
+                nextArrays.put(i, groupColumns.size());
+                groupColumns.add(array);
+            }
+        }
+        steps.add(new Grouping(groupColumns, grouping.reducers()));
+        groupedArrays = nextArrays;
         grouped = new LinkedHashMap<>();
         for (String name : names) {
-            if (grouped.putIfAbsent(name, grouped.size()) != null) {
+            int column = grouped.size() < width ? grouped.size() : grouped.size() + nextArrays.size();
+            if (grouped.putIfAbsent(name, column) != null) {
                 throw new SearchException("Property `" + Latin1.quoted(name) + "` specified more than once");
             }
         }
     }
 
     Plan plan() {
-        Map<String, Integer> names = grouped != null ? grouped : shownColumns();
+        Map<String, Integer> names = shownColumns();
         Step given = steps.isEmpty() ? Page.ALL : steps.getFirst();
         Step first = selection.nearest() == null ? given : nearestFor(given, selection.nearest());
         List<Step> later = first instanceof Grouping ? steps.subList(1, steps.size()) : steps;
@@ -176,12 +193,27 @@ final class Planner {
                 names);
     }
 
+    private boolean showsArrays() {
+        return schema.source() == Schema.Source.JSON && dialect >= Column.ARRAYS_DIALECT;
+    }
+
     private Map<String, Integer> shownColumns() {
-        boolean showsArrays = schema.source() == Schema.Source.JSON && dialect >= Column.ARRAYS_DIALECT;
         Map<String, Integer> numbers = new LinkedHashMap<>();
-        shown.forEach((name, column) -> numbers.put(
-                name, numberOf(showsArrays && column.needsValue() ? new Column(Kind.ARRAY, column.name()) : column)));
+        if (grouped != null) {
+            grouped.forEach((name, column) -> numbers.put(name, shownFor(column)));
+        } else {
+            shown.forEach((name, column) -> numbers.put(name, shownFor(column)));
+        }
         return numbers;
+    }
+
+    /** Steps compute with a field's first value. From dialect 3 on, replies and groups have all of its values. */
+    private int shownFor(int column) {
+        return grouped != null ? groupedArrays.getOrDefault(column, column) : shownFor(columns.get(column));
+    }
+
+    private int shownFor(Column column) {
+        return numberOf(showsArrays() && column.needsValue() ? new Column(Kind.ARRAY, column.name()) : column);
     }
 
     /** Returns the page of the nearest rows that a step needs. So KNN's count holds for all shards together. */

@@ -1,11 +1,14 @@
 package dev.torc.search.request;
 
+import dev.torc.heap.HeapExhaustedException;
+import dev.torc.heap.SharedHeap;
 import dev.torc.search.schema.SearchException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The part of the Java heap that the arguments and results of all searches share. Any thread. */
 public final class ResultBudget {
     private static final long SEARCH_BYTES_MAX = 128 << 20;
+    private static final int HEAP_CHECK_BYTES = 16 << 10;
 
     private final long searchBytesMax;
     private final AtomicLong usedBytes = new AtomicLong();
@@ -54,6 +57,11 @@ public final class ResultBudget {
             if (bytes + more > searchBytesMax) {
                 throw new SearchException("ERR the search's results need more than " + (searchBytesMax >> 20)
                         + " MB (narrow the query, lower LIMIT or KNN, or name fewer fields in RETURN or LOAD)");
+            }
+            if (more > 0
+                    && (bytes + more) / HEAP_CHECK_BYTES > bytes / HEAP_CHECK_BYTES
+                    && !SharedHeap.PROCESS.hasRoom(more, bytes)) {
+                throw new SearchException(HeapExhaustedException.REPLY);
             }
             if (usedBytes.addAndGet(more) > allBytesMax(bytes + more) && more > 0) {
                 usedBytes.addAndGet(-more);

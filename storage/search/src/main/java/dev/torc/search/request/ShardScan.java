@@ -29,6 +29,9 @@ final class ShardScan {
 
     private boolean sortsByValue;
 
+    /** Whether the current row sorts by an array's first number, while the index may have placed it by another. */
+    private boolean sortsByArray;
+
     ShardScan(Plan plan, Matches matches, Deadline deadline, ResultBudget.Share share) {
         this.plan = plan;
         this.matches = matches;
@@ -73,13 +76,16 @@ final class ShardScan {
         long total = 0;
         while (matches.next()) {
             Row row = begin();
+            sortsByArray = false;
             // A row that may be kept is always read, as that is the last check that its entry lives.
             row = sortsByValue || best.wants(row) ? read(row, best::wants) : row;
             if (row == null) {
                 continue;
             }
             total++;
-            if (comeInOrder && isBehind(row, best.worst(), page.keys().getFirst())) {
+            if (comeInOrder
+                    && !sortsByArray
+                    && isBehind(row, best.worst(), page.keys().getFirst())) {
                 total += matches.skipRest();
                 break;
             }
@@ -133,6 +139,12 @@ final class ShardScan {
             Column column = plan.columns().get(i);
             if (isSortKey[i] == sortKeys && column.needsValue()) {
                 Object cell = column.read(value);
+                if (column.kind() == Column.Kind.NUMBER
+                        && plan.dialect() >= Column.ARRAYS_DIALECT
+                        && Column.firstNumber(cell) instanceof Double first) {
+                    cell = first;
+                    sortsByArray |= sortKeys;
+                }
                 row.cells().set(i, cell);
                 long cellBytes = Cells.bytes(cell);
                 spend(cellBytes);

@@ -12,7 +12,8 @@ public final class Deadline {
 
     private final LongSupplier nanoTime;
     private final long limitMs;
-    private final long endNs;
+    private long endNs;
+    private long graceNs;
     private long steps;
     private @Nullable LongConsumer observer;
 
@@ -31,6 +32,12 @@ public final class Deadline {
     /** Returns a limit that is never reached. */
     public static Deadline never() {
         return new Deadline(() -> 0, Integer.MAX_VALUE);
+    }
+
+    /** Sets a time that the search gets beyond its limit, in place of any earlier one. */
+    public void grace(long ns) {
+        endNs += ns - graceNs;
+        graceNs = ns;
     }
 
     /** Returns the time that is left, which is negative when it is over. */

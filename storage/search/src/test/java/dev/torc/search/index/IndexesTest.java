@@ -120,6 +120,15 @@ class IndexesTest {
     }
 
     @Test
+    void theFirstSearchOfATinyIndexAnswersOnAMachineThatStalls() {
+        fill(3);
+        store.define(INDEX);
+        Scope late = new Scope(null, null, new Deadline(() -> 0, 500, 2_000_000_000L));
+        long found = store.index("i").search(store.parse("i", "*"), late, Matches::skipRest);
+        assertThat(found).isEqualTo(3);
+    }
+
+    @Test
     void tellsHowFarTheBuildHasComeWhenTheTimeIsOver() {
         fill(300);
         store.define(INDEX);

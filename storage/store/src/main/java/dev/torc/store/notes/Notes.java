@@ -68,6 +68,11 @@ public final class Notes {
     /** Maximum length of the notes that {@link #DEFINITIONS_MAX} counts. */
     public static final int DEFINITION_CHARACTERS_MAX = 4 << 20;
 
+    /** Further indexes share the room of libraries, so that level 4 can still hold all notes. */
+    private static final int OWN_INDEXES = 100;
+
+    private static final int OWN_INDEX_CHARACTERS = 201_000;
+
     /** @param text text in Latin-1, so that each character is one byte */
     public record Note(int db, String text, long number) {}
 
@@ -80,6 +85,8 @@ public final class Notes {
 
     private final Map<String, Consumer<Note>> listeners = new HashMap<>();
     private int characters;
+    private int indexes;
+    private int indexCharacters;
     private int definitions;
     private int definitionCharacters;
     private volatile boolean mustFitOlderServers;
@@ -173,6 +180,10 @@ public final class Notes {
 
     private void count(String text, int more) {
         characters += more * text.length();
+        if (text.startsWith(INDEX)) {
+            indexes += more;
+            indexCharacters += more * text.length();
+        }
         if (isDefinition(text)) {
             definitions += more;
             definitionCharacters += more * text.length();
@@ -192,7 +203,12 @@ public final class Notes {
         return byName.size() < COUNT_MAX
                 && text.length() <= TEXT_MAX
                 && characters + text.length() <= CHARACTERS_MAX
-                && (!isDefinition(text) || fitsDefinitions(definitions, definitionCharacters, text));
+                && (!isDefinition(text) || fitsDefinitions(definitions, definitionCharacters, text))
+                && (!(isDefinition(text) || text.startsWith(INDEX))
+                        || fitsDefinitions(
+                                definitions + indexes - OWN_INDEXES,
+                                definitionCharacters + indexCharacters - OWN_INDEX_CHARACTERS,
+                                text));
     }
 
     private static boolean fitsDefinitions(int count, int length, String text) {

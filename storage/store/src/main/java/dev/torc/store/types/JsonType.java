@@ -3,6 +3,7 @@ package dev.torc.store.types;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Record;
+import dev.torc.values.json.CborDocuments;
 import dev.torc.values.json.Document;
 import dev.torc.values.json.JsonException;
 import dev.torc.values.json.JsonParser;
@@ -22,6 +23,9 @@ public final class JsonType extends OpaqueType {
 
     /** In this encoding, the text may be followed by the name of a search index and a path. */
     private static final int VERSION_WITH_INDEX = 2;
+
+    /** Redis writes this encoding from 8.8 on. */
+    private static final int VERSION_CBOR = 4;
 
     private JsonType() {
         super(Record.FIRST_OPAQUE, NAME, "a JSON document", FormatLevel.OPAQUE_VALUES, NAME, VERSION);
@@ -45,12 +49,23 @@ public final class JsonType extends OpaqueType {
     }
 
     @Override
+    public boolean readsEncoding(int version) {
+        return version >= VERSION_WITH_INDEX && version <= VERSION_CBOR;
+    }
+
+    @Override
     public void load(ModuleInput from, OpaqueBuffer value) {
-        if (from.version() != VERSION && from.version() != VERSION_WITH_INDEX) {
-            throw new DamagedValueException("encoding of " + NAME + ", " + from.version() + " (expected: 2 or 3)");
+        if (!readsEncoding(from.version())) {
+            throw new DamagedValueException("encoding of " + NAME + ", " + from.version() + " (expected: 2 to 4)");
         }
         try {
-            new JsonParser().load(from.string(), value);
+            OpaqueBytes text = from.string();
+            if (from.version() == VERSION_CBOR) {
+                OpaqueBuffer converted = from.scratch();
+                CborDocuments.toText(text, converted);
+                text = converted;
+            }
+            new JsonParser().load(text, value);
         } catch (JsonException e) {
             throw new DamagedValueException("text of a JSON document: " + e.getMessage());
         }

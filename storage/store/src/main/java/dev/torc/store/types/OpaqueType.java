@@ -63,6 +63,11 @@ public abstract non-sealed class OpaqueType extends ValueType {
     /** Writes a value as RDB has it. */
     public abstract void save(OpaqueBytes value, ModuleOutput to);
 
+    /** Returns whether {@link #load} knows a version of the module's encoding. */
+    public boolean readsEncoding(int version) {
+        return version == moduleVersion;
+    }
+
     /** Reads what {@link #save} or Redis's module wrote, and builds the value in a buffer that has just begun it. */
     public abstract void load(ModuleInput from, OpaqueBuffer value);
 

@@ -1,7 +1,7 @@
 package dev.torc.values.json;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +22,24 @@ final class Change {
 
     record Real(double value) implements Value {}
 
+    /** A member's name as a map key. It is comparable, so that colliding names cannot make a map slow. */
+    record Name(byte[] bytes) implements Comparable<Name> {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Name name && Arrays.equals(bytes, name.bytes);
+        }
+
+        @Override
+        public int hashCode() {
+            return Arrays.hashCode(bytes);
+        }
+
+        @Override
+        public int compareTo(Name other) {
+            return Arrays.compare(bytes, other.bytes);
+        }
+    }
+
     @Nullable Value replacement;
 
     boolean isRemoved;
@@ -30,7 +48,7 @@ final class Change {
     private @Nullable NavigableMap<Integer, Change> children;
     private @Nullable NavigableMap<Integer, Integer> removedRanges;
     private @Nullable List<Value> inserted;
-    private @Nullable Map<ByteBuffer, Value> members;
+    private @Nullable Map<Name, Value> members;
     private @Nullable List<byte[]> appended;
 
     /** Returns the change of a child. The index after an array's last element has one too, for what is inserted. */
@@ -105,11 +123,11 @@ final class Change {
         if (members == null) {
             members = new LinkedHashMap<>();
         }
-        members.put(ByteBuffer.wrap(name), value);
+        members.putIfAbsent(new Name(name), value);
     }
 
-    /** Returns the new members of an object. Each name wraps a whole array. */
-    Map<ByteBuffer, Value> members() {
+    /** Returns the new members of an object. */
+    Map<Name, Value> members() {
         return members == null ? Map.of() : members;
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.values.json;
 
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
@@ -107,6 +108,7 @@ public final class Document implements Nodes {
 
     @Override
     public byte[] string(long node) {
+        SharedHeap.PROCESS.require(size(node), 0);
         byte[] bytes = new byte[cursor.open(value, node).size()];
         while (cursor.hasNext()) {
             int at = cursor.index();

@@ -1,5 +1,6 @@
 package dev.torc.values.json;
 
+import dev.torc.heap.SharedHeap;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.Patch;
 
@@ -8,9 +9,12 @@ final class Editor implements Edits {
     /** Maximum number of edits in a command, where each container on the way to one counts too. They take heap. */
     static final int EDITS_MAX = 1_000_000;
 
+    private static final int EDIT_BYTES = 150;
+
     private final Document document;
     private final Change root = new Change();
     private int edits;
+    private long nameBytes;
 
     Editor(Document document) {
         this.document = document;
@@ -37,6 +41,7 @@ final class Editor implements Edits {
             throw new JsonException(
                     "too many changes of a document (expected: at most " + EDITS_MAX + " in a command)");
         }
+        SharedHeap.PROCESS.countItem(edits, EDIT_BYTES);
     }
 
     private static Change.Value copyOf(Nodes from, long value) {
@@ -96,6 +101,8 @@ final class Editor implements Edits {
 
     @Override
     public void add(Place object, byte[] name, Nodes from, long value) {
+        SharedHeap.PROCESS.require(name.length, nameBytes);
+        nameBytes += name.length;
         changeOf(object).add(utf8(name), copyOf(from, value));
     }
 

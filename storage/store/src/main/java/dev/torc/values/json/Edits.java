@@ -43,7 +43,7 @@ public interface Edits {
     /** Adds an element before the one at an index, or at the end. Several at one index keep their order. */
     void insert(Place array, int index, Nodes from, long value);
 
-    /** Adds a member at the end of an object that has none of this name. */
+    /** Adds a member at the end of an object that has none of this name. Of several with one name, the first counts. */
     void add(Place object, byte[] name, Nodes from, long value);
 
     /** Adds UTF-8 to the end of a string. */

@@ -1,5 +1,6 @@
 package dev.torc.values.json;
 
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.values.opaque.OpaqueBuffer;
 import java.util.Arrays;
@@ -40,6 +41,7 @@ final class MemberNames {
 
     void push(int offset, long name, int length) {
         if (top == offsets.length) {
+            SharedHeap.PROCESS.require(4L * top * Integer.BYTES, 0);
             offsets = Arrays.copyOf(offsets, 2 * top);
             hashes = Arrays.copyOf(hashes, 2 * top);
         }
@@ -57,6 +59,7 @@ final class MemberNames {
         top = first;
         int mask = Integer.highestOneBit(4 * count + 1) - 1;
         if (table.length <= mask) {
+            SharedHeap.PROCESS.require((mask + 1L + count) * Integer.BYTES, 0);
             table = new int[mask + 1];
         }
         Arrays.fill(table, 0, mask + 1, 0);

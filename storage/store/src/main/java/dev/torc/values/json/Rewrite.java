@@ -1,9 +1,9 @@
 package dev.torc.values.json;
 
+import dev.torc.heap.SharedHeap;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
 import dev.torc.values.opaque.Patch;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -14,6 +14,8 @@ import java.util.Map;
  * document is written anew. The edits that made the garbage have paid for that.
  */
 final class Rewrite {
+    private static final int SLOT_ENTRY_BYTES = 80;
+
     private final Document document;
     private final OpaqueBytes old;
     private final Patch patch;
@@ -168,8 +170,8 @@ final class Rewrite {
     }
 
     private int addMembers(long object, Change change, boolean inLeaf) {
-        for (Map.Entry<ByteBuffer, Change.Value> member : change.members().entrySet()) {
-            byte[] name = nameOf(member.getKey());
+        for (Map.Entry<Change.Name, Change.Value> member : change.members().entrySet()) {
+            byte[] name = member.getKey().bytes();
             countAdded(name.length);
             Flat.addStringHead(stage, name.length);
             stage.add(name);
@@ -178,11 +180,6 @@ final class Rewrite {
             settle(start, inLeaf);
         }
         return change.members().size();
-    }
-
-    @SuppressWarnings("ByteBufferBackingArray")
-    private static byte[] nameOf(ByteBuffer name) {
-        return name.array();
     }
 
     private void settle(int start, boolean inLeaf) {
@@ -244,8 +241,9 @@ final class Rewrite {
             }
             int table = old.getInt(payload + NameTable.TABLE);
             Map<Integer, Integer> filled = new LinkedHashMap<>();
-            for (ByteBuffer name : change.members().keySet()) {
-                long hash = Words.hash(old.getInt(payload + NameTable.SEED), nameOf(name));
+            for (Change.Name name : change.members().keySet()) {
+                long hash = Words.hash(old.getInt(payload + NameTable.SEED), name.bytes());
+                SharedHeap.PROCESS.countItem(filled.size(), SLOT_ENTRY_BYTES);
                 int content = NameTable.content(hash, added + filled.size());
                 for (int probe = 0; ; probe++) {
                     int slot = table + NameTable.slot(hash, probe, bytes);

@@ -12,4 +12,7 @@ public interface ModuleInput {
 
     /** Returns a string's bytes, which are valid until the next call. */
     OpaqueBytes string();
+
+    /** Returns an empty buffer, which is valid until the value is loaded. */
+    OpaqueBuffer scratch();
 }

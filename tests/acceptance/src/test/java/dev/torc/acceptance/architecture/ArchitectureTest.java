@@ -293,7 +293,7 @@ class ArchitectureTest {
                         "dev.torc.filelock..",
                         "dev.torc.memory..")
                 .layer("common")
-                .definedBy("dev.torc.text..", "dev.torc.retry..")
+                .definedBy("dev.torc.text..", "dev.torc.retry..", "dev.torc.heap..")
                 .whereLayer("common")
                 .mayNotAccessAnyLayer()
                 .whereLayer("tests")

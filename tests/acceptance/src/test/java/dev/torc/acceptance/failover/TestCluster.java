@@ -320,6 +320,22 @@ public class TestCluster implements AutoCloseable {
         copy(home.resolve("kept-" + node), directory(node));
     }
 
+    /** Replaces the first manager's directory by a copy of another one, and restarts the manager. */
+    void restoreManager(Path from) throws Exception {
+        manager().kill();
+        copy(from, managerDirectory());
+        startManager();
+    }
+
+    /** Runs {@code torc cluster}, and returns what it prints. */
+    String operate(String... arguments) throws Exception {
+        try (TorcProcess tool = new TorcProcess(Files.createTempDirectory(home, "operator"), "tool")) {
+            tool.with("cluster").with(arguments).launch(Build.TODAY, "--managers", managerServers());
+            tool.awaitExit();
+            return tool.log();
+        }
+    }
+
     private static void copy(Path from, Path to) throws Exception {
         Directories.delete(to);
         Directories.copy(from, to);

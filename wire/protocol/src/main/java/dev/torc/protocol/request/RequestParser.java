@@ -42,6 +42,8 @@ public final class RequestParser {
         PROTOCOL_ERROR
     }
 
+    private static final String NO_HEAP = "Protocol error: the server's Java heap has no room for so many arguments";
+
     /** Bytes of the shortest argument, {@code $0 CRLF CRLF}. */
     private static final int MIN_ARGUMENT = 6;
 
@@ -238,15 +240,17 @@ public final class RequestParser {
         int count = partial.arguments;
         // Arguments are collected only if the request can be complete, so the arrays never outgrow the input.
         boolean collect = whole && count <= (end - p) / MIN_ARGUMENT;
-        if (collect) {
-            requests.reserve(count);
+        if (collect && !requests.tryReserve(count)) {
+            return failed(NO_HEAP);
         }
         if (!arguments(p, end, partial, limits, collect)) {
             return STOPPED;
         }
         long next = p + partial.position;
         if (!collect) {
-            requests.reserve(count);
+            if (!requests.tryReserve(count)) {
+                return failed(NO_HEAP);
+            }
             partial.remaining = count;
             partial.position = (int) (lineEnd(p, end, 0) + 2 - p);
             arguments(p, end, partial, limits, true);

@@ -1,5 +1,6 @@
 package dev.torc.protocol.request;
 
+import dev.torc.heap.SharedHeap;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ public final class Requests {
 
     /** Most arguments whose arrays are kept. Larger arrays are dropped when they are no longer needed. */
     private static final int KEPT_ARGUMENTS = 64 << 10;
+
+    /** Includes the arrays that a command makes for its keys. */
+    private static final long HEAP_BYTES_PER_ARGUMENT = 40;
 
     private final int maxCommands;
     private final int[] first;
@@ -143,6 +147,15 @@ public final class Requests {
             grow(wanted);
         }
         return arguments;
+    }
+
+    /** Makes room for a command's arguments, unless there are too many for the heap. */
+    boolean tryReserve(int more) {
+        if (more > KEPT_ARGUMENTS && !SharedHeap.PROCESS.hasRoom(more * HEAP_BYTES_PER_ARGUMENT, 0)) {
+            return false;
+        }
+        reserve(more);
+        return true;
     }
 
     private void grow(int wanted) {

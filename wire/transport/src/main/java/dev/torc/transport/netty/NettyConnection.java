@@ -526,6 +526,11 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     @Override
+    public boolean isNearTransportLimit() {
+        return ssl != null && loop.transport().isNearTlsLimit();
+    }
+
+    @Override
     public long bufferedBytes() {
         long bytes = unsentBytes;
         if (ssl != null) {

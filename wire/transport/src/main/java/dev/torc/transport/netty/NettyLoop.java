@@ -314,4 +314,8 @@ final class NettyLoop extends AbstractLoop {
     void awaitEnd() {
         group.terminationFuture().awaitUninterruptibly();
     }
+
+    NettyTransport transport() {
+        return transport;
+    }
 }

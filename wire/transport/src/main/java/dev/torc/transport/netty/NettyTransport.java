@@ -1,5 +1,6 @@
 package dev.torc.transport.netty;
 
+import dev.torc.heap.SharedHeap;
 import dev.torc.transport.AbstractTransport;
 import dev.torc.transport.BusyHandler;
 import dev.torc.transport.Endpoint;
@@ -163,6 +164,12 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
             throw new IllegalStateException("no TLS settings");
         }
         return context.get();
+    }
+
+    /** The last sixteenth of the TLS connections is left to the server's own links. */
+    boolean isNearTlsLimit() {
+        return connections() > tlsConnectionsMax - tlsConnectionsMax / 16
+                || !SharedHeap.PROCESS.hasRoom(TLS_HEAP_BYTES, 0);
     }
 
     long tlsConnectionsMax() {

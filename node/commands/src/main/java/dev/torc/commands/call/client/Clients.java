@@ -44,6 +44,11 @@ public final class Clients {
         return true;
     }
 
+    /** Adds a client that may yet be refused, so it does not count as accepted. */
+    public void addBeyondLimit(Client client) {
+        byId.put(client.id(), client);
+    }
+
     public void remove(Client client) {
         byId.remove(client.id());
     }

@@ -1,5 +1,6 @@
 package dev.torc.commands.call.client;
 
+import dev.torc.heap.SharedHeap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -29,7 +30,8 @@ public final class MailBudget {
     }
 
     boolean take(long bytes) {
-        if (held.addAndGet(bytes) > BYTES_MAX) {
+        long total = held.addAndGet(bytes);
+        if (total > BYTES_MAX || (total - bytes > PUBLISHERS_WAIT_BYTES && !SharedHeap.PROCESS.hasRoom(0, 0))) {
             held.addAndGet(-bytes);
             full.run();
             return false;

@@ -1,5 +1,6 @@
 package dev.torc.commands.call.environment;
 
+import dev.torc.heap.SharedHeap;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,8 @@ public interface ServerProcess {
     long heapUsedBytes();
 
     long heapMaxBytes();
+
+    SharedHeap heapBudget();
 
     /** Collects all garbage, and returns the heap bytes that are in use then. Takes some milliseconds. */
     long heapLiveBytes();

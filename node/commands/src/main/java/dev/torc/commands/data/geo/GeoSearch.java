@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.data.collection.Stores;
+import dev.torc.heap.SharedHeap;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.CollectionBuffer;
@@ -17,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** GEOSEARCH, GEOSEARCHSTORE and the older GEORADIUS commands: find places inside a circle, a box or a polygon. */
 final class GeoSearch {
-    /** Most places that one search may find. Each takes some 50 bytes of the heap until it is replied. */
+    /** About how much of the heap a found place takes. */
+    private static final int PLACE_BYTES = 50;
+
     private static final int FOUND_MAX = 4 << 20;
 
     private record Place(long entry, double distance, Cell cell) {}
@@ -162,6 +165,7 @@ final class GeoSearch {
                 double distance = within.distance(place.longitude(), place.latitude());
                 if (distance != Area.OUTSIDE) {
                     found.add(new Place(entry, distance, place));
+                    SharedHeap.PROCESS.countItem(found.size(), PLACE_BYTES);
                 }
             }
         }

@@ -29,7 +29,7 @@ enum Arithmetic {
         OpaqueBuffer results = documents.values.scratch();
         results.addByte('[');
         int last = -1;
-        List<Place> matches = path.find(document);
+        List<Place> matches = path.find(document, documents.work);
         for (int i = 0; i < matches.size(); i++) {
             boolean isNumber = isNumber(document, matches.get(i).node());
             String result = isNumber ? replace(document, matches.get(i), operand, edits) : "null";

@@ -37,7 +37,7 @@ final class Changes {
             JsonKind kind,
             Edit edit,
             LongConsumer answer) {
-        List<Place> matches = path.find(document);
+        List<Place> matches = path.find(document, documents.work);
         Matches nodes = new Matches(matches);
         Edits edits = document.edit();
         long last = Nodes.NONE;

@@ -8,6 +8,7 @@ import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.commands.feature.survey.EditSampler;
+import dev.torc.heap.HeapExhaustedException;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -19,6 +20,7 @@ import dev.torc.values.json.Edits;
 import dev.torc.values.json.JsonException;
 import dev.torc.values.json.JsonParser;
 import dev.torc.values.json.path.JsonPath;
+import dev.torc.values.json.path.PathWork;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBuffer;
 import dev.torc.values.opaque.OpaqueBytes;
@@ -30,6 +32,7 @@ final class Documents {
     private static final StateKey<Call, Documents> KEY = new StateKey<>(Documents::new);
 
     final OpaqueValues values;
+    final PathWork work = new PathWork();
 
     /** The value that the command has brought. */
     final Draft given;
@@ -68,6 +71,7 @@ final class Documents {
 
     /** Returns a record's document, or null for 0. Each call returns the same object. */
     @Nullable Document open(long record) {
+        work.select(record);
         return exists(record) ? open(values.select(record)) : null;
     }
 
@@ -130,8 +134,10 @@ final class Documents {
                 bytes += need(keys.position(i), i + 1 < keys.count() ? keys.position(i + 1) : call.count());
             }
             return bytes;
-        } catch (JsonException | DamagedValueException | CommandException _) {
+        } catch (JsonException | DamagedValueException | CommandException | HeapExhaustedException _) {
             return 0; // the command will fail for the same reason
+        } finally {
+            work.reset();
         }
     }
 
@@ -154,7 +160,9 @@ final class Documents {
                 return 0;
             }
             boolean searches = !path.isSingular() && !Record.isOffloaded(record);
-            long matches = searches ? path.find(open(values.select(record))).size() : 1;
+            work.select(record);
+            long matches =
+                    searches ? path.find(open(values.select(record)), work).size() : 1;
             return Math.max(matches - 1, 0) * valueBytes + StringEditor.appendRoom(Record.stringLength(record));
         } finally {
             partition.unlock();
@@ -162,6 +170,7 @@ final class Documents {
     }
 
     void clear() {
+        work.reset();
         given.clear();
         spare.clear();
     }

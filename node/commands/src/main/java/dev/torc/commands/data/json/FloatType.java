@@ -4,10 +4,9 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.values.json.Document;
 import dev.torc.values.json.Edits;
+import dev.torc.values.json.FloatPrecision;
 import dev.torc.values.json.JsonKind;
 import dev.torc.values.json.Place;
-import java.math.BigDecimal;
-import java.math.MathContext;
 
 /**
  * The types of JSON.SET's option FPHA. Each array that has only numbers becomes an array of reals, rounded to the type.
@@ -20,6 +19,7 @@ enum FloatType {
     F64("fp64");
 
     private final String word;
+    private final FloatPrecision precision = FloatPrecision.valueOf(name());
 
     FloatType(String word) {
         this.word = word;
@@ -64,33 +64,10 @@ enum FloatType {
     }
 
     private double shortest(double number) {
-        double rounded = round(number);
+        double rounded = precision.shortest(number);
         if (!Double.isFinite(rounded)) {
             throw new CommandException("ERR value out of range for " + name());
         }
-        if (this == F64 || rounded == Math.rint(rounded)) {
-            return rounded;
-        }
-        if (this == F32) {
-            return Double.parseDouble(Float.toString((float) rounded));
-        }
-        BigDecimal exact = new BigDecimal(rounded);
-        for (int digits = 1; ; digits++) {
-            double decimal = exact.round(new MathContext(digits)).doubleValue();
-            if (round(decimal) == rounded) {
-                return decimal;
-            }
-        }
-    }
-
-    private double round(double number) {
-        int bits = Float.floatToRawIntBits((float) number);
-        return switch (this) {
-            // The upper 16 bits of a float, rounded to the nearest, and to the even one in a tie.
-            case BF16 -> Float.intBitsToFloat((bits + 0x7fff + (bits >>> 16 & 1)) & 0xffff0000);
-            case F16 -> Float.float16ToFloat(Float.floatToFloat16((float) number));
-            case F32 -> (float) number;
-            case F64 -> number;
-        };
+        return rounded;
     }
 }

@@ -96,7 +96,7 @@ final class GetCommands {
 
     private static void replyText(Call call, Documents documents, Document document, JsonPath path, Layout layout) {
         OpaqueBuffer text = documents.values.scratch();
-        if (!print(document, path, path.isLegacy(), layout, 0, text)) {
+        if (!print(documents, document, path, path.isLegacy(), layout, 0, text)) {
             throw new CommandException(JsonErrors.NO_PATH);
         }
         reply(call, text);
@@ -114,7 +114,7 @@ final class GetCommands {
                 quote(name, text);
                 text.addByte(':');
                 text.add(layout.space());
-                if (!print(document, documents.path(i), isLegacy, layout, 1, text)) {
+                if (!print(documents, document, documents.path(i), isLegacy, layout, 1, text)) {
                     throw new CommandException(JsonErrors.NO_PATH);
                 }
             }
@@ -128,7 +128,7 @@ final class GetCommands {
             Call call, Documents documents, Document document, List<Integer> paths, ReplyFormat format) {
         call.reply().array(paths.size());
         for (int i : paths) {
-            List<Place> matches = documents.path(i).find(document);
+            List<Place> matches = documents.path(i).find(document, documents.work);
             call.reply().array(matches.size());
             matches.forEach(match -> format.reply(call, document, match.node()));
         }
@@ -147,7 +147,7 @@ final class GetCommands {
                     && !call.reply().output().discarding();
             Document document = isWanted ? documents.open(record) : null;
             OpaqueBuffer text = documents.values.scratch();
-            if (document != null && print(document, path, path.isLegacy(), Layout.COMPACT, 0, text)) {
+            if (document != null && print(documents, document, path, path.isLegacy(), Layout.COMPACT, 0, text)) {
                 reply(call, text);
             } else {
                 call.reply().nullValue();
@@ -157,8 +157,14 @@ final class GetCommands {
 
     /** Adds the text of a path's first match, or of an array of all. Returns false if there is no first match. */
     private static boolean print(
-            Document document, JsonPath path, boolean onlyFirst, Layout layout, int depth, OpaqueBuffer text) {
-        List<Place> matches = path.find(document);
+            Documents documents,
+            Document document,
+            JsonPath path,
+            boolean onlyFirst,
+            Layout layout,
+            int depth,
+            OpaqueBuffer text) {
+        List<Place> matches = path.find(document, documents.work);
         if (onlyFirst) {
             if (!matches.isEmpty()) {
                 document.print(matches.getFirst().node(), layout, depth, text);

@@ -9,17 +9,12 @@ import dev.torc.values.json.Edits;
 import dev.torc.values.json.JsonKind;
 import dev.torc.values.json.Place;
 import dev.torc.values.json.path.JsonPath;
-import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** JSON.MERGE, which applies a merge patch (RFC 7396) to each match of a path. */
 final class MergePatch {
     /** Most members that one command merges, over all matches. */
     private static final int MEMBERS_MAX = 1_000_000;
-
-    private record Member(long object, String name) {}
 
     private final Document document;
     private final Document patch;
@@ -28,9 +23,6 @@ final class MergePatch {
     private final Document plain;
 
     private final Edits edits;
-
-    /** The added members. Matches may lie within each other, so two of them may add the same one. */
-    private final Set<Member> added = new HashSet<>();
 
     private int members;
 
@@ -58,7 +50,7 @@ final class MergePatch {
         if (document == null) {
             throw new CommandException(JsonErrors.NOT_AT_ROOT);
         }
-        List<Place> matches = path.find(document);
+        List<Place> matches = path.find(document, documents.work);
         Edits edits = matches.isEmpty()
                 ? SetCommands.add(document, path, false, patch)
                 : new MergePatch(document, patch, plain).into(matches);
@@ -116,7 +108,7 @@ final class MergePatch {
             long plainValue = plain.child(plainChange, kept++);
             if (member != null) {
                 merge(member, value, plainValue);
-            } else if (added.add(new Member(target.node(), new String(name, StandardCharsets.ISO_8859_1)))) {
+            } else {
                 edits.add(target, name, plain, plainValue);
             }
         }

@@ -65,7 +65,7 @@ final class Queries {
             refuse(call, path.isLegacy() ? null : refusals.noKey);
             return;
         }
-        List<Place> matches = path.find(document);
+        List<Place> matches = path.find(document, Documents.of(call).work);
         if (!path.isLegacy()) {
             answerEach(call, document, matches, refusals.kind, node -> answer.reply(document, node));
         } else if (matches.isEmpty()) {

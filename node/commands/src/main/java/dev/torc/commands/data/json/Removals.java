@@ -16,7 +16,7 @@ final class Removals {
     static void delete(Call call, Documents documents) {
         JsonPath path = documents.path(2);
         Document document = documents.findToChange();
-        List<Place> matches = document == null ? List.of() : outermost(path.find(document));
+        List<Place> matches = document == null ? List.of() : outermost(path.find(document, documents.work));
         call.reply().integer(matches.size());
         if (document == null || matches.isEmpty()) {
             return;
@@ -41,7 +41,7 @@ final class Removals {
         Document document = documents.change();
         Edits edits = document.edit();
         int cleared = 0;
-        for (Place match : outermost(path.find(document))) {
+        for (Place match : outermost(path.find(document, documents.work))) {
             JsonKind kind = document.kind(match.node());
             if ((kind == JsonKind.ARRAY || kind == JsonKind.OBJECT) && document.size(match.node()) > 0) {
                 edits.clear(match);

@@ -73,7 +73,7 @@ final class SetCommands {
         if (document == null && !Options.has(options, Options.XX)) {
             throw new CommandException(JsonErrors.NOT_AT_ROOT);
         }
-        Edits edits = document == null ? null : edit(document, path, options, value);
+        Edits edits = document == null ? null : edit(documents, document, path, options, value);
         if (edits != null) {
             documents.commit(edits);
         }
@@ -81,8 +81,8 @@ final class SetCommands {
     }
 
     /** Returns the edits that replace a path's matches or add its last member, or null if there are none. */
-    static @Nullable Edits edit(Document document, JsonPath path, long options, Document value) {
-        List<Place> matches = path.find(document);
+    static @Nullable Edits edit(Documents documents, Document document, JsonPath path, long options, Document value) {
+        List<Place> matches = path.find(document, documents.work);
         if (matches.isEmpty() || Options.has(options, Options.NX)) {
             return Options.has(options, Options.XX) ? null : add(document, path, !matches.isEmpty(), value);
         }

@@ -2,6 +2,7 @@ package dev.torc.commands.data.json;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.heap.SharedHeap;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.types.JsonType;
@@ -22,6 +23,7 @@ import java.util.Map;
  */
 final class SeveralDocuments {
     private static final int TRIPLE = 3;
+    private static final int TRIPLE_BYTES = 200;
 
     private enum Kind {
         PATCH,
@@ -53,6 +55,7 @@ final class SeveralDocuments {
         Map<String, List<Integer>> triplesByKey = new LinkedHashMap<>();
         for (int i = 1; i < call.count(); i += TRIPLE) {
             triplesByKey.computeIfAbsent(call.text(i), _ -> new ArrayList<>(1)).add(i);
+            SharedHeap.PROCESS.countItem(i / TRIPLE, TRIPLE_BYTES);
         }
         SeveralDocuments command = new SeveralDocuments(call, documents);
         triplesByKey.values().forEach(command::prepare);
@@ -65,6 +68,7 @@ final class SeveralDocuments {
         int keyAt = triples.getFirst();
         long record = call.find(call.key(keyAt), Access.WRITE);
         OpaqueBytes value = Documents.exists(record) ? documents.values.select(record) : null;
+        documents.work.select(keyAt);
         Draft copy = documents.spare;
         int stepsBefore = steps.size();
         Kind kind = Kind.PATCH;
@@ -81,7 +85,7 @@ final class SeveralDocuments {
                 call.partition(call.key(at)).outdate(call.db(), call.key(at));
                 throw new CommandException(JsonErrors.NOT_AT_ROOT);
             }
-            Edits edits = SetCommands.edit(documents.open(value), path, 0, given);
+            Edits edits = SetCommands.edit(documents, documents.open(value), path, 0, given);
             areAllSet &= edits != null;
             Patch patch = documents.values.newPatch(value);
             OpaqueBuffer whole = documents.values.newValue(JsonType.TYPE);

@@ -3,6 +3,7 @@ package dev.torc.commands.data.key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.data.collection.ScanOptions;
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Glob;
@@ -38,7 +39,10 @@ final class ScanCommands {
             long step = Math.min(left, WALKED_AT_ONCE);
             cursor = call.keyspace().walks().scan(call.db(), cursor, step, call.nowMs(), found);
             left -= step;
-        } while (cursor != 0 && left > 0 && found.bytes < COLLECTED_BYTES_MAX);
+        } while (cursor != 0
+                && left > 0
+                && found.bytes < COLLECTED_BYTES_MAX
+                && (found.bytes < SharedHeap.SMALL_BYTES || SharedHeap.PROCESS.hasRoom(0, found.bytes)));
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(Long.toUnsignedString(cursor));

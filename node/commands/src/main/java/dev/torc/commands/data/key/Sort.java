@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.spec.SortOptions;
 import dev.torc.commands.data.collection.Stores;
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
@@ -25,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * other keys' values. Patterns may lead to any key, so all partitions are locked then.
  */
 final class Sort {
-    /** Most elements of one sort. Each takes some 60 bytes of the heap. */
+    /** About how much of the heap an element takes. */
+    private static final long ELEMENT_BYTES = 60;
+
     private static final int ELEMENTS_MAX = 4 << 20;
 
     /** An element with its sort key. */
@@ -166,6 +169,7 @@ final class Sort {
     }
 
     private Element[] elements(Collection from) {
+        SharedHeap.PROCESS.require(from.count() * ELEMENT_BYTES, 0);
         Element[] elements = new Element[from.count()];
         int n = 0;
         long numbers = 0;
@@ -222,6 +226,7 @@ final class Sort {
     }
 
     private double[] lookUpWeights(Collection from) {
+        SharedHeap.PROCESS.require((long) from.count() * Double.BYTES, 0);
         double[] all = new double[from.count()];
         for (int i = 0; i < all.length; i++) {
             long entry = from.entry(i);

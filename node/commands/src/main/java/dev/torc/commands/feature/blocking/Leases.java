@@ -8,6 +8,7 @@ import dev.torc.commands.call.client.Shortages;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.quota.QuotaItem;
 import dev.torc.commands.feature.quota.QuotaUsage;
+import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.text.Glob;
 import dev.torc.store.Change.Cause;
@@ -148,7 +149,7 @@ public final class Leases {
             end(held);
         }
         long bytes = KeyNameBudget.bytesOf(key.length());
-        if (bytes > KeyNameBudget.BYTES_MAX) {
+        if (bytes > KeyNameBudget.BYTES_MAX || (bytes > OWN_BYTES && !SharedHeap.PROCESS.hasRoom(bytes, 0))) {
             shortages.count(Shortage.EVICTED_LEASES, holder);
             return token; // it is void from the start, and the name is never copied to the heap
         }
@@ -164,20 +165,24 @@ public final class Leases {
         if (open.ownBytes + bytes <= OWN_BYTES) {
             open.ownBytes += bytes;
             lease.ownBytes = bytes;
-        } else if (holdings.add(lease, bytes) > KeyNameBudget.BYTES_MAX) {
-            makeRoom(lease);
+        } else {
+            long total = holdings.add(lease, bytes);
+            boolean hasHeap = total < SURPLUS_BYTES || SharedHeap.PROCESS.hasRoom(bytes, total);
+            if (total > KeyNameBudget.BYTES_MAX || !hasHeap) {
+                makeRoom(lease, Math.min(total, KeyNameBudget.BYTES_MAX));
+            }
         }
         return token;
     }
 
     /** Ends the oldest leases of the largest holders. Ends the new one if too few of those can be reached. */
-    private void makeRoom(Lease added) {
+    private void makeRoom(Lease added, long limit) {
         boolean hasEnded = true;
-        while (hasEnded && isCrowded()) {
+        while (hasEnded && isCrowded(limit)) {
             hasEnded = false;
             List<Lease> oldest = holdings.ofLargest(added.holder(), 2 * ENDED_AT_ONCE);
             for (Lease lease : oldest.subList(0, (oldest.size() + 1) / 2)) {
-                hasEnded |= isCrowded() && evict(lease, added.key.partition);
+                hasEnded |= isCrowded(limit) && evict(lease, added.key.partition);
             }
         }
         if (holdings.total() > KeyNameBudget.BYTES_MAX + SURPLUS_BYTES) {
@@ -185,8 +190,8 @@ public final class Leases {
         }
     }
 
-    private boolean isCrowded() {
-        return holdings.total() > KeyNameBudget.BYTES_MAX - ROOM_BYTES;
+    private boolean isCrowded(long limit) {
+        return holdings.total() > limit - ROOM_BYTES;
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.MemoryNeed;
+import dev.torc.heap.SharedHeap;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
 import java.util.List;
@@ -112,6 +113,7 @@ public final class PubSubCommands {
         if (!call.server().mail().admitPublisher(call.client())) {
             return; // the client is postponed until loops have delivered earlier messages
         }
+        SharedHeap.PROCESS.require(call.length(2), 0);
         Message message = Message.of(call.bytes(1), call.address(2), call.length(2));
         int receivers = toShard ? pubSub.publishToShard(message) : pubSub.publish(message);
         pubSub.relay(message, toShard);

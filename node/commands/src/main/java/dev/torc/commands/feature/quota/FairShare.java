@@ -3,6 +3,7 @@ package dev.torc.commands.feature.quota;
 import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.call.client.Shortages;
+import dev.torc.heap.SharedHeap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -30,7 +31,7 @@ public final class FairShare {
                 if (isLost) {
                     return false;
                 }
-                long most = bytesMax;
+                long most = hasHeapFor(bytes) ? bytesMax : Math.min(bytesMax, holdings.total());
                 if (holdings.add(this, bytes) <= most) {
                     return true;
                 }
@@ -44,6 +45,12 @@ public final class FairShare {
                 rejected.accept(holder());
             }
             return !losers.isEmpty();
+        }
+
+        private boolean hasHeapFor(long bytes) {
+            return !isOnHeap
+                    || holdings.total() + bytes < SharedHeap.SMALL_BYTES
+                    || SharedHeap.PROCESS.hasRoom(bytes, amount);
         }
 
         public boolean isLost() {
@@ -61,6 +68,7 @@ public final class FairShare {
     }
 
     private volatile long bytesMax;
+    private final boolean isOnHeap;
     private final Consumer<QuotaOwner> evicted;
     private final Consumer<QuotaOwner> rejected;
     private final QuotaUsage<Claim> holdings = new QuotaUsage<>();
@@ -70,14 +78,19 @@ public final class FairShare {
      * @param rejected hears of each refusal
      */
     public FairShare(long bytesMax, Consumer<QuotaOwner> evicted, Consumer<QuotaOwner> rejected) {
+        this(bytesMax, false, evicted, rejected);
+    }
+
+    private FairShare(long bytesMax, boolean isOnHeap, Consumer<QuotaOwner> evicted, Consumer<QuotaOwner> rejected) {
+        this.isOnHeap = isOnHeap;
         this.bytesMax = bytesMax;
         this.evicted = evicted;
         this.rejected = rejected;
     }
 
-    /** Creates a budget whose shortages a server counts. */
+    /** Creates a budget whose shortages a server counts. It is also full when the {@link SharedHeap} is. */
     public FairShare(long bytesMax, Shortages shortages, Shortage evicted, Shortage rejected) {
-        this(bytesMax, holder -> shortages.count(evicted, holder), holder -> shortages.count(rejected, holder));
+        this(bytesMax, true, holder -> shortages.count(evicted, holder), holder -> shortages.count(rejected, holder));
     }
 
     /**

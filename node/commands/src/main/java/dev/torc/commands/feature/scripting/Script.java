@@ -3,8 +3,10 @@ package dev.torc.commands.feature.scripting;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ScriptFlag;
+import dev.torc.heap.SharedHeap;
 import dev.torc.protocol.text.Digests;
 import dev.torc.script.interpreter.Chunk;
+import dev.torc.script.syntax.CodeSize;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaString;
 import java.util.Set;
@@ -27,6 +29,7 @@ record Script(
 
     /** @throws CommandException if the script is invalid */
     static Script compile(LuaString source, CommandRegistry commands) {
+        SharedHeap.PROCESS.require(CodeSize.estimate(source.length()), 0);
         Set<ScriptFlag> flags = ScriptFlag.none();
         boolean declares = Shebang.isIn(source);
         LuaString body = source;

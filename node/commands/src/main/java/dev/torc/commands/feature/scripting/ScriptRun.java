@@ -1,7 +1,8 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.Call;
-import dev.torc.commands.call.environment.ServerProcess;
+import dev.torc.heap.HeapExhaustedException;
+import dev.torc.heap.SharedHeap;
 import dev.torc.script.value.Budget;
 import dev.torc.script.value.LuaError;
 import dev.torc.script.value.LuaState;
@@ -17,11 +18,6 @@ import org.jspecify.annotations.Nullable;
  * {@link #isRunning} and {@link #slow} may be called by other threads.
  */
 final class ScriptRun implements Budget {
-    /** Number of bytes that a script may allocate before the heap is checked. Ordinary scripts need less. */
-    private static final long UNWATCHED_BYTES = 32L << 20;
-
-    /** Maximum share of live data in the heap. Event loops need the rest. */
-    private static final double HEAP_SHARE_MAX = 0.75;
 
     private static final LuaString TOO_MUCH_MEMORY =
             LuaString.of("the script needs more memory than the server has for scripts");
@@ -64,7 +60,8 @@ final class ScriptRun implements Budget {
     void begin(ScriptKind kind, String what) {
         name = what;
         startNs = call.server().nanoTime();
-        allocated = kind == ScriptKind.FUNCTION ? UNWATCHED_BYTES : 0; // a function may keep what earlier calls took
+        allocated =
+                kind == ScriptKind.FUNCTION ? SharedHeap.SMALL_BYTES : 0; // a function may keep what earlier calls took
         wrote = false;
         if (killed) { // reading a volatile field costs far less than writing it
             killed = false;
@@ -181,13 +178,10 @@ final class ScriptRun implements Budget {
             load.memory(lua, bytes);
             return;
         }
-        allocated += bytes;
-        if (allocated < UNWATCHED_BYTES) {
-            return;
-        }
-        ServerProcess host = call.server().process();
-        long max = (long) (host.heapMaxBytes() * HEAP_SHARE_MAX);
-        if (bytes > max - host.heapUsedBytes() && bytes > max - host.heapLiveBytes()) {
+        try {
+            call.server().process().heapBudget().require(bytes, allocated);
+            allocated += bytes;
+        } catch (HeapExhaustedException _) {
             throw new LuaError(TOO_MUCH_MEMORY, 0);
         }
     }

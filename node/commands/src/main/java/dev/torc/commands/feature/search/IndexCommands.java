@@ -2,6 +2,7 @@ package dev.torc.commands.feature.search;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.feature.users.User;
 import dev.torc.search.index.SearchIndex;
 import dev.torc.search.schema.SchemaParser;
 import dev.torc.search.schema.SearchException;
@@ -23,7 +24,8 @@ final class IndexCommands {
         }
         IndexDefinition definition = new IndexDefinition(call.texts(1));
         try {
-            var _ = SchemaParser.parse(definition.words());
+            requirePermission(
+                    call, "create", SchemaParser.parse(definition.words()).prefixes());
         } catch (SearchException e) {
             throw new CommandException(e.reply());
         }
@@ -46,21 +48,26 @@ final class IndexCommands {
             if (!stored.all().containsKey(name)) {
                 throw new CommandException(StoredIndexes.missing(name));
             }
-            requireRightToDrop(call, name);
+            SearchIndex index = SearchState.of(call.server()).indexes().find(name);
+            // A definition that cannot be read may cover any key.
+            requirePermission(
+                    call, "drop", index == null ? List.of("") : index.schema().prefixes());
             if (!deletes || DocumentDeletion.goOn(call)) {
                 stored.store.change(call, changes -> stored.drop(name, changes));
             }
         });
     }
 
-    /** Keeps applications from dropping each other's indexes. A definition that cannot be read may cover any key. */
-    private static void requireRightToDrop(Call call, String name) {
-        SearchState search = SearchState.of(call.server());
-        SearchIndex index = search.indexes().find(name);
-        List<String> prefixes = index == null ? List.of("") : index.schema().prefixes();
-        if (!prefixes.stream().allMatch(search.requireUser(call.client().user()).writableKeys(StoredIndexes.DB))) {
-            throw new SearchException("NOPERM this user may not drop the index " + StoredIndexes.quoted(name)
-                    + " (expected: the right to write keys that are named like each of its prefixes)");
+    /** Keeps applications from indexing each other's keys, and from dropping each other's indexes. */
+    private static void requirePermission(Call call, String action, List<String> prefixes) {
+        if (call.client().member()) {
+            return;
+        }
+        User user = SearchState.requireUser(call.server(), call.client().user());
+        if (!prefixes.stream().allMatch(user.writableKeys(StoredIndexes.DB))) {
+            throw new SearchException(
+                    "NOPERM this user may not " + action + " the index " + StoredIndexes.quoted(call.text(1))
+                            + ": it requires write permission on all of the index's prefixes");
         }
     }
 }

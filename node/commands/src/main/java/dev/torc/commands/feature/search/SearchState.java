@@ -134,6 +134,10 @@ public final class SearchState {
 
     /** @throws SearchException if this server lacks the user */
     public User requireUser(String name) {
+        return requireUser(server, name);
+    }
+
+    static User requireUser(ServerState server, String name) {
         User user = Users.of(server).find(name);
         if (user == null) {
             throw new SearchException("NOPERM this server has no user " + quoted(name));

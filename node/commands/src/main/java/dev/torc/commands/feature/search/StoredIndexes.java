@@ -29,10 +29,12 @@ public final class StoredIndexes {
 
     static final String EXISTS = "Index already exists";
 
-    static final int COUNT_MAX = 100;
+    static final int COUNT_MAX = 1_000;
 
     /** Most bytes of all definitions. */
-    static final int BYTES_MAX = 200_000;
+    static final int BYTES_MAX = 2_000_000;
+
+    private static final int DEFINITION_BYTES_MAX = 200_000;
 
     /** How many bytes of a name an error repeats. */
     private static final int QUOTED_MAX = 128;
@@ -112,9 +114,10 @@ public final class StoredIndexes {
         }
         String text = definition.text();
         int bytes = now.values().stream().mapToInt(String::length).sum();
-        if (now.size() >= COUNT_MAX || bytes + text.length() > BYTES_MAX) {
+        if (now.size() >= COUNT_MAX || text.length() > DEFINITION_BYTES_MAX || bytes + text.length() > BYTES_MAX) {
             return new Failure("ERR no room for another index of " + text.length() + " bytes (expected: at most "
-                    + COUNT_MAX + " indexes, whose definitions have " + BYTES_MAX / 1000 + " KB in all)");
+                    + COUNT_MAX + " indexes, whose definitions have " + DEFINITION_BYTES_MAX / 1000 + " KB each and "
+                    + BYTES_MAX / 1000 + " KB in all)");
         }
         changes.put(new Subject(Kind.INDEX, definition.name()), text);
         return ChangeResult.ok();

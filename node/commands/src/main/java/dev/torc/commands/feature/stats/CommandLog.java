@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.stats;
 
+import dev.torc.heap.SharedHeap;
 import dev.torc.settings.NumberSetting;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -41,7 +42,9 @@ public final class CommandLog {
     }
 
     private void trim() {
-        while (entries.size() > lengthMax.longValue() || bytes > BYTES_MAX) {
+        boolean hasHeap = bytes < SharedHeap.SMALL_BYTES || SharedHeap.PROCESS.hasRoom(0, 0);
+        long limit = hasHeap ? BYTES_MAX : SharedHeap.SMALL_BYTES;
+        while (entries.size() > lengthMax.longValue() || bytes > limit) {
             bytes -= entries.removeLast().command().bytes();
         }
     }

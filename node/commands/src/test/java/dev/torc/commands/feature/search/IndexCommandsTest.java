@@ -102,7 +102,7 @@ class IndexCommandsTest {
         for (int i = 0; i < StoredIndexes.COUNT_MAX; i++) {
             note(Notes.INDEX + new IndexDefinition(List.of("i" + i, "SCHEMA", "n", "NUMERIC")).text());
         }
-        assertThat(run(CREATE)).startsWith("-ERR no room").contains("at most 100 indexes");
+        assertThat(run(CREATE)).startsWith("-ERR no room").contains("at most 1000 indexes");
     }
 
     @Test
@@ -176,11 +176,14 @@ class IndexCommandsTest {
     }
 
     @Test
-    void aUserDropsOnlyIndexesOfItsOwnPrefixes() {
+    void aUserCreatesAndDropsOnlyIndexesOfItsOwnPrefixes() {
         run(CREATE);
         Client ann = user("~own:*", "%R~doc:*");
         run(ann, "FT.CREATE own PREFIX 1 own: SCHEMA n NUMERIC");
 
+        assertThat(run(ann, "FT.CREATE other PREFIX 2 own: doc: SCHEMA n NUMERIC"))
+                .startsWith("-NOPERM");
+        assertThat(run(ann, "FT.CREATE all SCHEMA n NUMERIC")).startsWith("-NOPERM");
         assertThat(run(ann, "FT.DROPINDEX idx")).startsWith("-NOPERM");
         assertThat(run(ann, "FT.DROPINDEX own")).isEqualTo("+OK");
     }

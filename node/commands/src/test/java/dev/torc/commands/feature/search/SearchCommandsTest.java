@@ -137,6 +137,25 @@ class SearchCommandsTest {
     }
 
     @Test
+    void aParameterHasTheEscapesOfAWord() {
+        run("HSET h:5 t ann\\-lee");
+        expect("FT.SEARCH h @t:($p) NOCONTENT PARAMS 2 p ann\\-lee DIALECT 2", "*2 :1 h:5");
+    }
+
+    @Test
+    void dialect3SortsByTheFirstValueAndGroupsByAll() {
+        run("FT.CREATE j ON JSON PREFIX 1 j: SCHEMA $.a AS a NUMERIC $.a[*] AS each NUMERIC");
+        run("JSON.SET j:1 $ {\"a\":[10,1],\"b\":10}");
+        run("JSON.SET j:2 $ {\"a\":[9],\"b\":9}");
+        run("JSON.SET j:3 $ {\"a\":[11,2],\"b\":11}");
+        expect("FT.SEARCH j * NOCONTENT SORTBY a LIMIT 0 1 DIALECT 3", "*2 :3 j:2");
+        assertThat(run("FT.AGGREGATE j * LOAD 3 $.b AS b SORTBY 1 @b DIALECT 3"))
+                .containsSubsequence("[9]", "[10]", "[11]");
+        assertThat(run("FT.AGGREGATE j * GROUPBY 1 @each REDUCE COUNT 0 AS n SORTBY 2 @each DESC DIALECT 3"))
+                .containsSubsequence("each [11,2] n 1", "each [10,1] n 1", "each [9] n 1");
+    }
+
+    @Test
     void optionsNarrowTheQuery() {
         expect(KEYS + " INKEYS 3 h:4 h:2 none", "*3 :2 h:2 h:4");
         expect(KEYS + " FILTER n (9.5 +inf FILTER n -inf 10", "*3 :2 h:1 h:3");

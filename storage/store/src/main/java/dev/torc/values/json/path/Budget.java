@@ -27,18 +27,17 @@ final class Budget {
     private static final int LOOK_UP_STEPS_MAX = 16;
 
     private final Nodes document;
-    private long allowed = BASE_STEPS;
-    private long spent;
-    private boolean measured;
+    private final PathWork work;
     private int depth;
 
-    Budget(Nodes document) {
+    Budget(Nodes document, PathWork work) {
+        this.work = work;
         this.document = document;
     }
 
     void spend(long steps) {
-        spent += steps;
-        if (spent > allowed) {
+        work.spent += steps;
+        if (work.spent > work.allowed) {
             extendOrRefuse();
         }
     }
@@ -63,26 +62,25 @@ final class Budget {
     }
 
     private void extendOrRefuse() {
-        if (!measured) {
-            measured = true;
+        if (work.claimAllowance()) {
             allowFor(document.root(), 0);
-            allowed = Math.min(allowed, STEPS_MAX);
+            work.allowed = Math.min(work.allowed, STEPS_MAX);
         }
-        if (spent > allowed) {
-            throw new JsonException("path takes too much work (expected: at most " + allowed
-                    + " steps on this document); use fewer '..', filters or regular expressions");
+        if (work.spent > work.allowed) {
+            throw new JsonException("path takes too much work (expected: at most " + work.allowed
+                    + " steps for this command); use fewer '..', filters or regular expressions");
         }
     }
 
     private void allowFor(long node, int level) {
         checkDepth(level);
-        allowed += STEPS_PER_NODE;
+        work.allowed += STEPS_PER_NODE;
         switch (document.kind(node)) {
-            case STRING -> allowed += (long) STEPS_PER_STRING_BYTE * document.size(node);
+            case STRING -> work.allowed += (long) STEPS_PER_STRING_BYTE * document.size(node);
             case ARRAY, OBJECT ->
                 document.forEach(node, 0, (_, child) -> {
                     allowFor(child, level + 1);
-                    return allowed < STEPS_MAX;
+                    return work.allowed < STEPS_MAX;
                 });
             default -> {}
         }

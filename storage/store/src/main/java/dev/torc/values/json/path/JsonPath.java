@@ -90,9 +90,9 @@ public final class JsonPath {
      *
      * @throws JsonException if the path takes too much work, or selects too many nodes
      */
-    public List<Place> find(Nodes document) {
+    public List<Place> find(Nodes document, PathWork work) {
         if (!singular) {
-            return new PathWalk(document).find(segments, rootQueries);
+            return new PathWalk(document, work).find(segments, rootQueries);
         }
         Place place = Place.root(document);
         for (int i = 0; i < segments.size(); i++) {
@@ -103,5 +103,10 @@ public final class JsonPath {
             place = place.child(index, document.child(place.node(), index));
         }
         return List.of(place);
+    }
+
+    /** Finds nodes for a caller that follows no other path. */
+    public List<Place> find(Nodes document) {
+        return find(document, new PathWork());
     }
 }

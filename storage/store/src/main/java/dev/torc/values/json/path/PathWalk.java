@@ -1,5 +1,6 @@
 package dev.torc.values.json.path;
 
+import dev.torc.heap.SharedHeap;
 import dev.torc.values.json.JsonException;
 import dev.torc.values.json.JsonKind;
 import dev.torc.values.json.Nodes;
@@ -19,6 +20,8 @@ final class PathWalk {
     /** What a filter's query has selected: a range of the stack. */
     record Found(int from, int count) {}
 
+    private static final int PLACE_BYTES = 36;
+
     private final Nodes document;
     private final Budget budget;
     private final Filters filters;
@@ -29,9 +32,9 @@ final class PathWalk {
 
     private int top;
 
-    PathWalk(Nodes document) {
+    PathWalk(Nodes document, PathWork work) {
         this.document = document;
-        this.budget = new Budget(document);
+        this.budget = new Budget(document, work);
         this.filters = new Filters(document, budget, this);
     }
 
@@ -181,6 +184,7 @@ final class PathWalk {
             newPlaces = 0;
             checkResults(places);
             results.add(selected);
+            SharedHeap.PROCESS.countItem(results.size(), places / results.size() * PLACE_BYTES);
         }
 
         @Override
@@ -208,6 +212,7 @@ final class PathWalk {
         void accept(Place selected) {
             checkResults(top + 1);
             if (top == stack.length) {
+                SharedHeap.PROCESS.require(2L * top * Long.BYTES, 0);
                 stack = Arrays.copyOf(stack, 2 * top);
             }
             stack[top++] = selected.node();

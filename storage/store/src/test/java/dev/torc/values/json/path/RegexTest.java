@@ -23,7 +23,9 @@ class RegexTest {
     }
 
     private static boolean holds(String text, Relation relation, String pattern) {
-        return new RegexParser(pattern, relation, new Budget(EMPTY)).regex().matches(text.getBytes(UTF_8));
+        return new RegexParser(pattern, relation, new Budget(EMPTY, new PathWork()))
+                .regex()
+                .matches(text.getBytes(UTF_8));
     }
 
     private static boolean contains(String text, String pattern) {

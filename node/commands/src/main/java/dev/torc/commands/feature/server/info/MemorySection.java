@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server.info;
 
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.feature.scripting.ScriptFigures;
+import dev.torc.heap.SharedHeap;
 import dev.torc.settings.MemorySettings;
 import dev.torc.store.Keyspace;
 
@@ -53,7 +54,8 @@ final class MemorySection {
                 .field("lazyfree_pending_objects", pendingKeys(now.server().keyspace()))
                 .field("lazyfreed_objects", 0)
                 .field("java_heap_used", process.heapUsedBytes())
-                .field("java_heap_max", process.heapMaxBytes());
+                .field("java_heap_max", process.heapMaxBytes())
+                .field("java_heap_refusals", SharedHeap.PROCESS.refusals());
     }
 
     /** The engine itself is part of the Java heap, so the fields about it are 0. */
