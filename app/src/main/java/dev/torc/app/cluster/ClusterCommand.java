@@ -8,6 +8,7 @@ import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.TextTable;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Request;
@@ -227,6 +228,12 @@ public final class ClusterCommand extends CommandGroup {
         @Option(names = "--empty", description = "go on without any data, instead of with the newest that is there")
         private boolean empty;
 
+        @Option(
+                names = "--with",
+                paramLabel = "HOST:PORT",
+                description = "keep the data of this node, if the shard's nodes have diverged")
+        private @Nullable String with;
+
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
             Shard asked = Resizing.find(report.topology(), shard);
@@ -236,7 +243,29 @@ public final class ClusterCommand extends CommandGroup {
             if (report.state(asked) != ShardState.REVIEW && !waits) {
                 throw new IOException(shard + " goes on by itself: nothing has to be decided");
             }
-            return carryOut(observer, shard, new Request(empty ? Kind.CONTINUE_EMPTY : Kind.CONTINUE, ""));
+            return carryOut(
+                    observer,
+                    shard,
+                    new Request(empty ? Kind.CONTINUE_EMPTY : Kind.CONTINUE, chosenNode(report, asked)));
+        }
+
+        private String chosenNode(ClusterReport report, Shard asked) throws IOException {
+            boolean hasDiverged = report.lineage().waiting().get(asked.id()) == Lineage.Evidence.CONFLICTING;
+            if (with == null && (empty || !hasDiverged)) {
+                return "";
+            }
+            if (!hasDiverged) {
+                throw new IOException("the nodes of " + shard + " have not diverged: leave --with out");
+            }
+            return report.members(asked).stream()
+                    .filter(node ->
+                            node.address().equals(with) && report.pulses().containsKey(node.id()))
+                    .map(Node::id)
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new IOException(
+                                    "the nodes of " + shard
+                                            + " have diverged: choose a running one with --with, or use --empty. torc cluster status lists them"));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.terminal.Json;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Pulse;
 import dev.torc.topology.Shard;
@@ -58,6 +59,10 @@ record ReportData(ClusterReport report, ShownLoad load) {
         }
         if (report.state(shard) == ClusterReport.ShardState.REVIEW) {
             data.put("lostBytes", report.lostBytes(shard));
+        }
+        Lineage.Evidence evidence = report.lineage().waiting().get(shard.id());
+        if (evidence != null) {
+            data.put("evidence", evidence.name());
         }
         return data;
     }

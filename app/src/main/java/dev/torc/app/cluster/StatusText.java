@@ -6,6 +6,7 @@ import dev.torc.manager.ClusterReport.ShardState;
 import dev.torc.terminal.TextTable;
 import dev.torc.text.Plural;
 import dev.torc.topology.Lease;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
 import dev.torc.topology.Pulse;
@@ -126,7 +127,11 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
 
     private void explain(Shard shard, List<String> lines) {
         List<Node> inSync = report.inSync(shard);
-        if (report.state(shard) == ShardState.REVIEW && !inSync.isEmpty()) {
+        Lineage.Evidence evidence = report.lineage().waiting().get(shard.id());
+        if (evidence != null) {
+            lines.add("");
+            lines.addAll(new RebuildText(report, shard).lines(evidence));
+        } else if (report.state(shard) == ShardState.REVIEW && !inSync.isEmpty()) {
             lines.add("");
             lines.add(shard.id() + " is not served. " + inSync.getFirst().address()
                     + " is in sync, but no manager reaches it. Mend the network between them, and it takes over.");

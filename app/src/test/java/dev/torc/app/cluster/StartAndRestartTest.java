@@ -8,6 +8,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.peers.FakeServer;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
 import dev.torc.topology.Topology;
@@ -88,7 +89,8 @@ class StartAndRestartTest {
 
             assertThat(restart.run(
                             observer,
-                            new ClusterReport(spares, Map.of(), Map.of(), Map.of(), List.of(), Places.NONE, null)))
+                            new ClusterReport(
+                                    spares, Map.of(), Map.of(), Map.of(), List.of(), Places.NONE, null, Lineage.NONE)))
                     .isZero();
 
             assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.contains(" was skipped "));

@@ -6,6 +6,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.terminal.Json;
 import dev.torc.topology.Health;
 import dev.torc.topology.Lease;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Place;
 import dev.torc.topology.Places;
@@ -32,7 +33,8 @@ class StatusTextTest {
                 .withNodes(List.of(A, B))
                 .with(List.of(new Shard("shard-1", 1, 4, "a", List.of("b"), state)), new int[Topology.SLOTS]);
         Lease lease = new Lease(4, Lease.State.HELD, "a.1", 0, 5_000, List.of("b.1"), nodeTimeoutMillis);
-        return new ClusterReport(topology, Map.of("shard-1", lease), pulses, Map.of(), List.of(), Places.NONE, null);
+        return new ClusterReport(
+                topology, Map.of("shard-1", lease), pulses, Map.of(), List.of(), Places.NONE, null, Lineage.NONE);
     }
 
     private static Pulse pulse(String process, long leads, long offset) {
@@ -72,7 +74,8 @@ class StatusTextTest {
                         Map.of(),
                         List.of(),
                         Places.NONE,
-                        null)))
+                        null,
+                        Lineage.NONE)))
                 .contains("read only")
                 .contains("cannot acknowledge writes");
     }
@@ -88,7 +91,8 @@ class StatusTextTest {
                         Map.of(),
                         List.of("m2:2181"),
                         Places.NONE,
-                        null)))
+                        null,
+                        Lineage.NONE)))
                 .contains("10.0.0.2:6379 loads its data (34 %)")
                 .doesNotContain("10.0.0.2:6379 does not answer")
                 .contains("Manager m2:2181 does not answer. Start it");
@@ -105,11 +109,14 @@ class StatusTextTest {
         Places together = node -> new Place("rack-7", Place.NO_NUMBER);
         Places spareApart = node -> node.equals(spare) ? new Place("rack-8", Place.NO_NUMBER) : together.of(node);
 
-        assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of(), List.of(), together, null)))
+        assertThat(text(new ClusterReport(
+                        topology, two.leases(), pulses, Map.of(), List.of(), together, null, Lineage.NONE)))
                 .contains("shard-1 has more than one node on the machine rack-7. No better placement");
-        assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of(), List.of(), spareApart, null)))
+        assertThat(text(new ClusterReport(
+                        topology, two.leases(), pulses, Map.of(), List.of(), spareApart, null, Lineage.NONE)))
                 .contains("on the machine rack-7. The managers separate them");
-        assertThat(text(new ClusterReport(topology, two.leases(), pulses, Map.of(), List.of(), Places.NONE, null)))
+        assertThat(text(new ClusterReport(
+                        topology, two.leases(), pulses, Map.of(), List.of(), Places.NONE, null, Lineage.NONE)))
                 .doesNotContain("machine");
     }
 
@@ -119,7 +126,14 @@ class StatusTextTest {
         Size size = new Size(2, 2, Size.ALL_NODES, 0, Size.State.WANTED);
 
         assertThat(text(new ClusterReport(
-                        two.topology(), two.leases(), two.pulses(), Map.of(), List.of(), Places.NONE, size)))
+                        two.topology(),
+                        two.leases(),
+                        two.pulses(),
+                        Map.of(),
+                        List.of(),
+                        Places.NONE,
+                        size,
+                        Lineage.NONE)))
                 .contains("on its way to 2 shards with 2 replicas")
                 .contains("1 shard to add, 1 replica to fill, 4 more nodes to start.");
     }
@@ -136,7 +150,8 @@ class StatusTextTest {
     void saysWhoIsSilentWhileTheClusterCannotForm() {
         Topology topology = Topology.EMPTY.withNodes(List.of(A, B));
         Map<String, Pulse> pulses = Map.of("a", pulse("a.1", 0, 0));
-        assertThat(text(new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null)))
+        assertThat(text(new ClusterReport(
+                        topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null, Lineage.NONE)))
                 .contains("not formed yet: 2 nodes so far.")
                 .contains("10.0.0.2:6379 does not answer.")
                 .doesNotContain("10.0.0.1");
@@ -157,7 +172,8 @@ class StatusTextTest {
         Topology topology =
                 Topology.EMPTY.withNodes(List.of(A, B, lone)).with(List.of(first, second), new int[Topology.SLOTS]);
         Map<String, Pulse> pulses = Map.of("a", pulse("a.1", 4, 0), "b", pulse("b.1", 0, 0), "c", pulse("c.1", 4, 0));
-        assertThat(text(new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null)))
+        assertThat(text(new ClusterReport(
+                        topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null, Lineage.NONE)))
                 .contains("shard-2 has no replica")
                 .doesNotContain("shard-1 has no replica");
     }

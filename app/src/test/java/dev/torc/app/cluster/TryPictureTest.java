@@ -3,6 +3,7 @@ package dev.torc.app.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.manager.ClusterReport;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
 import dev.torc.topology.Shard;
@@ -19,7 +20,8 @@ class TryPictureTest {
         Topology topology = Topology.EMPTY
                 .withNodes(List.of(node))
                 .with(List.of(new Shard("shard-1", 1, 4, "a", List.of(), Shard.State.SERVED)), new int[Topology.SLOTS]);
-        ClusterReport report = new ClusterReport(topology, Map.of(), Map.of(), Map.of(), List.of(), Places.NONE, null);
+        ClusterReport report =
+                new ClusterReport(topology, Map.of(), Map.of(), Map.of(), List.of(), Places.NONE, null, Lineage.NONE);
         TryPlan plan = new TryPlan(1, 0, 1, 7000, Path.of("unused"), List.of());
 
         List<String> lines = new TryPicture(plan, _ -> 17).lines(report);

@@ -252,7 +252,14 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
 
         @Override
         public synchronized void start() {
-            super.start();
+            try {
+                super.start();
+            } catch (RuntimeException e) {
+                shutdown();
+                throw e.getCause() instanceof IOException
+                        ? new IllegalStateException(DamagedData.describe(directory, e), e)
+                        : e;
+            }
             election.watch();
             started.complete(this);
         }

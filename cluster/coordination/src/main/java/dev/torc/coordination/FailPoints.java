@@ -83,6 +83,11 @@ public final class FailPoints {
         }
 
         @Override
+        public long connection() {
+            return service.connection();
+        }
+
+        @Override
         public void read(String path, ReadReply reply) {
             service.read(path, reply);
         }

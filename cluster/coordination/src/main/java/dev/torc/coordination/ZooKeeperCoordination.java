@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
@@ -68,6 +69,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     private final Semaphore kilobytesInFlight = new Semaphore(MAX_KILOBYTES_IN_FLIGHT);
     private final Map<String, List<Notice>> notices = new HashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final AtomicLong connections = new AtomicLong();
     private final Thread keeper;
     private volatile @Nullable ZooKeeperSession session;
     private volatile @Nullable ZooKeeperSession attempt;
@@ -104,6 +106,11 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     /** Returns the names of other clusters if this one did not exist when the connection was made. */
     public List<String> others() {
         return others;
+    }
+
+    @Override
+    public long connection() {
+        return connections.get();
     }
 
     @Override
@@ -397,6 +404,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
         LOG.info("Connected to ZooKeeper at {}", server);
         adviseOnTicks(next.client().getSessionTimeout());
         synchronized (notices) {
+            connections.incrementAndGet();
             session = next;
             notices.keySet().forEach(node -> setWatch(next, node));
         }

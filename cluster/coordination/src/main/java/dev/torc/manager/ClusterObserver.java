@@ -6,6 +6,7 @@ import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Lease;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.NodeFormats;
 import dev.torc.topology.PatchingCoordination;
@@ -29,6 +30,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -112,8 +114,16 @@ public final class ClusterObserver implements AutoCloseable {
             }
         }
         Size size = read(Paths.SIZE, Size::decode);
+        Lineage lineage = Objects.requireNonNullElse(read(Paths.LINEAGE, Lineage::decode), Lineage.NONE);
         return new ClusterReport(
-                topology, leases, pulses(topology), requests, settings.missingServers(), places(topology), size);
+                topology,
+                leases,
+                pulses(topology),
+                requests,
+                settings.missingServers(),
+                places(topology),
+                size,
+                lineage);
     }
 
     /** Returns a shard's lease. Unlike {@link #look}, it asks no node. */

@@ -1,6 +1,7 @@
 package dev.torc.manager;
 
 import dev.torc.topology.Lease;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Places;
 import dev.torc.topology.Pulse;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param missingManagers addresses at which no manager listens
  * @param places where the nodes run
  * @param size the size that an operator has asked for last, or null if nobody has
+ * @param lineage names the shards that wait because the managers had lost their state
  */
 public record ClusterReport(
         Topology topology,
@@ -32,7 +34,8 @@ public record ClusterReport(
         Map<String, Request> requests,
         List<String> missingManagers,
         Places places,
-        @Nullable Size size) {
+        @Nullable Size size,
+        Lineage lineage) {
     /** The state of a node. Lists are in this order. */
     public enum NodeState {
         PRIMARY,

@@ -64,7 +64,12 @@ public final class ManagerProcess implements AutoCloseable {
                 : EmbeddedZooKeeper.start(
                         settings.id(), settings.managers(), settings.directory(), settings.tls(), ManagerProcess::end);
         try {
+            boolean isCopy = server != null && DirectoryIdentity.hasChanged(settings.directory());
             ManagerProcess process = new ManagerProcess(settings, server);
+            if (isCopy) {
+                LOG.warn("{} is a copy and may be outdated, so the nodes must confirm its state", settings.directory());
+                process.decide(process.manager::startsFromCopy);
+            }
             process.decisions.scheduleWithFixedDelay(
                     () -> process.carryOut(process::tick), 0, Timing.TICK_NANOS, TimeUnit.NANOSECONDS);
             return process;

@@ -1,12 +1,16 @@
 package dev.torc.coordination;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.peers.Large;
 import dev.torc.topology.Coordination.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +31,24 @@ class EmbeddedZooKeeperTest {
                 }
                 assertThat(Blocking.read(client, "/kept")).isEqualTo("value");
             }
+        }
+    }
+
+    @Test
+    void aDamagedLogIsNamedWithItsRemedy() throws IOException {
+        try (Ensemble ensemble = new Ensemble(1, directory, null);
+                ZooKeeperCoordination client = connect(ensemble)) {
+            assertThat(Blocking.commit(client, Blocking.create("/kept", "intact")))
+                    .isEqualTo(Outcome.DONE);
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            Path log = files.filter(file -> file.getFileName().toString().startsWith("log."))
+                    .findFirst()
+                    .orElseThrow();
+            Files.writeString(log, Files.readString(log, ISO_8859_1).replace("intact", "broken"), ISO_8859_1);
+
+            assertThatThrownBy(() -> new Ensemble(1, directory, null))
+                    .hasMessageContainingAll(log + " is damaged", "away and start");
         }
     }
 

@@ -33,6 +33,7 @@ import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Health;
+import dev.torc.topology.Lineage.Relation;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.Node;
 import dev.torc.topology.PatchingCoordination;
@@ -91,8 +92,13 @@ public final class ClusterMember implements ServerCluster {
     /** The cluster's node timeout that was last compared with this server's setting. */
     private long comparedMillis;
 
-    /** Whether this process must not take part, because another one runs as this node or its data is foreign. */
+    /** Whether this process must not take part, because another one runs as this node. */
     private volatile boolean isExcluded;
+
+    /** Whether this node's data belongs to another cluster than the managers do. */
+    private volatile boolean isForeign;
+
+    private boolean hasJoined;
 
     /** Creates a member that decides the role of the server's replication from now on. */
     public ClusterMember(TorcServer torc, ReplicationNode replication) {
@@ -169,16 +175,8 @@ public final class ClusterMember implements ServerCluster {
                 this::adopt,
                 log::info);
         started.runsAt(where);
-        Consumer<Runnable> later = action -> decisions.after(Timing.TICK_NANOS, action);
-        decisions.submit(() -> Origin.find(last, id, service, later, isForeign -> {
-            if (isForeign) {
-                excludeForeign();
-            } else {
-                enter(started, service);
-                definitions.follow(id, service);
-                followSettings(id, startMs);
-            }
-        }));
+        started.resumeFrom(last, relation -> compared(relation, service, id, startMs));
+        decisions.submit(() -> enter(started));
         log.info("Node {} of cluster {} at {}:{}", id, settings.cluster(), announced.host(), announced.port());
         if (AnnouncedAddress.isRefusedToOthers(announced.host(), server.settings())) {
             log.warn("There is no password, so other machines cannot reach this node: not clients, managers or replicas"
@@ -186,13 +184,29 @@ public final class ClusterMember implements ServerCluster {
         }
     }
 
-    private void enter(LocalNode started, ZooKeeperCoordination service) {
+    private void enter(LocalNode started) {
         node = started;
         replication.onNews(() -> decisions.submit(started::replicationChanged));
         started.start();
-        follow(service, Paths.FORMATS, "The nodes' format levels", formats::read);
-        follow(service, Paths.FAILED, "The list of nodes that do not answer", place::readFailures);
         decisions.every(Timing.TICK_NANOS, this::tick);
+    }
+
+    /** Called when this node's topology has been compared with the managers'. */
+    private void compared(Relation relation, Coordination service, String id, long startMs) {
+        isForeign = relation == Relation.FOREIGN;
+        if (isForeign) {
+            excludeForeign();
+        } else if (relation == Relation.LOST) {
+            log.warn(
+                    "The managers have lost their state, or were restored from an older copy. This node keeps its data,"
+                            + " and waits until they have rebuilt their state from the nodes");
+        } else if (!hasJoined) {
+            hasJoined = true;
+            follow(service, Paths.FORMATS, "The nodes' format levels", formats::read);
+            follow(service, Paths.FAILED, "The list of nodes that do not answer", place::readFailures);
+            definitions.follow(id, service);
+            followSettings(id, startMs);
+        }
     }
 
     /** Reads a value now and after each change. After a failure, another notice comes when the connection is back. */
@@ -210,8 +224,9 @@ public final class ClusterMember implements ServerCluster {
     }
 
     private void excludeForeign() {
-        isExcluded = true;
-        place.show(Topology.EMPTY);
+        if (!hasJoined) {
+            place.show(Topology.EMPTY);
+        }
         log.error(
                 "This folder has the data of another cluster, so this node does not join: its keys would be deleted"
                         + " (expected: cluster-managers and cluster-name of that cluster, or an empty folder. To join all the"
@@ -373,7 +388,7 @@ public final class ClusterMember implements ServerCluster {
     @Override
     public boolean isReady() {
         ClusterView.Shard mine = view().myShard();
-        return !isExcluded && (mine == null || mine.served());
+        return !isExcluded && !isForeign && (mine == null || mine.served());
     }
 
     @Override
@@ -405,7 +420,7 @@ public final class ClusterMember implements ServerCluster {
 
     private String answerNow(String question, boolean mayCommand) {
         LocalNode here = node;
-        if (here == null) {
+        if (here == null || !hasJoined) {
             return "ERR this node is starting";
         }
         try {

@@ -82,6 +82,12 @@ public interface Coordination {
         void committed(Outcome outcome);
     }
 
+    /**
+     * Returns a number that changes before each new connection is used. The servers may have lost their data, or been
+     * restored from a copy, between two connections.
+     */
+    long connection();
+
     void read(String path, ReadReply reply);
 
     /** Reads the version of a value without the value. */

@@ -31,6 +31,9 @@ public final class PatchingCoordination implements Coordination {
     /** The topology that was read or written last, or null if there is none or it is small. */
     private volatile @Nullable Versioned known;
 
+    /** The connection of the last whole read. After a restore, the same version may have other content. */
+    private volatile long knownConnection;
+
     public PatchingCoordination(Coordination service) {
         this(service, Patch::apply);
     }
@@ -42,10 +45,15 @@ public final class PatchingCoordination implements Coordination {
     }
 
     @Override
+    public long connection() {
+        return service.connection();
+    }
+
+    @Override
     public void read(String path, ReadReply reply) {
         if (!path.equals(Paths.TOPOLOGY)) {
             service.read(path, reply);
-        } else if (known == null) {
+        } else if (known == null || knownConnection != connection()) {
             readWhole(reply);
         } else {
             service.version(path, (outcome, version) -> {
@@ -95,9 +103,11 @@ public final class PatchingCoordination implements Coordination {
     }
 
     private void readWhole(ReadReply reply) {
+        long connection = connection();
         service.read(Paths.TOPOLOGY, (outcome, found) -> {
             if (outcome == Outcome.DONE) {
                 remember(found);
+                knownConnection = connection;
             }
             reply.read(outcome, found);
         });

@@ -5,6 +5,8 @@ import java.util.List;
 /** Paths in the coordination tree. docs/format/topology.md describes them. */
 public final class Paths {
     public static final String TOPOLOGY = "/topology";
+    public static final String LINEAGE = "/lineage";
+    public static final String OFFER = "/offer";
     public static final String SETTINGS = "/settings";
     public static final String MANAGER = "/manager";
     public static final String FAILED = "/failed";

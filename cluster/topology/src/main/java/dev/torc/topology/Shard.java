@@ -36,6 +36,11 @@ public record Shard(String id, int weight, long epoch, String primary, List<Stri
         return members;
     }
 
+    /** Returns whether another version of this shard has the same primary in the same epoch. */
+    public boolean hasPrimaryOf(Shard other) {
+        return epoch == other.epoch && primary.equals(other.primary);
+    }
+
     /** Returns this shard with another member as primary. */
     public Shard ledBy(String node, long newEpoch) {
         List<String> others = new ArrayList<>(members());

@@ -13,9 +13,9 @@ import java.util.List;
  */
 public record Size(int shards, int replicas, int nodes, long maxRate, State state) {
     public static final int ALL_NODES = 0;
+    public static final int MAX_REPLICAS = 10;
 
     private static final String KIND = "torc-size";
-    private static final int MAX_REPLICAS = 10;
 
     public enum State {
         /** The managers work towards this size. */

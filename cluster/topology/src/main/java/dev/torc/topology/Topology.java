@@ -298,7 +298,12 @@ public final class Topology {
 
     /** Returns the same content as the next step after another topology. */
     public Topology after(Topology previous) {
-        return new Topology(previous.epoch + 1, nodes.values(), shards, marks, slots);
+        return inEpoch(previous.epoch + 1);
+    }
+
+    /** Returns the same content with another epoch. */
+    public Topology inEpoch(long newEpoch) {
+        return new Topology(newEpoch, nodes.values(), shards, marks, slots);
     }
 
     /** Returns for each slot the index of its shard, in a new array. */

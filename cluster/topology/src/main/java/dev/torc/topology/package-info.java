@@ -27,6 +27,8 @@
  *   <li>A node answers a read only while it can show how old its data may be. A primary does so while it has the lease,
  *       or while no other node can lead ({@code node.FailoverCandidates}). A replica does so while its watermark is
  *       younger than the node timeout ({@code node.ReplicaReads}).
+ *   <li>A node obeys only managers whose topology descends from its own ({@link dev.torc.topology.Lineage}). Managers
+ *       that have lost their state rebuild it from the nodes ({@code manager.StateRebuild}).
  * </ol>
  *
  * <p><b>Where to read on.</b> {@code node.LocalNode} is the node's side, {@code manager.Manager} the managers',

@@ -35,6 +35,7 @@ public final class ModelCoordination {
     private boolean lags = true;
     private boolean majority = true;
     private long extraDelayNanos;
+    private int replacements;
     private BiConsumer<String, Versioned> onlooker = (path, value) -> {};
 
     public ModelCoordination(EventQueue events, RandomGenerator random) {
@@ -99,6 +100,26 @@ public final class ModelCoordination {
     public void loseMajority() {
         majority = false;
         clients.forEach(ModelCoordinationClient::disconnect);
+    }
+
+    /** Returns a copy of the servers' data, for {@link #replaceData}. */
+    public Map<String, Versioned> backUp() {
+        return Map.copyOf(tree);
+    }
+
+    /** Stops all servers and replaces their data. {@link #restoreMajority} starts them again. */
+    public void replaceData(Map<String, Versioned> data) {
+        loseMajority();
+        undecided.clear();
+        replacements++;
+        tree = new TreeMap<>(data);
+        tree.putIfAbsent("/", new Versioned(new byte[0], 0));
+        clients.forEach(client -> client.restartServer(tree));
+    }
+
+    /** Returns how often the data was replaced. No message survives a replacement. */
+    int replacements() {
+        return replacements;
     }
 
     public void restoreMajority() {

@@ -95,6 +95,11 @@ public final class ModelCoordinationClient implements Coordination {
     }
 
     @Override
+    public long connection() {
+        return connection;
+    }
+
+    @Override
     public void read(String path, ReadReply reply) {
         readNanos.put(path, events.now());
         service.traffic.count(PATH_BYTES);
@@ -243,7 +248,7 @@ public final class ModelCoordinationClient implements Coordination {
             return;
         }
         lastFollowed = Math.max(lastFollowed, events.now() + service.delay());
-        events.at(lastFollowed, () -> {
+        atServer(lastFollowed, () -> {
             view = newest;
             for (Notice notice : notices) {
                 if (touched.contains(notice.path)) {
@@ -264,8 +269,21 @@ public final class ModelCoordinationClient implements Coordination {
         if (!cut) {
             // A request may reach the leader even after its client has given up.
             lastSent = Math.max(lastSent, events.now() + service.delay());
-            events.at(lastSent, () -> atServer.accept(request));
+            atServer(lastSent, () -> atServer.accept(request));
         }
+    }
+
+    private void atServer(long nanos, Runnable action) {
+        int replacements = service.replacements();
+        events.at(nanos, () -> {
+            if (replacements == service.replacements()) {
+                action.run();
+            }
+        });
+    }
+
+    void restartServer(NavigableMap<String, Versioned> data) {
+        view = data;
     }
 
     private void answer(Request request, Runnable reply) {

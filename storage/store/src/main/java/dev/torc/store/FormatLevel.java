@@ -43,8 +43,11 @@ public final class FormatLevel {
     /** The level from which a server builds search indexes. Older ones keep their definitions, and pass over them. */
     public static final int SEARCH = BOUNDED_READS;
 
+    /** The level from which managers record their lineage, and rebuild lost state from the nodes. */
+    public static final int LINEAGE = 5;
+
     /** The level of this version. */
-    public static final int CURRENT = BOUNDED_READS;
+    public static final int CURRENT = LINEAGE;
 
     private FormatLevel() {}
 }

@@ -100,6 +100,11 @@ final class MemoryTree {
         }
 
         @Override
+        public long connection() {
+            return 0;
+        }
+
+        @Override
         public void read(String path, ReadReply reply) {
             synchronized (MemoryTree.this) {
                 reply.read(state(), values.get(path));

@@ -51,7 +51,11 @@ final class Balancer {
 
     private static void withdraw(Draft draft) {
         for (Move move : draft.topology().moves()) {
-            for (String id : List.of(move.from(), move.to())) {
+            List<String> ends = List.of(move.from(), move.to());
+            if (draft.lineage().waiting().keySet().containsAll(ends)) {
+                continue; // a missing node may know that the move has finished
+            }
+            for (String id : ends) {
                 Shard shard = draft.topology().shard(id);
                 if (!draft.isFull() && shard != null && shard.state() == Shard.State.REVIEW) {
                     draft.add(

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * So does a manager that reaches the nodes better ({@link ReachabilityCheck}).
  */
 final class Election {
+    /** More renewals than the active manager makes before it rebuilds the state. */
+    private static final int WORKING_RENEWALS = 10;
+
     private final Coordination coordination;
     private final Clocks clocks;
     private final Timing timing;
@@ -26,6 +29,7 @@ final class Election {
 
     private boolean busy;
     private boolean active;
+    private int foreignRenewals;
     private int version = -1;
     private long seenNanos;
     private long nextNanos;
@@ -41,6 +45,11 @@ final class Election {
 
     boolean isActive() {
         return active;
+    }
+
+    /** Returns whether another manager has been active for some time since this one started. */
+    boolean hasSeenAnotherWork() {
+        return foreignRenewals >= WORKING_RENEWALS;
     }
 
     /**
@@ -80,6 +89,7 @@ final class Election {
     private void found(Coordination.@Nullable Versioned found, boolean takesOver, long now) {
         int there = found == null ? -1 : found.version();
         if (there != version) {
+            foreignRenewals++;
             version = there;
             seenNanos = now;
         }

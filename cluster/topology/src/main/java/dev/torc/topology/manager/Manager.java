@@ -41,6 +41,7 @@ public final class Manager {
     private final Peers peers;
     private final Mirror<SharedSettings> settings;
     private final Map<String, ShardGuard> guards = new HashMap<>();
+    private final StateRebuild rebuild;
     private Timing timing;
     private Election election;
     private Probes probes;
@@ -82,6 +83,7 @@ public final class Manager {
         this.log = log;
         this.id = id;
         this.peers = peers;
+        this.rebuild = new StateRebuild(clocks);
         this.settings = new Mirror<>(
                 coordination, clocks, Paths.SETTINGS, SharedSettings::decode, timing.replacementNanos(), log);
         this.election = new Election(coordination, clocks, timing, id);
@@ -118,6 +120,9 @@ public final class Manager {
             return;
         }
         election.tick(now, reachesMore);
+        if (election.hasSeenAnotherWork()) {
+            rebuild.mayBeRestored(false);
+        }
         if (!election.isActive()) {
             rest(now);
             return;
@@ -134,6 +139,14 @@ public final class Manager {
         if (!busy && view.isLoaded()) {
             work(view, now);
         }
+    }
+
+    /**
+     * Declares that this manager's directory is a copy, which may be outdated. Unless another manager is at work, every
+     * shard then waits for all of its nodes. Must be called before the first {@link #tick}.
+     */
+    public void startsFromCopy() {
+        rebuild.mayBeRestored(true);
     }
 
     public boolean isActive() {
@@ -175,7 +188,19 @@ public final class Manager {
         }
         probes.tick(topology.nodes(), topology.epoch(), now);
 
-        Draft draft = new Draft(topology, maxChanges);
+        Draft draft = rebuild.draft(view, topology, maxChanges, election.steadySinceNanos());
+        Roster roster = new Roster(view, probes, timing, plan, now);
+        if (!rebuild.tick(roster, draft)) {
+            decide(view, roster, draft, now);
+        }
+        census.tick(probes, timing, view.formats, topology, draft, now);
+        if (!draft.isEmpty()) {
+            commit(view, draft);
+        }
+    }
+
+    private void decide(View view, Roster roster, Draft draft, long now) {
+        Topology topology = draft.topology();
         List<Shard> shards = topology.shards();
         guards.keySet().removeIf(shard -> topology.shard(shard) == null);
         NodeFormats formats = Objects.requireNonNullElse(view.formats.value(), NodeFormats.NONE);
@@ -193,16 +218,12 @@ public final class Manager {
                         .tick(election.steadySinceNanos(), view.requests.get(shard), formats, draft);
             }
         }
-        Roster roster = new Roster(view, probes, timing, plan, now);
+        new WaitingShards(roster, draft).tick();
         repair.tick(roster, draft, now);
         replicaPlacement.tick(view, roster, repair.busyShards(), draft);
         Sizing.tick(view.size, roster, timing, draft);
         Balancer.tick(view.leases, draft);
         SilentNodes.tick(probes, timing, view.failed, draft);
-        census.tick(probes, timing, view.formats, topology, draft, now);
-        if (!draft.isEmpty()) {
-            commit(view, draft);
-        }
     }
 
     private void commit(View view, Draft draft) {
@@ -211,12 +232,18 @@ public final class Manager {
             if (view.size.version() >= 0) { // nobody may give a shard a node that a newer size excludes
                 changes.addFirst(new Change.Check(Paths.SIZE, view.size.version()));
             }
+            if (!draft.lineage().equals(view.lineage())) {
+                changes.add(Change.write(Paths.LINEAGE, draft.lineage().encode(), view.lineage.version()));
+            }
             byte[] next = TopologyFormat.encode(draft.topology());
             changes.add(new Change.Put(Paths.TOPOLOGY, next, view.topology.version()));
         }
         busy = true;
         view.coordination.commit(changes, outcome -> {
             busy = false;
+            if (outcome == Outcome.DONE && draft.changesTopology()) {
+                rebuild.topologyCommitted();
+            }
             maxChanges = outcome == Outcome.CONFLICT ? 1 : MAX_CHANGES;
             log.accept(String.join("; ", draft.reasons()) + ": " + outcome);
             view.refresh();

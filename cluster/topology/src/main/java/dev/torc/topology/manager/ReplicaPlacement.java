@@ -16,8 +16,10 @@ import dev.torc.topology.placement.MemberPlacement;
 import dev.torc.topology.placement.SlotPlacement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -62,22 +64,25 @@ final class ReplicaPlacement {
 
     private void adoptRegistrations(List<Node> nodes, View view, Roster roster, Draft draft) {
         Topology topology = draft.topology();
-        List<Node> next = new ArrayList<>(nodes);
-        Set<String> ids = nodes.stream().map(Node::id).collect(Collectors.toSet());
+        Map<String, Node> next = new HashMap<>();
+        nodes.forEach(node -> next.put(node.id(), node));
         for (Node known : topology.nodes()) {
-            // A member stays, whatever became of its registration.
-            if (topology.shardOf(known.id()) != null && !ids.contains(known.id())) {
-                next.add(known);
+            // After a rebuild of the managers' state, a registration may be missing or outdated.
+            Node registered = next.get(known.id());
+            boolean isExpected = topology.shardOf(known.id()) != null
+                    || (topology.drained().contains(known.id()) && probes.silentNanos(known.id()) < forgetNanos());
+            if (registered == null ? isExpected : registered.start() < known.start()) {
+                next.put(known.id(), known);
             }
         }
         for (Node node : nodes) {
             Mirror<Node> mirror = view.nodes.get(node.id());
             // A node beyond the size's limit was stopped on purpose.
-            long patienceNanos = roster.admits(node) ? 10 * timing.replacementNanos() : timing.nodeTimeoutNanos();
+            long patienceNanos = roster.admits(node) ? forgetNanos() : timing.nodeTimeoutNanos();
             if (mirror != null
                     && topology.shardOf(node.id()) == null
                     && probes.silentNanos(node.id()) > patienceNanos) {
-                next.remove(node);
+                next.remove(node.id());
                 List<Change> changes = new ArrayList<>();
                 changes.add(new Change.Delete(Paths.node(node.id()), mirror.version()));
                 Mirror<Place> place = view.places.get(node.process());
@@ -87,9 +92,14 @@ final class ReplicaPlacement {
                 draft.add("spare " + node.id() + " is forgotten", changes.toArray(Change[]::new));
             }
         }
-        if (!new HashSet<>(next).equals(new HashSet<>(topology.nodes()))) {
-            draft.add("nodes changed", topology.withNodes(next));
+        if (!new HashSet<>(next.values()).equals(new HashSet<>(topology.nodes()))) {
+            draft.add("nodes changed", topology.withNodes(next.values()));
         }
+    }
+
+    /** Returns how long a spare may be silent before it is removed from the topology. */
+    private long forgetNanos() {
+        return 10 * timing.replacementNanos();
     }
 
     /** Deletes the places of processes that have a successor. */

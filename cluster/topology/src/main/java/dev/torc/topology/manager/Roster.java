@@ -67,6 +67,12 @@ record Roster(View view, Probes probes, Timing timing, Plan plan, long nowNanos)
                 && !pulse.health().isLoading();
     }
 
+    /** Returns whether a node answers, reaches the coordination service and has no objection to its state. */
+    boolean isCoordinated(Node node) {
+        Pulse pulse = recentPulse(node);
+        return pulse != null && pulse.process().equals(node.process()) && pulse.coordinated();
+    }
+
     boolean isLoading(Node node) {
         Pulse pulse = recentPulse(node);
         return pulse != null && pulse.health().isLoading();

@@ -4,6 +4,7 @@ import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Lease;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.NodeFormats;
 import dev.torc.topology.PatchingCoordination;
@@ -15,6 +16,7 @@ import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import dev.torc.topology.TopologyFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** All of the coordination tree that the active manager works with. */
@@ -23,6 +25,8 @@ final class View {
     final Coordination coordination;
 
     final Mirror<Topology> topology;
+    final Mirror<Lineage> lineage;
+    final Mirror<Topology> offer;
     final Mirror<FailedNodes> failed;
     final Mirror<NodeFormats> formats;
     final Mirror<Size> size;
@@ -44,6 +48,8 @@ final class View {
         long soon = timing.renewalNanos() * 3 / 2;
         long later = timing.renewalNanos() * 10;
         topology = new Mirror<>(coordination, clocks, Paths.TOPOLOGY, TopologyFormat::decode, later, log);
+        lineage = new Mirror<>(coordination, clocks, Paths.LINEAGE, Lineage::decode, later, log);
+        offer = new Mirror<>(coordination, clocks, Paths.OFFER, TopologyFormat::decode, later, log);
         failed = new Mirror<>(coordination, clocks, Paths.FAILED, FailedNodes::decode, later, log);
         formats = new Mirror<>(coordination, clocks, Paths.FORMATS, NodeFormats::decode, later, log);
         nodes = new MirrorFolder<>(coordination, clocks, Paths.NODES, Node::decode, later, log);
@@ -51,8 +57,12 @@ final class View {
         places = new MirrorFolder<>(coordination, clocks, Paths.PLACES, Place::decode, Long.MAX_VALUE, log);
         leases = new MirrorFolder<>(coordination, clocks, Paths.LEASES, Lease::decode, soon, log);
         requests = new MirrorFolder<>(coordination, clocks, Paths.REQUESTS, Request::decode, later, log);
-        all = List.of(topology, failed, formats, size, nodes, places, leases, requests);
-        decided = List.of(topology, failed, formats, size, requests);
+        all = List.of(topology, lineage, offer, failed, formats, size, nodes, places, leases, requests);
+        decided = List.of(topology, lineage, offer, failed, formats, size, requests);
+    }
+
+    Lineage lineage() {
+        return Objects.requireNonNullElse(lineage.value(), Lineage.NONE);
     }
 
     void tick(long now) {

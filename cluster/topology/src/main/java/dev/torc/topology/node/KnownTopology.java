@@ -124,6 +124,17 @@ final class KnownTopology {
         });
     }
 
+    /** Continues with the topology of a new connection, whose versions may be unrelated to the last one's. */
+    void restartAt(Topology verified, int itsVersion) {
+        version = itsVersion;
+        seenVersion = itsVersion;
+        isOld = true; // it may have changed while it was verified
+        if (!verified.equals(topology)) {
+            topology = verified;
+            onNew.accept(verified);
+        }
+    }
+
     private void adopt(byte[] value, int itsVersion) {
         seenVersion = itsVersion;
         try {

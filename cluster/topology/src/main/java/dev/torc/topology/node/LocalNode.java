@@ -4,6 +4,8 @@ import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Lease;
+import dev.torc.topology.Lineage;
+import dev.torc.topology.Lineage.Relation;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Place;
@@ -42,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * </table>
  */
 public final class LocalNode {
-    private final Coordination coordination;
+    private final VerifiedCoordination coordination;
     private final ShardControl control;
     private final SlotTransfers transfers;
     private final Clocks clocks;
@@ -53,6 +55,9 @@ public final class LocalNode {
     private final KnownTopology known;
     private final ReplicaReads replicaReads;
     private final long startedNanos;
+    private Topology stored = Topology.EMPTY;
+    private Consumer<Relation> onRelation = _ -> {};
+    private @Nullable Relation relation;
     private Role role;
     private int acks;
 
@@ -84,7 +89,7 @@ public final class LocalNode {
      */
     public LocalNode(
             Node self,
-            Coordination coordination,
+            Coordination service,
             ShardControl control,
             SlotTransfers transfers,
             Clocks clocks,
@@ -93,7 +98,7 @@ public final class LocalNode {
             int acks,
             Consumer<Topology> onTopology,
             Consumer<String> log) {
-        this.coordination = coordination;
+        this.coordination = new VerifiedCoordination(service, timer, new Verification(), log);
         this.control = control;
         this.transfers = transfers;
         this.clocks = clocks;
@@ -115,6 +120,18 @@ public final class LocalNode {
      */
     public void readTopologiesBy(Function<byte[], Topology> decoder) {
         known.readBy(decoder);
+        coordination.readBy(decoder);
+    }
+
+    /**
+     * Sets the topology that this node's last process stored. Must be called before {@link #start}.
+     *
+     * @param listener gets the first result of comparing this node's topology with the managers', and each change of it
+     */
+    public void resumeFrom(Topology topology, Consumer<Relation> listener) {
+        stored = topology;
+        onRelation = listener;
+        registration.succeed(topology);
     }
 
     /** Tells where this process runs. Must be called before {@link #start}. */
@@ -124,7 +141,6 @@ public final class LocalNode {
 
     public void start() {
         noticeLoaded();
-        readSettings();
         known.follow(this::readLeaseAhead);
         coordination.watch(Paths.SETTINGS, () -> settingsAreOld = true);
     }
@@ -171,6 +187,7 @@ public final class LocalNode {
      * that another process runs under its id because somebody has copied a node's directory.
      */
     private void look() {
+        coordination.verify();
         if (settingsAreOld) {
             readSettings();
         }
@@ -216,7 +233,7 @@ public final class LocalNode {
                 role instanceof PrimaryRole ? role.epoch() : 0,
                 control.epoch(),
                 control.offset(),
-                clocks.nanos() - answeredNanos < 2 * timing.renewalNanos(),
+                relation == Relation.KNOWN && clocks.nanos() - answeredNanos < 2 * timing.renewalNanos(),
                 control.upstream(),
                 dataOf(),
                 role instanceof PrimaryRole primary ? primary.leaving() : Progress.NONE,
@@ -315,8 +332,10 @@ public final class LocalNode {
         readingLease = true;
         coordination.read(Paths.lease(shard.id()), (outcome, found) -> {
             readingLease = false;
-            if (outcome == Outcome.DONE && found != null) {
+            if (outcome == Outcome.DONE) {
                 heardOfCoordination();
+            }
+            if (found != null) {
                 learn(shard.id(), Lease.decode(found.value()), found.version());
             }
         });
@@ -389,7 +408,9 @@ public final class LocalNode {
         if (shard.primary().equals(id())) {
             if (found == null || found.epoch() < shard.epoch()) {
                 readLease();
-                return role;
+                // Managers that rebuild their state begin an epoch without a lease.
+                boolean isDeposed = shard.state() == Shard.State.REVIEW && role.epoch() < shard.epoch();
+                return isDeposed ? standby(Reason.UNDECIDED, role.epoch()) : role;
             }
             return standby(Reason.UNDECIDED, shard.epoch());
         }
@@ -455,5 +476,42 @@ public final class LocalNode {
 
     int acks() {
         return acks;
+    }
+
+    private final class Verification implements VerifiedCoordination.Owner {
+        @Override
+        public Topology newest() {
+            return topology().isFormed() ? topology() : stored;
+        }
+
+        @Override
+        public void accepted(Topology next, int version, Lineage lineage) {
+            if (topology().epoch() < lineage.rebuiltAt() && !roleShard.isEmpty() && !keepsPrimaryIn(next)) {
+                lease = null; // the epochs of a lost history cannot be compared with the new ones
+                roleShard = "";
+            }
+            found(Relation.KNOWN);
+            known.restartAt(next, version);
+            nextLookNanos = 0;
+            tick();
+        }
+
+        private boolean keepsPrimaryIn(Topology next) {
+            Shard before = topology().shardOf(id());
+            Shard after = next.shardOf(id());
+            return before != null && after != null && before.hasPrimaryOf(after);
+        }
+
+        @Override
+        public void rejected(Relation result) {
+            found(result);
+        }
+
+        private void found(Relation result) {
+            if (relation != result) {
+                relation = result;
+                onRelation.accept(result);
+            }
+        }
     }
 }

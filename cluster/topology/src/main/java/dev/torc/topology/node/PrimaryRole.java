@@ -290,7 +290,7 @@ final class PrimaryRole implements Role {
         busy = true;
         node.coordination().read(Paths.lease(shard), (outcome, found) -> {
             busy = false;
-            if (!node.isIn(this) || outcome != Outcome.DONE || found == null || found.version() < version) {
+            if (!node.isIn(this) || outcome != Outcome.DONE || found == null) {
                 return;
             }
             node.heardOfCoordination();
@@ -300,8 +300,9 @@ final class PrimaryRole implements Role {
                 node.learn(shard, there, found.version());
                 return;
             }
-            if (found.version() > version) {
+            if (found.version() != version) {
                 // An earlier write was carried out after all, and no other that this process sent can be any more.
+                // A lower version means that the managers were restored from a copy.
                 version = found.version();
                 inSync.committed(there.inSync(), there.acks());
             }

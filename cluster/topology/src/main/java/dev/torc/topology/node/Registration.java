@@ -9,6 +9,7 @@ import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Place;
 import dev.torc.topology.Timing;
+import dev.torc.topology.Topology;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,14 @@ final class Registration {
     /** Returns why this process must not run as its node, as a text for logs, or null if it may. */
     @Nullable String problem() {
         return problem;
+    }
+
+    /** Numbers this process above its predecessor in a topology, in case the managers have lost its registration. */
+    void succeed(Topology stored) {
+        Node last = stored.node(wanted.id());
+        if (last != null && last.start() >= wanted.start()) {
+            wanted = wanted.withStart(last.start() + 1);
+        }
     }
 
     void runsAt(Place where) {

@@ -75,7 +75,7 @@ final class Chaos {
         return Timing.of(1_000 + random.nextInt(5_000));
     }
 
-    private void cause(int faults) {
+    void cause(int faults) {
         for (int i = 0; i < faults; i++) {
             if (random.nextInt(4) == 0) {
                 CrashPoint[] points = CrashPoint.values();

@@ -1,6 +1,7 @@
 package dev.torc.topology.simulation;
 
 import dev.torc.topology.Lease;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;
@@ -49,6 +50,9 @@ final class Invariants {
     private int unansweredWrites;
     private int moves;
 
+    /** Whether the managers were restored, so that epochs which no node has used may be issued again. */
+    private boolean wasRestored;
+
     Invariants(World world) {
         this.world = world;
         for (int key = 0; key < Entry.KEYS; key++) {
@@ -61,6 +65,10 @@ final class Invariants {
                 changed(path.substring(Paths.LEASES.length() + 1), Lease.decode(value.value()));
             }
         });
+    }
+
+    void managersRestored() {
+        wasRestored = true;
     }
 
     Topology topology() {
@@ -104,8 +112,12 @@ final class Invariants {
 
     /** Reading the topology has already checked that every slot has one owner. */
     private void changed(Topology next) {
+        if (wasRestored && !next.isFormed()) {
+            return;
+        }
+        boolean isGap = world.lineage().gaps().contains(new Lineage.Gap(topology.epoch(), next.epoch()));
         check(
-                next.epoch() == topology.epoch() + 1 || next.equals(Topology.EMPTY),
+                next.epoch() == topology.epoch() + 1 || isGap || wasRestored || next.equals(Topology.EMPTY),
                 () -> "topology " + topology.epoch() + " is followed by " + next.epoch());
         Topology last = topology;
         topology = next;
@@ -199,7 +211,7 @@ final class Invariants {
         History history = history(shard);
         Lease last = history.lease;
         check(
-                next.epoch() >= last.epoch(),
+                next.epoch() >= (wasRestored ? history.ledEpoch : last.epoch()),
                 () -> shard + " went back from epoch " + last.epoch() + " to " + next.epoch());
         if (next.epoch() > last.epoch()) {
             history.primaryWasInSync =

@@ -40,6 +40,9 @@ final class SimulatedNode extends SimulatedProcess {
                 text -> world.trace(id, text));
         local.readTopologiesBy(world.reads::decode);
         local.runsAt(world.places.getOrDefault(id, Place.NONE));
+        local.resumeFrom(
+                world.storedTopologies.getOrDefault(id, Topology.EMPTY),
+                relation -> world.trace(id, "its topology is " + relation));
         local.start();
         startTicking(local::tick);
         readRegularly(0);

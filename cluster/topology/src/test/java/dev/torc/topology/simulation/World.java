@@ -4,6 +4,7 @@ import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.EventQueue;
+import dev.torc.topology.Lineage;
 import dev.torc.topology.ModelCoordination;
 import dev.torc.topology.Node;
 import dev.torc.topology.PatchingCoordination;
@@ -82,6 +83,9 @@ final class World {
 
     /** The places of the nodes that start from now on, by id. */
     final Map<String, Place> places = new HashMap<>();
+
+    /** The topology that each node's last process left in its directory, by id. */
+    final Map<String, Topology> storedTopologies = new HashMap<>();
 
     /** The number of replicas that an operator has asked for last. */
     private int replicas;
@@ -290,6 +294,30 @@ final class World {
         }
     }
 
+    /**
+     * Restarts all managers with other data.
+     *
+     * @param isRecognized whether they can tell that their directories are copies, unlike after restoring a disk image
+     */
+    void restoreManagers(Map<String, Versioned> data, boolean isRecognized) {
+        trace("world", "the managers restart " + (data.isEmpty() ? "empty" : "from a copy"));
+        managers.values().forEach(SimulatedManager::kill);
+        coordination.replaceData(data);
+        invariants.managersRestored();
+        coordination.restoreMajority();
+        for (String id : List.copyOf(managers.keySet())) {
+            startManager(id);
+            if (isRecognized) {
+                managers.get(id).manager.startsFromCopy();
+            }
+        }
+    }
+
+    Lineage lineage() {
+        Versioned found = coordination.newest(Paths.LINEAGE);
+        return found == null ? Lineage.NONE : Lineage.decode(found.value());
+    }
+
     void startManager(String id) {
         managers.put(id, new SimulatedManager(this, id));
     }
@@ -303,6 +331,9 @@ final class World {
         if (node != null) {
             trace("world", "kill " + id);
             node.kill();
+            if (node.view().isFormed()) {
+                storedTopologies.put(id, node.view());
+            }
             for (SimulatedNode other : nodes.values()) {
                 network.send(id, other.id, () -> other.service.execute(() -> other.replication.connectionClosed(id)));
             }

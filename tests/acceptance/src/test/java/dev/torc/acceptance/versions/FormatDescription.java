@@ -143,6 +143,7 @@ final class FormatDescription {
         classes("topology.Node", "topology.Shard", "topology.Shard$State", "topology.Move", "topology.Marks");
         classes("topology.Lease", "topology.Lease$State", "topology.Request", "topology.Request$Kind");
         classes("topology.SharedSettings", "topology.FailedNodes", "topology.NodeFormats", "topology.Pulse");
+        classes("topology.Lineage", "topology.Lineage$Gap", "topology.Lineage$Evidence");
 
         section("regions", 4); // the last level that has changed them
         classes("relay.Event");
