@@ -158,6 +158,13 @@ public final class SlotMap {
 
     /** Whether each slot has the same primary in both maps. */
     public boolean hasSamePrimaries(SlotMap other) {
-        return Arrays.equals(bySlot, other.bySlot);
+        for (int slot = 0, end = 0, otherEnd = 0; slot < Slots.COUNT; slot = Math.min(end, otherEnd)) {
+            if (!bySlot[slot].equals(other.bySlot[slot])) {
+                return false;
+            }
+            end = slot == end ? endOfRun(slot) : end;
+            otherEnd = slot == otherEnd ? other.endOfRun(slot) : otherEnd;
+        }
+        return true;
     }
 }
