@@ -88,8 +88,9 @@ class ReplicationTest {
                 "--wsrep-on",
                 "--wsrep-provider=" + provider,
                 "--wsrep-cluster-address=gcomm://" + join,
-                "--wsrep-node-address=127.0.0.1:" + port,
-                "--wsrep-sst-method=skip",
+                "--wsrep-node-address=127.0.0.1",
+                "--wsrep-sst-method=mysqldump",
+                "--wsrep-sst-auth=root:",
                 "--wsrep-provider-options=gcache.size=8M;gmcast.listen_addr=tcp://127.0.0.1:" + port
                         + ";ist.recv_addr=127.0.0.1:" + FreePort.find());
         await().until(() -> node.sql("SHOW STATUS LIKE 'wsrep_ready'").endsWith("ON"));

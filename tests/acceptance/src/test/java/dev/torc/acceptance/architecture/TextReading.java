@@ -29,6 +29,7 @@ final class TextReading {
             entry("dev.torc.console.http.JsonReader", "the body of an HTTP message"),
             entry("dev.torc.objects.FolderStore", OWN),
             entry("dev.torc.coordination.EmbeddedZooKeeper", OWN),
+            entry("dev.torc.manager.DirectoryIdentity", OWN),
             entry("dev.torc.member.NodeId", OWN),
             entry("dev.torc.member.StoredTopology", OWN),
             entry("dev.torc.member.definitions.StoredEdition", OWN),
