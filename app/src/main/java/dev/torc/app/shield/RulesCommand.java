@@ -23,6 +23,7 @@ abstract class RulesCommand extends TerminalCommand {
             List<SummedRule> rules = run(servers);
             terminal.println(
                     json ? Json.indented(rules.stream().map(SummedRule::json).toList()) : SummedRule.table(rules));
+            rules.forEach(rule -> rule.warnings().forEach(this::warn));
             return ExitCode.OK;
         }
     }

@@ -22,16 +22,16 @@ import picocli.CommandLine.Parameters;
 /** {@code torc shield}: adds rules, or lists them. */
 @Command(
         name = "shield",
-        description = "Protect the database from stampedes, and the cache from old values.",
+        description = "Protect the database from stampedes, and the cache from stale values.",
         subcommands = {ShieldCommand.ListRules.class, ShieldCommand.Remove.class, SuggestCommand.class},
         preprocessor = ShieldCommand.SubcommandFirst.class,
         footer = {
             "",
-            "For the keys of a rule, a late SET brings no old value back, a hot key is refreshed before it expires,",
+            "For the keys of a rule, a stale value is gone within seconds, a hot key is refreshed before it expires,",
             "and a missing key is loaded once. Applications stay as they are. A rule holds on all nodes, in all",
             "databases, and is stored. Shield only what can be loaded again: no sessions, locks or counters. Examples:",
             "  torc shield 'product:*' ':1:views.*'                shield these keys",
-            "  torc shield 'report:*' --within 30s                 for loads that take long",
+            "  torc shield 'report:*' --within 30s                 drop every late SET, whatever it costs",
             "  torc shield --server cache:7000                     the rules, and what they have saved",
             "  torc shield remove 'report:*'"
         })
@@ -44,7 +44,8 @@ public final class ShieldCommand extends RulesCommand {
     @Option(
             names = "--within",
             paramLabel = "TIME",
-            description = "the longest time from a miss to its SET: 500ms, 30s or 2m (default: 2s)")
+            description =
+                    "drop every suspect SET of loads that take up to this time, such as 500ms or 30s (default: learn the time, and bound the cost)")
     private @Nullable String within;
 
     @Option(names = "--strict", description = "after each delete, keep no SET of the key for that time")
@@ -75,7 +76,10 @@ public final class ShieldCommand extends RulesCommand {
             if (pattern.equalsIgnoreCase("within") || pattern.equalsIgnoreCase("strict")) {
                 throw new UsageException(pattern + " (expected: a pattern, or the options --within and --strict)");
             }
-            words.addAll(new ShieldRule(pattern, withinMs, strict).words());
+            ShieldRule rule = within == null && !strict
+                    ? ShieldRule.adaptive(pattern)
+                    : new ShieldRule(pattern, withinMs, strict);
+            words.addAll(rule.words());
         }
         try {
             ShieldRule.parse(words);
@@ -132,6 +136,8 @@ public final class ShieldCommand extends RulesCommand {
                 "  saved loads        readers that waited, and got the value of another client's load",
                 "  early refreshes    readers that got a miss before the key expired, while all others got the value",
                 "  dropped SETs       values that were not kept, because they may be older than a delete",
+                "  provisional        values stored shortly after a change, which expire when the window closes",
+                "  slow loads         loads that took longer than the window",
                 "  vain waits         readers that waited, and had to load all the same",
                 "Each node counts from its start, or from when it got the rule."
             })

@@ -1,6 +1,7 @@
 package dev.torc.app.shield;
 
 import dev.torc.nodes.ListedRule;
+import dev.torc.protocol.kinds.RuleWarnings;
 import dev.torc.terminal.TextTable;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
@@ -23,12 +24,15 @@ final class SummedRule {
     private long timedLoads;
 
     private long timedMs;
+    private long windowMs;
 
     SummedRule(ListedRule rule) {
         this.rule = rule;
     }
 
     void add(Node node, ListedRule there) {
+        windowMs = Math.max(windowMs, there.windowMs());
+
         there.figures().forEach((name, count) -> figures.merge(name, count, Long::sum));
         if (there.source().equals("setting")) {
             settingOf.add(node.address());
@@ -59,6 +63,10 @@ final class SummedRule {
                 };
     }
 
+    List<String> warnings() {
+        return RuleWarnings.of(pattern(), rule.isAdaptive(), name -> figures.getOrDefault(name, 0L));
+    }
+
     private long usualLoadMs() {
         return timedLoads == 0 ? 0 : timedMs / timedLoads;
     }
@@ -77,6 +85,8 @@ final class SummedRule {
         fields.put("strict", rule.isStrict());
         fields.putAll(figures);
         fields.put("usual-load-ms", usualLoadMs());
+        fields.put("adaptive", rule.isAdaptive());
+        fields.put("window-ms", windowMs);
         return fields;
     }
 
@@ -86,23 +96,28 @@ final class SummedRule {
         }
         TextTable table = TextTable.ofNumbers(
                 "keys",
-                "within",
+                "window",
                 "loads",
                 "usual load",
                 "saved loads",
                 "early refreshes",
                 "dropped SETs",
+                "provisional",
+                "slow loads",
                 "vain waits",
                 "source");
         for (SummedRule each : rules) {
             table.row(
                     each.pattern(),
-                    each.rule.withinMs() + " ms" + (each.rule.isStrict() ? ", strict" : ""),
+                    each.windowMs + " ms"
+                            + (each.rule.isAdaptive() ? "" : each.rule.isStrict() ? ", strict" : ", fixed"),
                     each.count("loads"),
                     each.usualLoadMs() == 0 ? "-" : each.usualLoadMs() + " ms",
                     each.count("saved-loads"),
                     each.count("early-refreshes"),
                     each.count("dropped-sets"),
+                    each.count("provisional-sets"),
+                    each.count("slow-loads"),
                     each.count("vain-waits"),
                     each.source());
         }

@@ -76,12 +76,12 @@ class ShieldPageTest {
                 browser.click("[aria-label='Shield views/products/*']");
                 browser.type("dialog [name=within]", "60000");
                 browser.press("Shield");
-                awaitRow(browser, "Rules", "views/products/*|1 min|0|0|0|0|0");
+                awaitRow(browser, "Rules", "views/products/*|1 min, fixed|0|0|0|0|0");
                 read(server, "GET", "views/products/2");
                 ask(server, "DEL", "views/products/2");
                 ask(server, "SET", "views/products/2", "old");
                 browser.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
-                awaitRow(browser, "Rules", "views/products/*|1 min|1|0|0|1|0");
+                awaitRow(browser, "Rules", "views/products/*|1 min, fixed|1|0|0|1|0");
                 assertThat(browser.evaluate("document.querySelector('[aria-label=\"Shield views/products/*\"]')"))
                         .isNull();
 

@@ -61,10 +61,10 @@ class ShieldCommandTest {
         assertThat(run("").out).startsWith("No key is shielded.");
         assertThat(run("größe:* :1:views.*").err).isEmpty();
         assertThat(run("report:* --within 30s --strict").out)
-                .contains("\nreport:* 30000 ms, strict 0 - 0 0 0 0 stored");
+                .contains("\nreport:* 30000 ms, strict 0 - 0 0 0 0 0 0 stored");
         lateSet(server, "größe:1");
 
-        assertThat(run("list").out).containsPattern("\ngröße:\\* 2000 ms 1 .* 0 0 1 0 stored");
+        assertThat(run("list").out).containsPattern("\ngröße:\\* 2000 ms 1 .* 0 0 1 0 0 0 stored");
         assertThat(run("list --json").out)
                 .contains("\"pattern\": \"größe:*\"", "\"dropped-sets\": 1", "\"strict\": true");
         assertThat(run("remove größe:* report:*").out.lines()).hasSize(2);

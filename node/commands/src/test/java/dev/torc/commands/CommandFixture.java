@@ -66,6 +66,8 @@ public final class CommandFixture implements AutoCloseable {
     private final Map<Client, Output> outputs = new HashMap<>();
     private final Client client;
     private volatile long nowMs = START_MS;
+    private volatile long wallClockOffsetMs;
+
     private long nextClientId = 1;
     private boolean grouping;
     private long clockReadings;
@@ -154,7 +156,12 @@ public final class CommandFixture implements AutoCloseable {
             @Override
             public long nanoTime() {
                 clockReadings++;
-                return (nowMs - START_MS) * 1_000_000;
+                return (bootTimeMs() - START_MS) * 1_000_000;
+            }
+
+            @Override
+            public long bootTimeMs() {
+                return nowMs - wallClockOffsetMs;
             }
 
             @Override
@@ -349,6 +356,12 @@ public final class CommandFixture implements AutoCloseable {
     /** Unix milliseconds. */
     public long nowMs() {
         return nowMs;
+    }
+
+    /** Sets the wall clock forward or back. The monotonic clocks stay. */
+    public void stepWallClock(long ms) {
+        wallClockOffsetMs = wallClockOffsetMs + ms;
+        nowMs = nowMs + ms;
     }
 
     public void advance(long ms) {

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param withinMs the longest time from a miss to the SET of its load
  * @param isStrict whether each delete keeps its key out of the cache for {@code withinMs}. That also stops loads which
  *     began without a miss
+ * @param isAdaptive whether the rule has no options. It then learns its window, and drops SETs only within a budget
  */
-public record ShieldRule(String pattern, int withinMs, boolean isStrict) {
+public record ShieldRule(String pattern, int withinMs, boolean isStrict, boolean isAdaptive) {
     public static final int WITHIN_MS = 2_000;
     public static final int WITHIN_MS_MIN = 10;
     public static final int WITHIN_MS_MAX = 600_000;
@@ -20,6 +21,20 @@ public record ShieldRule(String pattern, int withinMs, boolean isStrict) {
 
     /** Most rules in one list. */
     public static final int RULES_MAX = 100;
+
+    /**
+     * Stands for {@code WITHIN 2000} in {@link #options}, where 2000 means no options. Format level 4 understands both.
+     */
+    private static final int EXPLICIT_DEFAULT = WITHIN_MS + 1;
+
+    /** Creates a rule with options. */
+    public ShieldRule(String pattern, int withinMs, boolean isStrict) {
+        this(pattern, withinMs == EXPLICIT_DEFAULT && !isStrict ? WITHIN_MS : withinMs, isStrict, false);
+    }
+
+    public static ShieldRule adaptive(String pattern) {
+        return new ShieldRule(pattern, WITHIN_MS, false, true);
+    }
 
     /** Reads rules that follow each other. Of several with the same pattern, the last one counts. */
     public static List<ShieldRule> parse(List<String> words) throws InvalidValueException {
@@ -50,7 +65,7 @@ public record ShieldRule(String pattern, int withinMs, boolean isStrict) {
         if (rules.size() == RULES_MAX) {
             throw new InvalidValueException("too many patterns (expected: at most " + RULES_MAX + ")");
         }
-        rules.add(new ShieldRule(pattern, WITHIN_MS, false));
+        rules.add(adaptive(pattern));
     }
 
     private static int time(String word) throws InvalidValueException {
@@ -64,12 +79,16 @@ public record ShieldRule(String pattern, int withinMs, boolean isStrict) {
 
     /** Returns the options as the number that files and managers keep: twice the time, plus 1 for STRICT. */
     public long options() {
-        return 2L * withinMs + (isStrict ? 1 : 0);
+        return isStrict ? 2L * withinMs + 1 : 2L * (withinMs == WITHIN_MS && !isAdaptive ? EXPLICIT_DEFAULT : withinMs);
     }
 
     /** Returns the rule with these {@link #options}, or null if no command could have made it. */
     public static @Nullable ShieldRule of(String pattern, long options) {
+        if (options == 2L * WITHIN_MS && isPattern(pattern)) {
+            return adaptive(pattern);
+        }
         long withinMs = options / 2;
+
         return isPattern(pattern) && isTime(withinMs)
                 ? new ShieldRule(pattern, (int) withinMs, options % 2 == 1)
                 : null;
@@ -86,7 +105,7 @@ public record ShieldRule(String pattern, int withinMs, boolean isStrict) {
     /** Returns the words that {@link #parse} turns into this rule. */
     public List<String> words() {
         List<String> words = new ArrayList<>(List.of(pattern));
-        if (withinMs != WITHIN_MS) {
+        if (withinMs != WITHIN_MS || !(isAdaptive || isStrict)) {
             words.addAll(List.of("within", Integer.toString(withinMs)));
         }
         if (isStrict) {

@@ -9,6 +9,7 @@ import dev.torc.store.hashing.TagHash;
 import dev.torc.store.notes.Notes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
@@ -43,9 +44,6 @@ public final class Invalidations {
     /** How long a tag that had entries is remembered, so that RESTORE does not bring one of them back. */
     static final long KEPT_MS = 60_000;
 
-    /** How far an event loop's time may be behind another one's. */
-    private static final long CLOCKS_MS = 1_000;
-
     /** About how many rows one call of {@link #tidy} visits. */
     private static final int ROWS_AT_ONCE = 4_096;
 
@@ -66,7 +64,6 @@ public final class Invalidations {
     private final AtomicLong refusedValues = new AtomicLong();
     private final AtomicLong replacedNumbers = new AtomicLong();
     private volatile @Nullable Replicated replicated;
-    private volatile long rememberedMs;
 
     /** The {@link #last} number when all data was replaced. */
     private volatile long clearedAt;
@@ -343,14 +340,37 @@ public final class Invalidations {
         replicated = to;
     }
 
-    /** Has all invalidations of the last milliseconds remembered, for loads that have no lease. 0 ends that. */
-    public void rememberFor(long ms) {
-        rememberedMs = ms;
+    /**
+     * Remembers all invalidations of the last {@code ms} by a monotonic clock, for loads without a lease. 0 ends that.
+     */
+    public void rememberFor(long ms, LongSupplier clockMs) {
+        InvalidationTimes times =
+                ms == 0 ? null : Objects.requireNonNullElseGet(counter.times, () -> new InvalidationTimes(clockMs));
+        if (times != null) {
+            times.span(ms);
+        }
+        counter.times = times;
     }
 
-    /** Returns a number below those of all invalidations from a Unix time on. */
-    public static long numberAt(long ms) {
-        return (ms << COUNT_BITS) - 1;
+    /**
+     * Returns a number below those of all remembered invalidations of the last {@code ms}; {@link #last} if there is
+     * none.
+     */
+    public long numberBefore(long ms) {
+        long last = counter.last();
+        return counter.times instanceof InvalidationTimes times ? Math.min(last, times.floorOfLast(ms)) : last;
+    }
+
+    /** Returns how long ago one of some tags may have been invalidated, or Long.MAX_VALUE if not within {@code ms}. */
+    public long ageMs(Extension tags, long ms) {
+        long since = numberBefore(ms);
+        long latest = since;
+        for (int i = 0; i < tags.tagCount(); i++) {
+            latest = Math.max(latest, lastOf(TagHash.unmarked(tags.tagHash(i)), since));
+        }
+        return latest > since && counter.times instanceof InvalidationTimes times
+                ? times.ageMs(latest)
+                : Long.MAX_VALUE;
     }
 
     /** Returns the hash that an entry keeps of a tag. */
@@ -363,8 +383,8 @@ public final class Invalidations {
     private long neededAbove(long nowMs) {
         Replicated now = replicated;
         long all = now == null ? Long.MAX_VALUE : nowMs - now.lateMs.getAsLong() << COUNT_BITS;
-        if (rememberedMs > 0) {
-            all = Math.min(all, numberAt(nowMs - rememberedMs - CLOCKS_MS));
+        if (counter.times instanceof InvalidationTimes times) {
+            all = Math.min(all, numberBefore(times.spanMs()));
         }
         return Math.min(all, oldestLease.since());
     }

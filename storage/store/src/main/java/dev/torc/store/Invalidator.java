@@ -83,7 +83,7 @@ final class Invalidator extends PartitionLock {
             number = shared.counter.draw(request.nowMs());
         } else {
             number = request.number();
-            shared.counter.raise(number);
+            shared.counter.repeat(number, request.nowMs());
         }
         int union = 0;
         for (int i = 0; i < count; i++) {

@@ -717,6 +717,8 @@ public final class Partition extends PartitionCounters {
 
     /** Removes a key, if it exists, as an eviction does: that says nothing of its value. */
     public void drop(int db, Key key) {
+        sampled.dropped(db, key.hash());
+
         long slot = observe(db, key);
         if (slot != 0) {
             remove(db, key.hash(), slot, Cause.EVICTED);

@@ -98,6 +98,11 @@ final class SampledKeys {
     /** Reports that a command deletes a missing key. */
     void outdated(int db, long hash) {
         tellDeleted(db, hash);
+        dropped(db, hash);
+    }
+
+    /** Reports that a key's value is not kept because it may be stale. More memory would not have helped. */
+    void dropped(int db, long hash) {
         if (sampler.samples(hash)) {
             sampler.outdated(db, hash);
         }

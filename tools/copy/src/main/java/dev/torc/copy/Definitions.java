@@ -268,7 +268,11 @@ public final class Definitions {
             }
             for (ListedRule listed : ListedRule.allAt(node)) {
                 if (listed.isStored()) {
-                    rules.put(listed.pattern(), new ShieldRule(listed.pattern(), listed.withinMs(), listed.isStrict()));
+                    rules.put(
+                            listed.pattern(),
+                            listed.isAdaptive()
+                                    ? ShieldRule.adaptive(listed.pattern())
+                                    : new ShieldRule(listed.pattern(), listed.withinMs(), listed.isStrict()));
                 }
             }
             return rules;

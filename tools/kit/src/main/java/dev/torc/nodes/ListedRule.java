@@ -1,6 +1,7 @@
 package dev.torc.nodes;
 
 import dev.torc.protocol.client.RespValue;
+import dev.torc.protocol.kinds.Suggestion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,12 +16,21 @@ import java.util.Set;
  *
  * @param pattern in Latin-1, so that each character is one byte
  * @param source {@code stored}, {@code setting} or {@code other-node}
+ * @param isAdaptive whether the rule has no options, and learns its {@code windowMs}
  * @param usualLoadMs how long a load usually takes, or 0 if none has ended
  * @param figures what was counted, by the names in the reply
  */
 public record ListedRule(
-        String pattern, String source, int withinMs, boolean isStrict, long usualLoadMs, Map<String, Long> figures) {
-    private static final Set<String> NO_FIGURES = Set.of("pattern", "source", "within", "strict", "usual-load-ms");
+        String pattern,
+        String source,
+        int withinMs,
+        boolean isStrict,
+        boolean isAdaptive,
+        long windowMs,
+        long usualLoadMs,
+        Map<String, Long> figures) {
+    private static final Set<String> NO_FIGURES =
+            Set.of("pattern", "source", "within", "strict", "usual-load-ms", "adaptive", "window-ms");
 
     /**
      * Asks a server for its rules.
@@ -37,11 +47,18 @@ public record ListedRule(
                     figures.put(fields.get(i).text(), fields.get(i + 1).integer());
                 }
             }
+            int withinMs = (int) field(rule, "within").integer();
+            boolean isStrict = field(rule, "strict").integer() != 0;
+            boolean isOlder = rule.get("adaptive") == null;
             rules.add(new ListedRule(
                     new String(Objects.requireNonNull(field(rule, "pattern").bytes()), StandardCharsets.ISO_8859_1),
                     field(rule, "source").text(),
-                    (int) field(rule, "within").integer(),
-                    field(rule, "strict").integer() != 0,
+                    withinMs,
+                    isStrict,
+                    isOlder
+                            ? withinMs == Suggestion.USUAL_WITHIN_MS && !isStrict
+                            : field(rule, "adaptive").integer() != 0,
+                    isOlder ? withinMs : field(rule, "window-ms").integer(),
                     field(rule, "usual-load-ms").integer(),
                     figures));
         }

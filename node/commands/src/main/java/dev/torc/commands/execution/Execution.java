@@ -23,6 +23,7 @@ import dev.torc.commands.feature.region.DeclaredChanges;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.commands.feature.region.WriteStamps;
 import dev.torc.commands.feature.shield.DroppedKeys;
+import dev.torc.commands.feature.shield.OtherWrites;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.shield.ShieldedDeletes;
 import dev.torc.commands.feature.stats.CommandLogs;
@@ -77,6 +78,8 @@ final class Execution {
     private final OutdatedKeys outdated;
     private final Shield shield;
     private final DroppedKeys dropped;
+    private final OtherWrites otherWrites = new OtherWrites();
+
     private final TurnWrites written;
     private final EditSampler edits;
     private final LockSet locks;
@@ -310,7 +313,7 @@ final class Execution {
 
     /** Returns how many shielded keys this thread has deleted, or -1 if the command can delete none. */
     private long shieldedDeletes(CommandSpec spec) {
-        return registry.mayWrite(spec) && !shield.rules().isEmpty() ? ShieldedDeletes.count() : -1;
+        return registry.mayWrite(spec) && shield.isOn() ? ShieldedDeletes.count() : -1;
     }
 
     /**
@@ -555,7 +558,10 @@ final class Execution {
         }
     }
 
-    private void invokeObserved(CommandHandler handler) {
+    private void invokeObserved(CommandHandler plain) {
+        CommandHandler handler =
+                shield.isOn() && call.spec().isWrite() ? otherWrites.around(call.spec(), plain) : plain;
+
         if (outdated.areNone() && !regions.isOn() && !watch.isOn()) {
             call.run(handler);
         } else if (outdated.clearAway()) {

@@ -12,6 +12,7 @@ import dev.torc.nodes.SlotMap;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.protocol.kinds.Advice;
 import dev.torc.protocol.kinds.KeyKind;
+import dev.torc.protocol.kinds.RuleWarnings;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -100,6 +101,14 @@ public final class ShieldApi {
         data.put("earlyRefreshes", sum(atNodes, "early-refreshes"));
         data.put("droppedSets", sum(atNodes, "dropped-sets"));
         data.put("vainWaits", sum(atNodes, "vain-waits"));
+        data.put("provisionalSets", sum(atNodes, "provisional-sets"));
+        data.put("slowLoads", sum(atNodes, "slow-loads"));
+        data.put("adaptive", rule.isAdaptive());
+        data.put(
+                "windowMs",
+                atNodes.stream().mapToLong(ListedRule::windowMs).max().orElseThrow());
+        data.put("warnings", RuleWarnings.of(rule.typed(), rule.isAdaptive(), name -> sum(atNodes, name)));
+
         return data;
     }
 

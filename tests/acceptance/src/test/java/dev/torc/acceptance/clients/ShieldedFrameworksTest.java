@@ -58,6 +58,7 @@ class ShieldedFrameworksTest {
                 "event-loops 1");
         server.start();
         cache = new RespConnection("127.0.0.1", server.port(), 60_000);
+        cache.expect("CLIENT", "NO-TOUCH", "ON"); // or its questions about the TTL would prevent early misses
     }
 
     @AfterEach
@@ -70,7 +71,7 @@ class ShieldedFrameworksTest {
     @CsvSource({"Django, true", "Rails, true", "Laravel, true", "Node, false", "Spring, false"})
     void frameworkIsShielded(String framework, boolean canWait, @TempDir Path folder) throws Exception {
         Matcher manual = Pattern.compile("(?m)^\\| " + framework + "\\b.*\\| `(\\S+)` \\| `'(\\S+)'` \\|$")
-                .matcher(Files.readString(Project.ROOT.resolve("docs/caching.md")));
+                .matcher(Files.readString(Project.ROOT.resolve("docs/shield.md")));
         assertThat(manual.find()).isTrue();
         key17 = manual.group(1);
         cache.expect("CONFIG", "SET", "shield", manual.group(2));
@@ -100,6 +101,14 @@ class ShieldedFrameworksTest {
         assertThat(slow.ask("old")).isEqualTo("value old");
         until(() -> figure(Counter.DROPPED_SETS) == 1);
         assertThat(ttlMs()).isEqualTo(-2);
+
+        assertThat(other.ask("get 17 60")).isEqualTo("load");
+        nowMs.addAndGet(500);
+        assertThat(other.ask("provisional")).isEqualTo("value provisional");
+        until(() -> ttlMs() > 0);
+        assertThat(ttlMs()).isLessThanOrEqualTo(2_000);
+        nowMs.addAndGet(60_000);
+        until(() -> ttlMs() == -2);
 
         assertThat(other.ask("get 17 60")).isEqualTo("load");
         store(other, "new");

@@ -119,7 +119,8 @@ final class Attribute {
             ofServers("shield's rule", RULES).then("SHIELD ADD %:* WITHIN 500 STRICT"),
             ofServers("shield's rule changed meanwhile", RULES)
                     .then("SHIELD ADD %:*")
-                    .meanwhile("SHIELD ADD %:* WITHIN 70"),
+                    .meanwhile("SHIELD ADD %:* WITHIN 2000"),
+            ofServers("shield's rule without options", RULES).then("SHIELD ADD %:*"),
             ofServers("shield's rule removed meanwhile", RULES)
                     .then("SHIELD ADD %:*")
                     .meanwhile("SHIELD REMOVE %:*"),

@@ -133,14 +133,13 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
     private static Suggestion suggestion(String pattern, List<Judged> kinds) {
         byte[] glob = bytes(pattern);
         KeyKind sum = new KeyKind(pattern, false, Map.of());
-        boolean isStrict = false;
+
         for (Judged one : kinds) {
             if (KeyKind.covers(glob, one.examples)) {
                 sum = sum.plus(one.kind);
-                isStrict |= UnsafeKeyKinds.needsStrict(one.kind);
             }
         }
-        return new Suggestion(sum, isStrict);
+        return new Suggestion(sum);
     }
 
     private static byte[] bytes(String pattern) {

@@ -9,13 +9,17 @@ import java.util.Map;
  *
  * @param keys its pattern, with the figures of all kinds that it covers
  */
-public record Suggestion(KeyKind keys, boolean isStrict) {
+public record Suggestion(KeyKind keys) {
     /** The time of a rule that names none. */
     public static final int USUAL_WITHIN_MS = 2_000;
 
-    /** Returns twice the longest load, in whole seconds, unless the usual time is longer. */
+    /** A rule without options learns the time of loads up to this. */
+    public static final int LEARNED_LOAD_MS_MAX = 30_000;
+
+    /** Returns the usual time, or twice the longest load in whole seconds if no rule would learn that. */
     public long withinMs() {
-        return Math.max(USUAL_WITHIN_MS, Math.ceilDiv(2 * keys.count(KindCounter.LONGEST_LOAD_MS), 1_000) * 1_000);
+        long longestMs = keys.count(KindCounter.LONGEST_LOAD_MS);
+        return longestMs <= LEARNED_LOAD_MS_MAX ? USUAL_WITHIN_MS : Math.ceilDiv(2 * longestMs, 1_000) * 1_000;
     }
 
     /**
@@ -25,8 +29,7 @@ public record Suggestion(KeyKind keys, boolean isStrict) {
      */
     public String command(String server) {
         String options = (server.isEmpty() ? "" : " --server " + word(server))
-                + (withinMs() == USUAL_WITHIN_MS ? "" : " --within " + withinMs() / 1_000 + "s")
-                + (isStrict ? " --strict" : "");
+                + (withinMs() == USUAL_WITHIN_MS ? "" : " --within " + withinMs() / 1_000 + "s");
         return "torc shield " + word(unmistakable(keys.pattern())) + options;
     }
 
@@ -45,7 +48,7 @@ public record Suggestion(KeyKind keys, boolean isStrict) {
         reply.bulk("pattern");
         reply.bulk(keys.pattern().getBytes(StandardCharsets.UTF_8));
         reply.field("within", withinMs());
-        reply.field("strict", isStrict ? 1 : 0);
+        reply.field("strict", 0);
         for (KindCounter sign : new KindCounter[] {
             KindCounter.LOADS, KindCounter.DUPLICATE_LOADS, KindCounter.LATE_SETS, KindCounter.LONGEST_LOAD_MS
         }) {
@@ -57,7 +60,7 @@ public record Suggestion(KeyKind keys, boolean isStrict) {
     Map<String, Object> toJson(String server) {
         Map<String, Object> data = Advice.toJson(keys);
         data.put("withinMs", withinMs());
-        data.put("strict", isStrict);
+        data.put("strict", false);
         data.put("command", command(server));
         return data;
     }

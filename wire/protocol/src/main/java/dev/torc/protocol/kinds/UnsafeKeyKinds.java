@@ -69,11 +69,6 @@ final class UnsafeKeyKinds {
         return lasts && (isNeverLoaded || hasWriters(kind)) ? "kept without a TTL, like data of their own" : null;
     }
 
-    /** Returns whether loads begin, or values are stored, in ways that the shield cannot count. */
-    static boolean needsStrict(KeyKind kind) {
-        return hasWriters(kind) || share(kind, KindCounter.LOADS_AFTER_EXISTS) > NOISE;
-    }
-
     private static boolean hasWriters(KeyKind kind) {
         return share(kind, KindCounter.WRITES_WITHOUT_MISS) > NOISE;
     }

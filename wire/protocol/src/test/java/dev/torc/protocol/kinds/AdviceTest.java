@@ -26,9 +26,9 @@ class AdviceTest {
     @Test
     void aPatternHasTheFiguresOfAllServersAndOfAllKindsThatItCovers() {
         Advice advice = Advice.of(
-                List.of(wasteful("item:*[0-9]", 10), wasteful("item:*[0-9]", 1_400), wasteful("item:*:html", 20)));
+                List.of(wasteful("item:*[0-9]", 10), wasteful("item:*[0-9]", 31_400), wasteful("item:*:html", 20)));
         assertThat(advice.suggestions()).singleElement().satisfies(one -> {
-            assertThat(one.command("cache:7000")).isEqualTo("torc shield 'item:*' --server cache:7000 --within 3s");
+            assertThat(one.command("cache:7000")).isEqualTo("torc shield 'item:*' --server cache:7000 --within 63s");
             assertThat(one.keys().count(KindCounter.DUPLICATE_LOADS)).isEqualTo(12);
         });
     }
@@ -51,6 +51,6 @@ class AdviceTest {
             remove; torc shield '\\remove'
             """)
     void theCommandTakesANameForNothingElse(String pattern, String command) {
-        assertThat(new Suggestion(wasteful(pattern, 0), false).command("")).isEqualTo(command);
+        assertThat(new Suggestion(wasteful(pattern, 0)).command("")).isEqualTo(command);
     }
 }

@@ -3,6 +3,8 @@ package dev.torc.commands.data.key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.feature.shield.ProvisionalExpiry;
+import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -68,7 +70,7 @@ final class Expiry {
         if (expireAtMs <= call.nowMs()) {
             call.partition(key).delete(call.db(), key);
         } else {
-            call.partition(key).setExpiry(call.db(), key, record, expireAtMs);
+            ProvisionalExpiry.set(call, key, record, expireAtMs);
         }
         return true;
     }
@@ -90,7 +92,7 @@ final class Expiry {
             call.reply().integer(0);
             return;
         }
-        call.partition(key).setExpiry(call.db(), key, record, Record.NEVER);
+        ProvisionalExpiry.set(call, key, record, Record.NEVER);
         call.reply().integer(1);
     }
 
@@ -99,7 +101,7 @@ final class Expiry {
      * rounded.
      */
     static void timeToLive(Call call, boolean seconds, boolean absolute) {
-        long record = call.findKey(call.key(), Access.INSPECT);
+        long record = ShieldedReads.probe(call, call.key());
         if (record == 0) {
             call.reply().integer(-2);
             return;

@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.spec.SortOptions;
+import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.hashing.Key;
@@ -61,7 +62,7 @@ public final class KeyCommands {
         Key key = call.key();
         long found = 0;
         for (int i = 1; i < call.count(); i++) {
-            if (call.findKey(call.key(i, key), Access.INSPECT) != 0) {
+            if (ShieldedReads.probe(call, call.key(i, key)) != 0) {
                 found++;
             } else {
                 LoadSurvey.askedInVain(call, key);
@@ -84,7 +85,7 @@ public final class KeyCommands {
     }
 
     private static void type(Call call) {
-        long record = call.findKey(call.key(), Access.INSPECT);
+        long record = ShieldedReads.probe(call, call.key());
         call.reply().simple(record == 0 ? "none" : ValueType.ofRecord(record).name());
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
+import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
@@ -48,7 +49,7 @@ final class GetCommands {
         if (Options.has(options, Options.EXAT | Options.PXAT) && expireAtMs <= call.nowMs()) {
             call.partition(key).delete(call.db(), key);
         } else if (expireAtMs != Record.NEVER || Options.has(options, Options.PERSIST) && Record.hasExpiry(record)) {
-            call.partition(key).setExpiry(call.db(), key, record, expireAtMs);
+            ProvisionalExpiry.set(call, key, record, expireAtMs);
         }
     }
 

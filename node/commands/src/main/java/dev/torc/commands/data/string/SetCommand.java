@@ -4,6 +4,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.caching.Tags;
+import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Extension;
 import dev.torc.store.Partition;
@@ -69,16 +70,20 @@ public final class SetCommand {
             return false;
         }
         boolean keepsTtl = Options.has(options, Options.KEEP_TTL) && record != 0;
-        long until = keepsTtl ? Record.expireAtMs(record, Record.layout(record)) : expireAtMs;
+        long wantedUntil = keepsTtl ? Record.expireAtMs(record, Record.layout(record)) : expireAtMs;
         long kept = keepsParts && record != 0 ? Record.extension(record, Record.layout(record)) : 0;
         Partition partition = call.partition(key);
         if (isPast) {
             call.delete(key);
         } else if (Options.has(options, Options.LEASE)) {
+            long until = ProvisionalExpiry.ofNewValue(call, key, wantedUntil);
+
             long extension = extension(call, options, kept, freshUntilMs, lastInvalidation);
             partition.load(() ->
                     partition.setExtended(call.db(), key, type, 0, value, length, until, extension, call.nowMs()));
         } else if (isKept(call, key, options, value, length)) {
+            long until = ProvisionalExpiry.ofNewValue(call, key, wantedUntil);
+
             if (kept != 0 || Options.has(options, Options.EXTENSIONS)) {
                 long extension = extension(call, options, kept, freshUntilMs, lastInvalidation);
                 partition.setExtended(call.db(), key, type, 0, value, length, until, extension, call.nowMs());

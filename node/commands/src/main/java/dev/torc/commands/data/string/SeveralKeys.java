@@ -2,6 +2,7 @@ package dev.torc.commands.data.string;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.store.Partition.Access;
@@ -70,7 +71,8 @@ final class SeveralKeys {
                 continue;
             }
             long old = Options.has(options, Options.KEEP_TTL) ? call.findKey(key, Access.PEEK) : 0;
-            long until = old == 0 ? expireAtMs : Record.expireAtMs(old, Record.layout(old));
+            long until = ProvisionalExpiry.ofNewValue(
+                    call, key, old == 0 ? expireAtMs : Record.expireAtMs(old, Record.layout(old)));
             long kept = old == 0 ? 0 : Record.extension(old, Record.layout(old));
             if (kept == 0) {
                 StringCommands.store(call, key, i + 1, until);

@@ -3,6 +3,7 @@ package dev.torc.commands.data.string;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Record;
@@ -63,7 +64,7 @@ public final class StringCommands {
     /** Stores a value like {@link #store}, unless the shield takes it for an outdated load's. */
     static void offer(Call call, Key key, int i, long expireAtMs) {
         if (ShieldedStores.keeps(call, key, call.address(i), call.length(i), null)) {
-            store(call, key, i, expireAtMs);
+            store(call, key, i, ProvisionalExpiry.ofNewValue(call, key, expireAtMs));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.commands.feature.stats.RegionClocks;
 import dev.torc.store.Extension;
@@ -76,6 +77,7 @@ public final class Tags {
             return;
         }
         call.partition(key).extensions().set(call.db(), key, record, extension.write(call.scratch()));
+        ProvisionalExpiry.enforce(call, key);
         call.reply().integer(1);
     }
 

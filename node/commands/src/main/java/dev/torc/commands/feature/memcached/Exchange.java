@@ -7,6 +7,7 @@ import dev.torc.commands.call.spec.WriteKind;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.memcached.MemcachedState.Counter;
+import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.commands.feature.shield.ShieldedStores;
 import dev.torc.memory.Memory;
@@ -254,7 +255,7 @@ final class Exchange {
                         0,
                         value,
                         length,
-                        expireAtMs,
+                        ProvisionalExpiry.ofNewValue(call, key(), expireAtMs),
                         extension.write(extensionBytes.address()),
                         nowMs());
     }
@@ -269,7 +270,7 @@ final class Exchange {
         if (isOver(exptime)) {
             delete();
         } else if (expireAtMs(exptime) != expireAtMs()) {
-            record = partition().setExpiry(call().db(), key(), record, expireAtMs(exptime));
+            record = ProvisionalExpiry.set(call, key(), record, expireAtMs(exptime));
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.torc.commands.feature.shield;
 
+import dev.torc.protocol.kinds.RuleWarnings;
 import dev.torc.protocol.text.Glob;
 import dev.torc.settings.ShieldRule;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
@@ -16,8 +18,11 @@ public final class ActiveRule {
         EARLY_REFRESHES("Readers that got a miss before the key expired"),
         SAVED_LOADS("Readers that waited, and got the value of another client's load"),
         VAIN_WAITS("Readers that waited, and had to load all the same"),
-        /** A delete keeps such a key out for the rule's time. */
-        FORGOTTEN_KEYS("Keys whose loads were forgotten for lack of room");
+
+        FORGOTTEN_KEYS("Keys whose loads were forgotten for lack of room"),
+        PROVISIONAL_SETS("Values that were stored shortly after a change, and expire when the window closes"),
+        SLOW_LOADS("Loads that took longer than the window"),
+        UNPROTECTED_WRITES("Writes to hashes and other types that the shield does not protect");
 
         private final String description;
 
@@ -54,7 +59,18 @@ public final class ActiveRule {
         }
     }
 
+    private static final long CHECK_INTERVAL_MS = 100;
+    private static final long WARNING_INTERVAL_MS = 600_000;
+
     final LoadHistory history = new LoadHistory();
+
+    /** When any key of this rule may have changed without a record in {@link GroupChanges}, or 0. */
+    volatile long allChangedMs;
+
+    private volatile long nextCheckMs;
+    private int loggedWarnings;
+    private long nextRepeatMs;
+
     private final byte[] pattern;
 
     /** The pattern up to its first special character. */
@@ -73,6 +89,35 @@ public final class ActiveRule {
 
     public ShieldRule rule() {
         return rule;
+    }
+
+    boolean isAdaptive() {
+        return rule.isAdaptive();
+    }
+
+    /** Returns how long a load may take, which is also how long values are provisional after a change. */
+    int windowMs() {
+        ShieldRule now = rule;
+        return now.isAdaptive() ? Math.max(now.withinMs(), 2 * history.slowestMs()) : now.withinMs();
+    }
+
+    /** Returns the warnings that are to be logged now. */
+    List<String> dueWarnings(long nowMs) {
+        return nowMs < nextCheckMs ? List.of() : checkWarnings(nowMs);
+    }
+
+    private synchronized List<String> checkWarnings(long nowMs) {
+        nextCheckMs = nowMs + CHECK_INTERVAL_MS;
+        List<String> warnings = RuleWarnings.of(
+                rule.pattern(),
+                isAdaptive(),
+                word -> figure(Counter.valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'))));
+        if (warnings.size() <= loggedWarnings && nowMs < nextRepeatMs) {
+            return List.of();
+        }
+        loggedWarnings = warnings.size();
+        nextRepeatMs = nowMs + WARNING_INTERVAL_MS;
+        return warnings;
     }
 
     Source source() {

@@ -19,6 +19,10 @@ final class HashedTimes {
         return nowMs <= latestMs && nowMs <= times[indexOf(hash)];
     }
 
+    long get(long hash) {
+        return times.length == 0 ? 0 : times[indexOf(hash)];
+    }
+
     /** Returns the latest time of all keys. */
     long latestMs() {
         return latestMs;
@@ -27,12 +31,6 @@ final class HashedTimes {
     void raise(long hash, long untilMs, long nowMs) {
         if (untilMs >= nowMs) {
             raiseAt(indexOf(hash), untilMs);
-        }
-    }
-
-    void raiseAll(long untilMs) {
-        for (int i = 0; i < size; i++) {
-            raiseAt(i, untilMs);
         }
     }
 

@@ -1,8 +1,9 @@
 package dev.torc.commands.feature.shield;
 
 /**
- * Counts the open loads of one key, and decides which SETs are kept. Times are milliseconds of a clock that cannot be
- * set. Guarded by the lock of the key's partition.
+ * Counts the open loads of one key, and decides which SETs are suspect. A rule with options drops all of these, and an
+ * adaptive rule asks its {@link DropBudget}. Times are milliseconds of a clock that cannot be set. Guarded by the lock
+ * of the key's partition.
  *
  * <p>A miss opens a load, which ends with a SET or when the rule's time is over. A delete makes all open loads
  * <em>outdated</em>: they may have read the database before its change. Nobody knows whose SET arrives, so the counts
@@ -141,6 +142,11 @@ final class KeyLoads {
                 unexpectedUntilMs = Math.max(unexpectedUntilMs, outdatedUntilMs);
             }
         }
+    }
+
+    /** Returns whether a SET may have ended the load of another client, which is still running. */
+    boolean isDoubted(long nowMs) {
+        return nowMs <= doubtedUntilMs;
     }
 
     /** Returns when the time of the last load is over, whether it has ended or not. */

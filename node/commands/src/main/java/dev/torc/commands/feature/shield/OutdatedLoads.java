@@ -183,9 +183,10 @@ public final class OutdatedLoads implements PassingNotes {
                 }
             });
         }
-        long forMs = shield.ruleSet().longestMs();
+        long forMs = shield.longestWindowMs();
         long wallMs = server.wallMs();
-        if (forMs > 0 && server.keyspace().invalidations().last() > Invalidations.numberAt(wallMs - forMs)) {
+        Invalidations invalidations = server.keyspace().invalidations();
+        if (forMs > 0 && invalidations.numberBefore(forMs) < invalidations.last()) {
             notes.add(note(TAGS, new End(wallMs + forMs, nowMs + forMs), nowMs));
         }
         return notes;

@@ -1,13 +1,14 @@
 package dev.torc.commands.feature.shield;
 
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.feature.shield.GroupChanges.Group;
 import dev.torc.store.DeleteListener;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.hashing.Slots;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A key is known by its hash of 64 bits, and has one of {@value #WAYS} places. If all are in use, the key that was
  * asked for longest ago gives way. So a flood of misses takes nothing from hot keys. Of a key that has given way, only
- * a time stays. A delete before that time keeps the key out of the cache for its rule's time: a <em>hold-off</em>.
+ * a time stays. A delete before that time keeps the key out of the cache for its rule's time: a <em>hold-off</em>. An
+ * adaptive rule stores provisional values instead.
  *
  * <p>After {@link Takeovers} any key may have loads that are not counted. {@link OutdatedLoads} say which are held off.
  */
@@ -40,6 +42,11 @@ final class PartitionShield implements DeleteListener {
     /** Until when no SET of a key is kept. */
     private final HashedTimes heldOff;
 
+    /** Until when a key gets no early miss, because a client has been told that it exists. */
+    final HashedTimes probed;
+
+    private final RecentChanges changes;
+
     /** @param partitions how many the server has, a power of two */
     PartitionShield(Shield shield, int partitions) {
         int size = Math.max(KEYS_MAX / partitions, WAYS);
@@ -49,6 +56,8 @@ final class PartitionShield implements DeleteListener {
         this.uncounted = new HashedTimes(size);
         this.miscounted = new HashedTimes(size);
         this.heldOff = new HashedTimes(size);
+        this.probed = new HashedTimes(size);
+        this.changes = new RecentChanges(partitions);
     }
 
     /** Returns null while the server has no rule. */
@@ -106,7 +115,7 @@ final class PartitionShield implements DeleteListener {
         long oldestMs = Long.MAX_VALUE;
         for (int i = first; i < first + WAYS; i++) {
             ShieldedKey key = keys[i];
-            if (key == null || nowMs - key.usedMs > key.rule.rule().withinMs()) {
+            if (key == null || key.isIdle(nowMs)) {
                 return i;
             }
             if (key.usedMs < oldestMs) {
@@ -118,7 +127,11 @@ final class PartitionShield implements DeleteListener {
     }
 
     private void forget(ShieldedKey key, long nowMs) {
+        if (key.value.closesMs() > nowMs) {
+            changes.add(key.db, key.hash, Math.max(1, key.value.closesMs() - key.rule.windowMs()));
+        }
         long openUntilMs = key.loads.openUntilMs(nowMs);
+
         if (openUntilMs >= nowMs) {
             uncounted.raise(key.hash, openUntilMs, nowMs);
             heldOff.raise(key.hash, key.loads.outdatedUntilMs(nowMs), nowMs);
@@ -128,8 +141,16 @@ final class PartitionShield implements DeleteListener {
 
     // ---- loads that are not counted
 
-    boolean isHeldOff(long hash, long nowMs) {
-        return heldOff.holds(hash, nowMs);
+    /** Returns whether a rule with options drops every SET of a key now. */
+    boolean isHeldOff(int db, Key key, ActiveRule rule, long nowMs) {
+        return !rule.isAdaptive()
+                && (heldOff.holds(key.hash(), nowMs)
+                        || rule.rule().isStrict() && windowEndMs(db, key, rule, true, nowMs) != 0);
+    }
+
+    /** Returns until when a change may have overtaken a load that is not counted, or 0. */
+    long uncountedRaceUntilMs(long hash, long nowMs) {
+        return heldOff.holds(hash, nowMs) ? heldOff.get(hash) : 0;
     }
 
     boolean hasUncountedLoads(long hash, long nowMs) {
@@ -161,7 +182,7 @@ final class PartitionShield implements DeleteListener {
 
     /** Returns until when a load may be open that began before this server took its key over; 0 if that is past. */
     private long inheritedUntilMs(int db, long hash, ActiveRule rule, long nowMs) {
-        int withinMs = rule.rule().withinMs();
+        int withinMs = rule.windowMs();
         long atMs = shield.takeovers().anySince(nowMs - withinMs) ? takenOverMs(db, hash) : 0;
         return atMs != 0 && atMs + withinMs >= nowMs ? atMs + withinMs : 0;
     }
@@ -181,12 +202,34 @@ final class PartitionShield implements DeleteListener {
 
     /** Notes a load that is told too late. It may be outdated, and its SET may have ended another one. */
     void lostTrack(int db, Key key, ActiveRule rule, long openUntilMs, long nowMs) {
-        int withinMs = rule.rule().withinMs();
+        int withinMs = rule.windowMs();
         uncounted.raise(key.hash(), nowMs + withinMs, nowMs);
         if (openUntilMs >= nowMs) {
             heldOff.raise(key.hash(), openUntilMs, nowMs);
             shield.outdatedLoads().addKey(db, key.address(), key.length(), openUntilMs, withinMs);
         }
+    }
+
+    // ---- changes
+
+    /** Opens a key's window. */
+    void changed(int db, long hash, ActiveRule rule, long nowMs) {
+        long displacedMs = changes.add(db, hash, nowMs);
+        if (displacedMs != 0 && nowMs - displacedMs <= rule.windowMs()) {
+            rule.count(ActiveRule.Counter.FORGOTTEN_KEYS);
+        }
+    }
+
+    /**
+     * Returns when the window of a key's last change closes, or 0 if it is closed.
+     *
+     * @param mayBeLoad false if nobody has missed the key. A flush then does not count, so that the cache can be warmed
+     */
+    long windowEndMs(int db, Key key, ActiveRule rule, boolean mayBeLoad, long nowMs) {
+        int windowMs = rule.windowMs();
+        long ofGroupMs = shield.groupChanges.lastMs(db, key, nowMs - windowMs, mayBeLoad);
+        long changedMs = Math.max(changes.lastMs(db, key.hash()), Math.max(ofGroupMs, rule.allChangedMs));
+        return changedMs != 0 && changedMs + windowMs >= nowMs ? changedMs + windowMs : 0;
     }
 
     // ---- deletes
@@ -212,7 +255,7 @@ final class PartitionShield implements DeleteListener {
         }
         ShieldedDeletes.add();
         long nowMs = shield.nowMs();
-        int withinMs = rule.rule().withinMs();
+        int withinMs = rule.windowMs();
         long neededMs = Math.max(outdate(db, hash, rule, nowMs), inheritedUntilMs(db, hash, rule, nowMs));
         if (neededMs >= nowMs) {
             shield.outdatedLoads().addKey(db, name, length, neededMs, withinMs);
@@ -237,53 +280,52 @@ final class PartitionShield implements DeleteListener {
         if (key != null) {
             key.deleted(nowMs);
         }
-        if (rule.rule().isStrict() || hasUncountedLoads(hash, nowMs)) {
-            heldOff.raise(hash, nowMs + rule.rule().withinMs(), nowMs);
-            return nowMs + rule.rule().withinMs();
+        changed(db, hash, rule, nowMs);
+        boolean isUncounted = hasUncountedLoads(hash, nowMs);
+        if (isUncounted) {
+            heldOff.raise(hash, nowMs + rule.windowMs(), nowMs);
         }
-        return key == null ? 0 : key.loads.lastUntilMs();
+        if (isUncounted || rule.rule().isStrict()) {
+            return nowMs + rule.windowMs();
+        }
+        return key == null || key.value.missedMs() == 0
+                ? 0
+                : Math.max(key.loads.lastUntilMs(), key.value.missedMs() + rule.windowMs());
     }
 
     /** The keys' names are not kept, so all loads of a rule are outdated if the pattern may match any of its keys. */
     @Override
     public void deletedMatching(int db, byte[] pattern) {
         long nowMs = shield.nowMs();
-        long neededMs =
-                outdate(rule -> rule.mayOverlap(pattern), key -> key.db == db && key.rule.mayOverlap(pattern), nowMs);
+        long neededMs = outdate(new Group(db, pattern, 0, Slots.COUNT - 1), nowMs);
         if (neededMs >= nowMs) {
-            shield.outdatedLoads()
-                    .addMatching(db, pattern, neededMs, shield.ruleSet().longestMs());
+            shield.outdatedLoads().addMatching(db, pattern, neededMs, shield.longestWindowMs());
         }
     }
 
     @Override
     public void deletedSlots(int db, int firstSlot, int lastSlot) {
         long nowMs = shield.nowMs();
-        long neededMs = outdate(
-                _ -> true,
-                key -> key.db == db && Hasher.slot(key.hash) >= firstSlot && Hasher.slot(key.hash) <= lastSlot,
-                nowMs);
+        long neededMs = outdate(new Group(db, null, firstSlot, lastSlot), nowMs);
         if (neededMs >= nowMs) {
-            shield.outdatedLoads()
-                    .addSlots(
-                            db, firstSlot, lastSlot, neededMs, shield.ruleSet().longestMs());
+            shield.outdatedLoads().addSlots(db, firstSlot, lastSlot, neededMs, shield.longestWindowMs());
         }
     }
 
     /** Outdates the loads of several keys, and returns until when one may send its SET. */
-    private long outdate(Predicate<ActiveRule> isOfRule, Predicate<ShieldedKey> isOfKey, long nowMs) {
-        List<ActiveRule> rules =
-                repeats() ? List.of() : shield.rules().stream().filter(isOfRule).toList();
+    private long outdate(Group group, long nowMs) {
+        List<ActiveRule> rules = repeats()
+                ? List.of()
+                : shield.rules().stream().filter(group::mayInclude).toList();
         if (rules.isEmpty()) {
             return 0;
         }
         ShieldedDeletes.add();
+        shield.groupChanges.add(group, shield.rules(), nowMs);
         long untilMs = Math.max(uncounted.latestMs(), miscounted.latestMs());
         for (ActiveRule rule : rules) {
-            int withinMs = rule.rule().withinMs();
-            if (rule.rule().isStrict()) {
-                heldOff.raiseAll(nowMs + withinMs);
-            }
+            int withinMs = rule.windowMs();
+
             if (rule.rule().isStrict() || shield.takeovers().anySince(nowMs - withinMs)) {
                 untilMs = Math.max(untilMs, nowMs + withinMs);
             }
@@ -291,7 +333,7 @@ final class PartitionShield implements DeleteListener {
         heldOff.raiseTo(uncounted, nowMs);
         heldOff.raiseTo(miscounted, nowMs);
         for (ShieldedKey key : keys) {
-            if (key != null && isOfKey.test(key)) {
+            if (key != null && group.includesSlot(key.db, key.hash) && group.mayInclude(key.rule)) {
                 key.deleted(nowMs);
                 untilMs = Math.max(untilMs, key.loads.lastUntilMs());
             }

@@ -15,7 +15,10 @@ public final class Reader {
     private static final StateKey<Client, Reader> KEY = new StateKey<>(Reader::new);
 
     /** How long a connection does not wait after it has held up a SET. It ends, since the signs can mislead. */
-    private static final long NO_WAITS_MS = 60_000;
+    private static final long NO_WAITS_MS_MIN = 500;
+
+    /** The time grows up to this while the connection keeps holding up SETs. */
+    private static final long NO_WAITS_MS_MAX = 60_000;
 
     private final Client client;
 
@@ -34,6 +37,7 @@ public final class Reader {
     private long gaveUpMs;
 
     private long noWaitsUntilMs;
+    private long noWaitsMs;
 
     private Reader(Client client) {
         this.client = client;
@@ -93,7 +97,9 @@ public final class Reader {
     boolean hasHeldUpSet(long keyHash, long soonMs, long nowMs) {
         boolean has = gaveUpMs != 0 && keyHash == hash && nowMs - gaveUpMs <= soonMs;
         if (has) {
-            noWaitsUntilMs = nowMs + NO_WAITS_MS;
+            boolean isRepeat = noWaitsUntilMs != 0 && nowMs - noWaitsUntilMs <= 4 * noWaitsMs;
+            noWaitsMs = isRepeat ? Math.min(4 * noWaitsMs, NO_WAITS_MS_MAX) : NO_WAITS_MS_MIN;
+            noWaitsUntilMs = nowMs + noWaitsMs;
         }
         return has;
     }

@@ -53,7 +53,7 @@ public final class ReplicaMisses {
     /** Notes a load that was just opened, if this server is a replica. */
     static void opened(Call call, Key key, ShieldedKey known) {
         if (areOnReplica(call)) {
-            long patienceMs = Math.clamp(known.rule.rule().withinMs() / 4, PATIENCE_MS_MIN, PATIENCE_MS_MAX);
+            long patienceMs = Math.clamp(known.rule.windowMs() / 4, PATIENCE_MS_MIN, PATIENCE_MS_MAX);
             of(call).add(call.db(), key, known.rule, known.isRefreshing, 0, patienceMs);
         }
     }
@@ -129,7 +129,7 @@ public final class ReplicaMisses {
         }
         Partition partition = call.partition(key);
         partition.drop(call.db(), key);
-        shield.lostTrack(call.db(), key, rule, missedMs + rule.rule().withinMs(), nowMs);
+        shield.lostTrack(call.db(), key, rule, missedMs + rule.windowMs(), nowMs);
         return true;
     }
 }

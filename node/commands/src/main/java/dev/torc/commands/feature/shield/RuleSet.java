@@ -9,8 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the rule of a key. It never changes; other rules make another set. */
 final class RuleSet {
-    /** Of several rules for one key the strictest counts, and then the one with the longest time. */
+    /**
+     * Of several rules for one key a strict one counts, then one with WITHIN, and then the one with the longest time.
+     */
     static final Comparator<ShieldRule> SAFEST_FIRST = Comparator.comparing(ShieldRule::isStrict)
+            .thenComparing(rule -> !rule.isAdaptive())
             .thenComparingInt(ShieldRule::withinMs)
             .reversed();
 
@@ -20,8 +23,6 @@ final class RuleSet {
 
     /** The rules by the first byte of their keys, so that most other keys meet no pattern. */
     private final ActiveRule[][] byFirstByte = new ActiveRule[256][];
-
-    private final int longestMs;
 
     RuleSet(List<ActiveRule> rules) {
         this.all = List.copyOf(rules);
@@ -37,17 +38,10 @@ final class RuleSet {
             }
             byFirstByte[i] = possible.toArray(new ActiveRule[0]);
         }
-        this.longestMs =
-                all.stream().mapToInt(active -> active.rule().withinMs()).max().orElse(0);
     }
 
     List<ActiveRule> all() {
         return all;
-    }
-
-    /** Returns the longest time that any rule gives a load. */
-    int longestMs() {
-        return longestMs;
     }
 
     @Nullable ActiveRule of(long key, int length) {

@@ -27,11 +27,14 @@ public final class Shield {
     private static final StateKey<ServerState, Shield> KEY = new StateKey<>(Shield::new);
 
     final ServerState server;
+    final GroupChanges groupChanges = new GroupChanges();
+
     private final Takeovers takeovers = new Takeovers(this::nowMs);
     private final OutdatedLoads outdatedLoads;
     private final long startMs;
     private final StoredRules store;
     private volatile RuleSet rules = RuleSet.EMPTY;
+    private volatile int longestWindowMs;
 
     /** Guarded by this object's monitor. */
     private List<ShieldRule> stored = List.of();
@@ -59,6 +62,11 @@ public final class Shield {
     /** Returns the server's shield. The first call puts the rules in force. */
     public static Shield of(ServerState server) {
         return server.states().get(KEY);
+    }
+
+    /** Returns whether any rule is in force. */
+    public boolean isOn() {
+        return longestWindowMs != 0;
     }
 
     /** Returns the rules in force. */
@@ -112,7 +120,7 @@ public final class Shield {
         }
 
         Keyspace keyspace = server.keyspace();
-        keyspace.invalidations().rememberFor(rules.longestMs());
+        measureWindows();
         for (int i = 0; i < keyspace.partitions(); i++) {
             Partition partition = keyspace.partition(i);
             if (next.isEmpty()) {
@@ -131,8 +139,30 @@ public final class Shield {
         return outdatedLoads;
     }
 
-    RuleSet ruleSet() {
-        return rules;
+    int longestWindowMs() {
+        return longestWindowMs;
+    }
+
+    /** Notes how long a load has taken, also if that exceeds the window. */
+    void timedLoad(ActiveRule rule, long ms) {
+        if (ms > rule.windowMs()) {
+            report(rule, Counter.SLOW_LOADS);
+        }
+        if (rule.isAdaptive() && rule.history.adaptWindow(ms)) {
+            measureWindows();
+        }
+    }
+
+    private synchronized void measureWindows() {
+        longestWindowMs =
+                rules.all().stream().mapToInt(ActiveRule::windowMs).max().orElse(0);
+        server.keyspace().invalidations().rememberFor(longestWindowMs, this::nowMs);
+    }
+
+    /** Counts an event that may show a rule to be harmful or useless, and logs that now and then. */
+    void report(ActiveRule rule, Counter event) {
+        rule.count(event);
+        rule.dueWarnings(nowMs()).forEach(server.log()::warn);
     }
 
     /** Returns milliseconds of a clock that cannot be set. It is above 0, which stands for "never". */

@@ -16,7 +16,7 @@ import java.util.List;
 /** SHIELD: the rules, and where more would help. */
 public final class ShieldCommands {
     /** The fields of a rule in SHIELD LIST, beside its figures. */
-    private static final int FIELDS = 5;
+    private static final int FIELDS = 7;
 
     private ShieldCommands() {}
 
@@ -71,6 +71,8 @@ public final class ShieldCommands {
                 reply.field(figure.word(), active.figure(figure));
             }
             reply.field("usual-load-ms", active.usualLoadMs());
+            reply.field("adaptive", rule.isAdaptive() ? 1 : 0);
+            reply.field("window-ms", active.windowMs());
         }
     }
 }

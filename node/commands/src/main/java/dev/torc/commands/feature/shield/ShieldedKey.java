@@ -7,12 +7,14 @@ import dev.torc.store.Record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the shield remembers of a key that is being loaded or is about to expire. {@link #loads} decides what is kept.
- * The other fields only decide who waits and who refreshes, so a mistake in them costs a load or a wait, never an old
- * value. Guarded by the lock of the key's partition.
+ * What the shield remembers of a key that is being loaded or is about to expire. {@link #loads} and {@link #budget}
+ * decide what is kept, and {@link #value} for how long. The other fields only decide who waits and who refreshes, so a
+ * mistake in them costs a load or a wait, never an old value. Guarded by the lock of the key's partition.
  */
 final class ShieldedKey {
     final KeyLoads loads = new KeyLoads();
+    final DropBudget budget = new DropBudget();
+    final ProvisionalValue value = new ProvisionalValue();
 
     int db;
     long hash;
@@ -32,6 +34,9 @@ final class ShieldedKey {
 
     private long lastMissMs;
 
+    /** Whether the last miss was an early one. A client that reads twice starts no load after that. */
+    private boolean wasEarly;
+
     /** When the first of the open loads began; 0 if its time would say nothing about other loads. */
     private long beganMs;
 
@@ -39,6 +44,9 @@ final class ShieldedKey {
     private boolean isFruitless;
 
     private int dropsInARow;
+
+    /** Whether the loader has confirmed its miss with a second read. */
+    private boolean hasReadTwice;
 
     /** Whether readers were woken so that one of them loads, and none has begun yet. */
     private boolean isHandingOver;
@@ -64,12 +72,15 @@ final class ShieldedKey {
     void reset(int itsDb, long itsHash) {
         wakeReaders();
         loads.clear();
+        budget.clear();
+        value.clear();
         db = itsDb;
         hash = itsHash;
         underWay = 0;
         beganMs = 0;
         isFruitless = false;
         dropsInARow = 0;
+        hasReadTwice = false;
         dropped = 0;
         isHandingOver = false;
         expireAtMs = 0;
@@ -82,39 +93,56 @@ final class ShieldedKey {
      */
     void missed(long client, long lastInvalidation, long nowMs) {
         boolean isFirst = loads.open(nowMs) == 0;
-        if (isFirst) {
+        if (isFirst || rule.isAdaptive() && value.hasSetSinceMiss()) {
+
             invalidation = lastInvalidation;
         }
         if (client == 0 || client != dropped) {
-            if (isFirst || beganMs == 0 && !isUnderWay(nowMs)) {
+            if (isFirst || wasEarly || beganMs == 0 && !isUnderWay(nowMs)) {
                 beganMs = nowMs;
             }
-            underWay = isUnderWay(nowMs) ? underWay + 1 : 1;
+            boolean isRepeat = isRepeatedRead(client, nowMs);
+            hasReadTwice = isRepeat || hasReadTwice && isUnderWay(nowMs);
+            underWay = isUnderWay(nowMs) ? underWay + (isRepeat ? 0 : 1) : 1;
             lastMissMs = nowMs;
         }
+        wasEarly = isRefreshing;
+        budget.missed(rule, isRefreshing, nowMs);
+        value.missed(rule, nowMs);
         dropped = 0;
         isHandingOver = false;
         loader = client;
-        loads.missed(nowMs + rule.rule().withinMs(), nowMs);
+        loads.missed(nowMs + rule.windowMs(), nowMs);
         rule.history.missed();
         rule.count(ActiveRule.Counter.LOADS);
     }
 
+    /** Notes that a client has found the key missing without reading it. That opens no load, but one may follow. */
+    void probedInVain(long nowMs) {
+        value.missed(rule, nowMs);
+        budget.probedInVain(rule.history, nowMs);
+    }
+
     void deleted(long nowMs) {
         loads.deleted(nowMs);
+        budget.changed(rule.history);
         isRefreshing = false;
     }
 
     /** Ends a load whose client has sent its value. */
     void ended(long client, boolean isKept, long nowMs) {
-        if (isKept && beganMs != 0 && loads.open(nowMs) > 0) {
+        learnWhetherClientsReadTwice(nowMs);
+        value.loadEnded();
+        budget.ended(isKept, rule.history, nowMs);
+        if (isKept && value.hasSetSinceMiss() && loads.open(nowMs) > 0) {
+            value.concurrentLoadEnded();
+        }
+        if (beganMs != 0 && nowMs - beganMs <= rule.windowMs()) {
             long ms = nowMs - beganMs;
-            if (ms <= rule.history.longestMs() && underWay > 2) {
+            if (ms <= rule.history.longestMs() && underWay > 2 && !isFruitless) {
                 rule.history.waitsSaved(underWay - 2); // two misses may be one client's, which asks again under a lock
             }
-            if (ms <= rule.rule().withinMs()) {
-                rule.history.loaded(ms, nowMs);
-            }
+            rule.history.loaded(ms, nowMs);
         }
         loads.ended(client != 0 && client == loader, nowMs);
         beganMs = 0;
@@ -124,7 +152,7 @@ final class ShieldedKey {
             isRefreshing = false;
             dropsInARow = 0;
             isFruitless = false;
-        } else if (underWay == 0 && loads.isOutdated(nowMs)) {
+        } else if (underWay == 0 && loads.isOutdated(nowMs) && !rule.isAdaptive()) {
             isFruitless |= ++dropsInARow > 1; // the values differ each time, so only time ends the outdated loads
         }
         isHandingOver = !isKept && underWay == 0 && waiting != null;
@@ -136,15 +164,36 @@ final class ShieldedKey {
         }
     }
 
+    /** Many libraries take a lock after a miss and read again. That read must not wait for its own load. */
+    private boolean isRepeatedRead(long client, long nowMs) {
+        return rule.history.readsTwice() && client == loader && !hasReadTwice && isUnderWay(nowMs);
+    }
+
+    /** Called for a SET. Clients read twice if loads end only after a wait has timed out. */
+    private void learnWhetherClientsReadTwice(long nowMs) {
+        if (beganMs != 0 && isFruitless) {
+            rule.history.readsTwice(true);
+        } else if (hasReadTwice ? underWay == 0 && nowMs < expectedUntilMs() : beganMs != 0 && underWay == 1) {
+            rule.history.readsTwice(false); // both reads have loaded, or there was only one
+        }
+    }
+
     /** Looks at the sender of a SET. If its wait has held that up, the load's time would teach ever longer waits. */
     void checkForHoldUp(@Nullable Reader sender, long nowMs) {
         long longestMs = rule.history.longestMs();
         if (sender != null
                 && beganMs != 0
-                && nowMs - beganMs >= longestMs
+                && (isFruitless || nowMs - beganMs >= longestMs)
                 && sender.hasHeldUpSet(hash, rule.history.tooShortMs(), nowMs)) {
             beganMs = 0;
         }
+    }
+
+    /** Returns whether this object can stand for another key without any loss. */
+    boolean isIdle(long nowMs) {
+        return nowMs - usedMs > rule.windowMs()
+                && nowMs - value.expiresMs() > rule.windowMs()
+                && !budget.expectsSet(nowMs);
     }
 
     /** Returns whether a reader was told that this record's value is missing. */
@@ -165,16 +214,19 @@ final class ShieldedKey {
     }
 
     long expectedUntilMs() {
-        return lastMissMs + Math.min(rule.history.longestMs(), rule.rule().withinMs());
+        return lastMissMs + Math.min(rule.history.longestMs(), rule.windowMs());
     }
 
     /**
      * After a dropped value, the next load belongs to a reader that has waited. A newcomer may only be reading that
      * value back, and its miss would count as a load that never ends.
      */
-    boolean isWorthWaiting(boolean hasWaited, long nowMs) {
+    boolean isWorthWaiting(long client, boolean hasWaited, long nowMs) {
         boolean isAboutToBegin = isHandingOver && !hasWaited && nowMs < expectedUntilMs();
-        return (isUnderWay(nowMs) || isAboutToBegin) && !isFruitless && rule.history.waitsPay();
+        return (isUnderWay(nowMs) || isAboutToBegin)
+                && !isFruitless
+                && rule.history.waitsPay()
+                && (hasWaited || !isRepeatedRead(client, nowMs));
     }
 
     /** Postpones a reader until the load ends. */
@@ -187,6 +239,7 @@ final class ShieldedKey {
     void waitedInVain() {
         if (!isFruitless) {
             isFruitless = true;
+            beganMs = 0; // the waiting reader may have been the loader
             rule.history.waitedInVain();
         }
         wakeReaders();

@@ -8,7 +8,9 @@ import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.survey.LoadSurvey;
 import dev.torc.memory.NativeBuffer;
+import dev.torc.settings.ShieldRule;
 import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import java.nio.charset.StandardCharsets;
@@ -78,14 +80,37 @@ public final class ShieldedReads {
         filter(call, key, 0, false);
     }
 
+    /**
+     * Finds a key for EXISTS, TTL or TYPE, whose reply must agree with the same caller's GET. That may use another
+     * connection of a pool, so a key that was seen gets no early miss, and a key with an early miss is not seen.
+     */
+    public static long probe(Call call, Key key) {
+        long record = call.findKey(key, Access.INSPECT);
+        PartitionShield shield = PartitionShield.of(call.partition(key));
+        ActiveRule rule = shield == null || call.client().noTouch() ? null : shield.ruleOf(key);
+        if (shield == null || rule == null) {
+            return record;
+        }
+        long nowMs = shield.shield.nowMs();
+        if (record == 0) {
+            shield.open(call.db(), key.hash(), rule, nowMs).probedInVain(nowMs);
+            return 0;
+        }
+        ShieldedKey known = shield.find(call.db(), key.hash());
+        if (known != null && known.isRefreshing(record) && known.isUnderWay(nowMs) && allowsEarlyMiss(call)) {
+            return 0;
+        }
+        shield.probed.raise(key.hash(), nowMs + ShieldRule.WITHIN_MS, nowMs);
+        return record;
+    }
+
     // ---- hits
 
     private static long hit(
             Call call, PartitionShield shield, Key key, long record, int type, boolean hasWaitedAtProxy) {
         long expireAtMs = Record.expireAtMs(record, Record.layout(record));
         boolean isAgeing = expireAtMs != Record.NEVER
-                && (expireAtMs - call.nowMs()) * EARLY_SHARE_MAX
-                        <= shield.shield.ruleSet().longestMs();
+                && (expireAtMs - call.nowMs()) * EARLY_SHARE_MAX <= shield.shield.longestWindowMs();
         Reader reader = Reader.find(call.client());
         boolean hasWaited = hasWaitedAtProxy || reader != null && reader.takeGiveUpMs(key.hash()) != 0;
         ActiveRule rule = isAgeing || hasWaited ? shield.ruleOf(key) : null;
@@ -95,6 +120,10 @@ public final class ShieldedReads {
         if (hasWaited) {
             rule.count(Counter.SAVED_LOADS);
             rule.history.waitsSaved(1);
+            if (shield.find(call.db(), key.hash()) instanceof ShieldedKey known) {
+                known.value.readerWaited();
+            }
+
             return record;
         }
         return refreshes(call, shield, key, type, rule, expireAtMs) ? 0 : record;
@@ -106,8 +135,22 @@ public final class ShieldedReads {
      */
     private static boolean refreshes(
             Call call, PartitionShield shield, Key key, int type, ActiveRule rule, long expireAtMs) {
+        ShieldedKey reloaded = shield.find(call.db(), key.hash());
+        if (reloaded != null && reloaded.value.expiresMs() != 0) {
+            long nowMs = shield.shield.nowMs();
+            ProvisionalValue value = reloaded.value;
+            if (nowMs <= value.expiresMs() && value.isReloadDue(rule.history, nowMs)) {
+                return rule.history.leadMs() > 0
+                        && allowsEarlyMiss(call)
+                        && missesEarly(call, shield, key, type, rule, expireAtMs);
+            }
+            if (nowMs <= value.expiresMs()
+                    && nowMs + expireAtMs - call.nowMs() + rule.history.longestMs() > value.closesMs()) {
+                return false; // a refreshed value would expire just as soon
+            }
+        }
         long leadMs = (long) ((expireAtMs - call.nowMs()) * EARLY_SHARE_MAX);
-        if (leadMs >= Math.min(rule.history.leadMs(), rule.rule().withinMs()) || !allowsEarlyMiss(call)) {
+        if (leadMs >= Math.min(rule.history.leadMs(), rule.windowMs()) || !allowsEarlyMiss(call)) {
             return false;
         }
         long nowMs = shield.shield.nowMs();
@@ -118,14 +161,29 @@ public final class ShieldedReads {
             known.isRefreshing = false;
             return false;
         }
-        boolean isBlocked = known.loads.isOutdated(nowMs) || shield.isHeldOff(key.hash(), nowMs);
-        if (call.nowMs() < known.refreshAtMs || known.isUnderWay(nowMs) || isBlocked || !mayStore(call, key, type)) {
+        return call.nowMs() >= known.refreshAtMs && missesEarly(call, shield, key, type, rule, expireAtMs);
+    }
+
+    /** Opens a load of a value that is due for a refresh, unless this is the wrong moment or the wrong reader. */
+    private static boolean missesEarly(
+            Call call, PartitionShield shield, Key key, int type, ActiveRule rule, long expireAtMs) {
+        long nowMs = shield.shield.nowMs();
+        ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
+        boolean wouldBeDropped =
+                !rule.isAdaptive() && known.loads.isOutdated(nowMs) || shield.isHeldOff(call.db(), key, rule, nowMs);
+        if (known.isUnderWay(nowMs)
+                || wouldBeDropped
+                || shield.probed.holds(key.hash(), nowMs)
+                || !mayStore(call, key, type)) {
             return false;
         }
+        known.expireAtMs = expireAtMs;
         known.isRefreshing = true;
+        known.value.reloadBegun();
         rule.history.refreshBegun();
         rule.count(Counter.EARLY_REFRESHES);
         open(call, key, known, nowMs);
+        known.value.reloadAt(known.expectedUntilMs()); // this reader may only have been reading its own value back
         return true;
     }
 
@@ -151,9 +209,9 @@ public final class ShieldedReads {
                 && !isShared
                 && (reader == null || reader.mayWait(nowMs))
                 && (giveUpMs == 0 || nowMs < giveUpMs)
-                && known.isWorthWaiting(giveUpMs != 0, nowMs)
+                && known.isWorthWaiting(client.id(), giveUpMs != 0, nowMs)
                 && !ReplicaMisses.areOnReplica(call)
-                && !shield.isHeldOff(key.hash(), nowMs)
+                && !shield.isHeldOff(call.db(), key, rule, nowMs)
                 && allowsEarlyMiss(call)
                 && client.connection().hasOneRequest();
         if (waits) {
@@ -167,6 +225,7 @@ public final class ShieldedReads {
                 known.waitedInVain();
             }
         }
+        known.isRefreshing = false;
         open(call, key, known, nowMs);
     }
 
@@ -179,8 +238,8 @@ public final class ShieldedReads {
         long nowMs = shield.shield.nowMs();
         ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
         if (mayAskAgain
-                && known.isWorthWaiting(reads == ProxyReads.AGAIN, nowMs)
-                && !shield.isHeldOff(key.hash(), nowMs)
+                && known.isWorthWaiting(0, reads == ProxyReads.AGAIN, nowMs)
+                && !shield.isHeldOff(call.db(), key, rule, nowMs)
                 && allowsEarlyMiss(call)) {
             long atMostMs = longestWaitMs(rule);
             throw askAgain(call, key, new AskAgain(Math.max(PAUSE_MS_MIN, atMostMs / 2 / ATTEMPTS_PER_LOAD), atMostMs));
@@ -191,6 +250,7 @@ public final class ShieldedReads {
                 known.waitedInVain();
             }
         }
+        known.isRefreshing &= reads == ProxyReads.MISSED;
         open(call, key, known, nowMs);
     }
 

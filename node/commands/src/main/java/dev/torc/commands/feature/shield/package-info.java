@@ -1,11 +1,13 @@
 /**
  * The shield gives clients that know only GET and SET what load leases give to those that send FETCH. For the keys of a
- * rule, a late SET brings no old value back, a hot key is refreshed before it expires, and a missing key is loaded
+ * rule, a stale value is dropped or soon expires, a hot key is refreshed before it expires, and a missing key is loaded
  * once.
  *
  * <p>A plain client sends no token, and its connection says little: a pool sends the SET on another one, and a
  * multiplexing client sends all loads on one. So the shield counts. A miss opens a <em>load</em>, and a SET ends one.
- * {@code KeyLoads} has the rules by which a SET is kept, and why they are right.
+ * {@code KeyLoads} decides which SETs are suspect. Dropping all of them can cost any number of loads, so a rule without
+ * options has a {@code DropBudget}. Counting also cannot see a late commit or a lagging database replica, so whatever
+ * is stored shortly after a change is a {@code ProvisionalValue}.
  *
  * <p>Reading order: {@code KeyLoads} (one key), {@code ShieldedStores} and {@code ShieldedReads} (what commands call),
  * {@code LoadHistory} (what a rule learns), {@code PartitionShield} (the bounded memory), {@code Shield} (the rules).

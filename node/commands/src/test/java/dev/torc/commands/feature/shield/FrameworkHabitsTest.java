@@ -43,7 +43,7 @@ class FrameworkHabitsTest {
     }
 
     @Test
-    void connectionThatHasHeldUpASetDoesNotWaitForAMinute() {
+    void connectionThatHasHeldUpASetStopsWaitingForAWhile() {
         waitInVain();
         pooled.send("set p:1 v");
 

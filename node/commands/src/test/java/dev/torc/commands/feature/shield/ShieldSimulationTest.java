@@ -163,7 +163,7 @@ class ShieldSimulationTest {
         Run plain = new Run("", clients, workload, 1, 5_000);
         Run shielded = new Run("p:*", clients, workload, 1, 5_000);
 
-        // Without a rule, old values that stay save some loads.
-        assertThat(shielded.loads).isLessThan(clients == Clients.POOL ? shielded.commits * 3 / 2 : plain.loads * 3 / 2);
+        // Without a rule, stale values that stay save some loads. With one, a provisional value may be reloaded.
+        assertThat(shielded.loads).isLessThan(clients == Clients.POOL ? shielded.commits * 2 : plain.loads * 3 / 2);
     }
 }

@@ -9,6 +9,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A server without a network, whose connections run a postponed request again as a session does. */
@@ -18,6 +19,8 @@ final class ShieldedServer implements AutoCloseable {
 
     /** The reply of a request that has not been answered yet. */
     static final String WAITS = "";
+
+    private static final Pattern BULK_LENGTH = Pattern.compile("\\$\\d+\r\n");
 
     final CommandFixture commands = new CommandFixture();
     private final List<Connection> connections = new ArrayList<>();
@@ -41,7 +44,11 @@ final class ShieldedServer implements AutoCloseable {
     void advance(long ms) {
         for (long i = 0; i < ms; i++) {
             commands.advance(1);
-            connections.forEach(connection -> connection.turn(1));
+            for (Connection connection : connections) {
+                if (connection.waits()) {
+                    connection.turn(1);
+                }
+            }
         }
     }
 
@@ -71,7 +78,10 @@ final class ShieldedServer implements AutoCloseable {
             assertThat(postponed).as("the request before").isNull();
             String text = commands.run(client, words).strip();
             postponed = client.postponed() ? words : null;
-            reply = text.replaceAll("\\$-1", MISS).replaceAll("\\$\\d+\r\n", "").replace("\r\n", " ");
+            reply = BULK_LENGTH
+                    .matcher(text.replace("$-1", MISS))
+                    .replaceAll("")
+                    .replace("\r\n", " ");
             return reply;
         }
 

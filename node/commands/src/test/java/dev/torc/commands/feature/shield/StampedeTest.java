@@ -175,7 +175,9 @@ class StampedeTest {
         while (!reader.send("get", key).equals(MISS)) {
             server.advance(1);
         }
-        return Long.parseLong(reader.send("pttl", key).substring(1));
+        Connection tool = server.connect();
+        tool.send("client no-touch on");
+        return Long.parseLong(tool.send("pttl", key).substring(1));
     }
 
     @Test
@@ -251,7 +253,7 @@ class StampedeTest {
         assertThat(reader.send("eval", "return redis.call('get', KEYS[1])", "1", "p:1"))
                 .isEqualTo("v");
         assertThat(reader.send("memcached", "p:1", "gets p:1")).startsWith("VALUE");
-        assertThat(reader.send("exists p:1")).isEqualTo(":1");
+        assertThat(tool.send("exists p:1")).isEqualTo(":1");
         assertThat(reader.send("get p:1")).isEqualTo(MISS);
     }
 

@@ -84,6 +84,28 @@ class TakeoverTest {
     }
 
     @Test
+    void aProvisionalValueStaysProvisional() {
+        before.send("del p:1");
+        before.send("set p:1 v");
+        takeOver();
+        after.send("persist p:1");
+        assertThat(after.send("pttl p:1")).isEqualTo(":" + WITHIN_MS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"del p:1", "invalidate match p:1*", "invalidate tag t"})
+    void withoutOptionsAKeyIsCachedProvisionallyInsteadOfHeldOff(String delete) {
+        first.rules("p:*");
+        second.rules("p:*");
+        before.send("get p:1");
+        before.send(delete);
+        takeOver();
+        after.send("get p:1");
+        after.send("set p:1 v tags 1 t");
+        assertThat(after.send("pttl p:1")).isEqualTo(":2000");
+    }
+
+    @Test
     void flushHoldsItsDatabaseOff() {
         before.send("get p:1");
         before.send("flushdb");

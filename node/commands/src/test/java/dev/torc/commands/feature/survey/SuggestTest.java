@@ -109,21 +109,21 @@ class SuggestTest {
     }
 
     @Test
-    void slowLoadsGetMoreTime() {
+    void onlyLoadsThatNoRuleWouldLearnGetAFixedWindow() {
         play("report:1", "get K | get K");
-        commands.advance(3_200);
+        commands.advance(33_200);
         play("report:1", "set K v ex 600 | set K v ex 600");
-        assertThat(suggested()).containsExactly("torc shield 'report:*' --within 7s");
+        assertThat(suggested()).containsExactly("torc shield 'report:*' --within 67s");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"set K v ex 600", "exists K | set K v ex 600"})
-    void writersAndLoadsAfterExistsCallForStrict(String line) {
+    void writersAndLoadsAfterExistsNeedNoOptions(String line) {
         for (int i = 0; i < 10; i++) {
             play("product:" + i, STAMPEDE);
         }
         play("product:100", line);
-        assertThat(suggested()).containsExactly("torc shield 'product:*' --strict");
+        assertThat(suggested()).containsExactly("torc shield 'product:*'");
     }
 
     @Test

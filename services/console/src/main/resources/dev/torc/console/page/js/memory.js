@@ -19,7 +19,7 @@ const WITHOUT_CURVE = {
 const CAUSES = [
   ['evicted', 'Evicted', 'Memory was full. More memory helps.'],
   ['expired', 'Expired', 'The time to live was over. A longer one helps.'],
-  ['invalidated', 'Invalidated', 'The key was deleted, or one of its tags was invalidated.'],
+  ['invalidated', 'Invalidated', 'The key was deleted or invalidated, or the shield dropped its value.'],
   ['first_use', 'First use', 'The key was never stored, or long ago.'],
 ];
 

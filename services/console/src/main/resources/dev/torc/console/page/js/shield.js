@@ -7,7 +7,7 @@ const USUAL_WITHIN_MS = 2000;
 
 const LOADS = ['Loads', 'SETs that followed a miss'];
 const TWICE = ['Loaded twice', 'Loads that ended when another client had stored the key already'];
-const LATE = ['SET after a delete', 'Loads that ended after a delete, and so may have stored an old value'];
+const LATE = ['SET after a delete', 'Loads that ended after a delete, and so may have stored a stale value'];
 
 /** A table. A column is a name, or for numbers a name and what it means. */
 function table(columns, rows) {
@@ -32,6 +32,14 @@ function figures(kind) {
   return [code(kind.pattern), [kind.estimated && '≈ ', number(kind.loads)], waste(kind.duplicateLoads), waste(kind.lateSets)];
 }
 
+function introduction() {
+  return card('What the shield does', undefined,
+      h('p', {}, 'A rule protects matching keys from cache stampedes and stale values, with no change to your application. '
+          + 'A missing key is loaded once while other readers wait, and a hot key is refreshed before it expires.'),
+      h('p', {}, 'A SET that raced with a delete is dropped. Any other value stored shortly after a change is provisional: '
+          + 'it expires or is reloaded when the rule\'s window closes, usually after two seconds.'));
+}
+
 export function shield(page) {
   let mayChange;
   const problems = h('div', {class: 'news'});
@@ -44,7 +52,7 @@ export function shield(page) {
         : `Nothing to suggest after ${plural(data.loads, 'load')} of keys without a rule.`;
     return card('Where a rule would help', undefined, data.suggestions.length === 0 ? h('p', {class: 'muted'}, none) : [
       table(['Keys', LOADS, TWICE, LATE, 'Command', ''], data.suggestions.map(one => [
-        ...figures(one), code(one.command),
+        ...figures(one), h('code', {class: 'command'}, one.command),
         h('button', {class: mayChange ? 'main small' : 'plain small', 'aria-label': `Shield ${one.pattern}`,
           onclick: () => mayChange ? add(one) : confirm('Run this', h('pre', {}, one.command))},
         mayChange ? 'Shield …' : 'Show …')])),
@@ -54,14 +62,17 @@ export function shield(page) {
   function rules(data) {
     return card('Rules', mayChange && h('button', {class: 'plain small', onclick: () => add({})}, 'New rule …'),
         data.rules.length === 0 ? h('p', {class: 'muted'}, 'No key is shielded.') : table([
-          'Keys', 'Loads end within', ['Loads', 'Readers that got a miss'],
+          'Keys', 'Window', ['Loads', 'Readers that got a miss'],
           ['Saved loads', 'Readers that waited, and got the value of another client\'s load'],
           ['Early refreshes', 'Readers that loaded a key before it expired, while all others got the value'],
           ['Dropped SETs', 'Values that were not kept, because they may be older than a delete'],
+          ['Provisional', 'Values stored shortly after a change, which expire when the window closes'],
+          ['Slow loads', 'Loads that took longer than the window'],
           ['Vain waits', 'Readers that waited, and had to load all the same'], '',
         ], data.rules.map(rule => [
-          code(rule.pattern), [duration(rule.withinMs / 1000), rule.strict && ', strict'],
-          ...[rule.loads, rule.savedLoads, rule.earlyRefreshes, rule.droppedSets, rule.vainWaits].map(number),
+          code(rule.pattern), [duration(rule.windowMs / 1000), !rule.adaptive && (rule.strict ? ', strict' : ', fixed')],
+          ...[rule.loads, rule.savedLoads, rule.earlyRefreshes, rule.droppedSets, rule.provisionalSets, rule.slowLoads,
+            rule.vainWaits].map(number),
           rule.source === 'setting' ? h('span', {class: 'muted'}, 'from the settings')
               : mayChange && h('button', {class: 'drop', title: 'Remove', 'aria-label': `Remove ${text(rule.pattern)}`,
                 onclick: () => drop(rule)}, '×')])));
@@ -75,17 +86,18 @@ export function shield(page) {
 
   async function add({pattern = '', withinMs = USUAL_WITHIN_MS, strict = false, command}) {
     const keys = h('input', {name: 'pattern', value: pattern, required: true, placeholder: 'product:*', spellcheck: 'false'});
-    const within = h('input', {name: 'within', type: 'number', value: withinMs, required: true, min: 10, max: 600000});
+    const within = h('input', {name: 'within', type: 'number', min: 10, max: 600000, placeholder: 'automatic',
+      value: withinMs === USUAL_WITHIN_MS ? '' : withinMs});
     const isStrict = h('input', {name: 'strict', type: 'checkbox', checked: strict});
     const form = h('div', {class: 'rule'},
         h('label', {}, 'Keys', keys),
-        h('label', {}, 'Longest time from a miss to its SET, in milliseconds', within),
+        h('label', {}, 'Fixed window in milliseconds: drops every suspect SET, which can cost many loads', within),
         h('label', {class: 'check'}, isStrict, 'Strict: after each delete, keep no SET for that time'),
         h('p', {class: 'muted'}, 'A reader of these keys may get an early miss or wait, and a late SET is dropped. '
             + 'So the pattern must cover no session, lock or counter.'),
         command && h('pre', {}, command));
     if (await confirm('Shield these keys?', form, 'Shield') && await attempt(() =>
-      post('v1/shield', {pattern: keys.value, withinMs: within.valueAsNumber, strict: isStrict.checked}))) {
+      post('v1/shield', {pattern: keys.value, withinMs: within.valueAsNumber || undefined, strict: isStrict.checked}))) {
       toast(`${keys.value} is shielded`);
       await load();
     }
@@ -109,8 +121,9 @@ export function shield(page) {
       return;
     }
     mayChange ??= data.mayChange;
-    show(problems, data.problems.map(problem => h('div', {class: 'notice warm'}, problem)));
-    redraw(cards, suggestions(data), rules(data), leftOut(data));
+    const warnings = [...data.problems, ...data.rules.flatMap(rule => rule.warnings)];
+    show(problems, warnings.map(problem => h('div', {class: 'notice warm'}, problem)));
+    redraw(cards, introduction(), suggestions(data), rules(data), leftOut(data));
   }
 
   return repeat(load, 5);
