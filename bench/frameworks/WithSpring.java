@@ -41,6 +41,9 @@ final class WithSpring {
                 if (words[0].equals("get")) {
                     ttl = Duration.ofSeconds(Long.parseLong(words[2]));
                     out.println("value " + get(products, words[1], in, out));
+                } else if (words[0].equals("put")) {
+                    products.put(words[1], words[2]); // as @CachePut does
+                    out.println("stored");
                 } else {
                     products.evictIfPresent(words[1]);
                     out.println("deleted");

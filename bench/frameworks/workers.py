@@ -1,4 +1,4 @@
-"""What the two Python programs share: a thread for each connection."""
+"""What the Python programs share: a thread for each connection."""
 
 import socket
 import threading

@@ -12,24 +12,31 @@ from .server import ROOT, die_with_parent
 FOLDER = ROOT / "bench/frameworks"
 DEBIANS_PYTHON = "/usr/bin/python3"
 
-# The rules that docs/caching.md names.
+# The rules that docs/shield.md names.
 PATTERNS = {
     "Django": ":1:product:*",
     "Rails": "shop:product/*",
     "Laravel": "laravel_database_laravel_cache:product.*",
     "Node": "product:*",
     "Spring": "products::*",
+    "@CachePut": "products::*",
+    "bentocache": "bentocache:product:*",
+    "Keyv": "product:*",
+    "dogpile": "product:*",
+    "Symfony": "shop:product.*",
 }
+
+NODE_LIBRARIES = {"Node": "ioredis", "bentocache": "bentocache", "Keyv": "keyv"}
 
 
 def build(name, folder):
     """Fetches or compiles into a folder what an application needs, and returns the words that start it."""
-    if name == "Node":
+    if name in NODE_LIBRARIES:
         for file in ("package.json", "package-lock.json"):
-            shutil.copy(ROOT / "tests/acceptance/src/test/npm" / file, folder)
+            shutil.copy(FOLDER / file, folder)
         subprocess.run(["npm", "ci", "--silent", "--ignore-scripts", "--prefer-offline"], cwd=folder, check=True)
-        return ["node", shutil.copy(FOLDER / "with_ioredis.js", folder)]
-    if name == "Spring":
+        return ["node", shutil.copy(FOLDER / "with_node.js", folder), NODE_LIBRARIES[name]]
+    if name in ("Spring", "@CachePut"):
         jdk = subprocess.check_output(["./torc", "--jdk"], cwd=ROOT, text=True).strip()
         jars = Path(folder, "classpath")
         maven = ["./mvnw", "-B", "-q", "-f", "bench/java", "dependency:build-classpath", f"-Dmdep.outputFile={jars}"]
@@ -43,6 +50,8 @@ def build(name, folder):
         "Django": [DEBIANS_PYTHON, "-B", FOLDER / "with_django.py"],
         "Rails": ["ruby", FOLDER / "with_rails.rb"],
         "Laravel": ["php", FOLDER / "with_laravel.php"],
+        "dogpile": [DEBIANS_PYTHON, "-B", FOLDER / "with_dogpile.py"],
+        "Symfony": ["php", FOLDER / "with_symfony.php"],
         "FETCH": [DEBIANS_PYTHON, "-B", FOLDER / "with_fetch.py"],
     }[name]
 
@@ -64,7 +73,8 @@ def application(words, cache_port, cores):
 class Worker:
     """A thread, process or task of an application. It serves one request at a time."""
 
-    def __init__(self, reader, writer):
+    def __init__(self, reader, writer, writes_through):
+        self.writes_through = writes_through
         self.reader = reader
         self.writer = writer
 
@@ -85,10 +95,14 @@ class Worker:
     async def delete(self, product):
         await self._ask(f"delete {product}")
 
+    async def announce(self, product, row):
+        """Tells the cache that a row has changed."""
+        await self._ask(f"put {product} {row}" if self.writes_through else f"delete {product}")
+
 
 @asynccontextmanager
-async def workers(port, count):
-    opened = [Worker(*await asyncio.open_connection("127.0.0.1", port)) for _ in range(count)]
+async def workers(port, count, writes_through):
+    opened = [Worker(*await asyncio.open_connection("127.0.0.1", port), writes_through) for _ in range(count)]
     try:
         yield opened
     finally:

@@ -59,7 +59,7 @@ final class FrameworkApplication implements AutoCloseable {
                 yield new ProcessBuilder("php", file("with_laravel.php"));
             }
             case "Node" -> {
-                ProcessBuilder node = new ProcessBuilder("node", file("with_ioredis.js"));
+                ProcessBuilder node = new ProcessBuilder("node", file("with_node.js"), "ioredis");
                 node.environment()
                         .put(
                                 "NODE_PATH",
