@@ -104,7 +104,7 @@ final class LoadHistory {
      * Returns a tighter bound than {@link #longestMs}, given that one load of the key has just taken {@code seenMs}.
      */
     long expectedMs(long seenMs) {
-        float usual = Math.max(meanMs, seenMs);
+        float usual = Math.max(meanMs, (float) seenMs);
         return (long) (usual + Math.min(usual / 2, 2 * deviationMs) + SLACK_MS / 2);
     }
 
