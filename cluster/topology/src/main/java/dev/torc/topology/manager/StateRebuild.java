@@ -10,6 +10,7 @@ import dev.torc.topology.Paths;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Size;
 import dev.torc.topology.Topology;
+import dev.torc.topology.TopologyFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -103,6 +104,12 @@ final class StateRebuild {
         if (offer.version() < 0 && !mayBeRestored) {
             return false;
         }
+        if (offer.version() < 0) {
+            draft.add(
+                    "the state may be a copy, so nodes wait",
+                    Change.write(Paths.OFFER, TopologyFormat.encode(draft.topology()), -1));
+            return true;
+        }
         if (roster.nowNanos() - steadySinceNanos < roster.timing().takeoverNanos()) {
             return true;
         }
@@ -112,9 +119,7 @@ final class StateRebuild {
         } else if (mayBeRestored) {
             merge(draft.topology(), roster, draft);
         }
-        if (offer.version() >= 0) {
-            draft.add("the offered topology is handled", new Change.Delete(Paths.OFFER, offer.version()));
-        }
+        draft.add("the offered topology is handled", new Change.Delete(Paths.OFFER, offer.version()));
         return true;
     }
 

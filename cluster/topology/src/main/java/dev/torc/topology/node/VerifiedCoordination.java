@@ -84,8 +84,14 @@ final class VerifiedCoordination implements Coordination {
         Topology theirs = found == null ? Topology.EMPTY : decoder.apply(found.value());
         Relation relation = lineage.relation(owner.newest(), theirs);
         if (relation == Relation.KNOWN) {
-            verifiedConnection = connection;
-            owner.accepted(theirs, versionOf(found), lineage);
+            // While an offer is pending, this node may be as outdated as the managers, and must not renew a lease.
+            step(Paths.OFFER, offer -> {
+                if (offer == null && connection == service.connection()) {
+                    verifiedConnection = connection;
+                    owner.accepted(theirs, versionOf(found), lineage);
+                }
+            });
+
             return;
         }
         owner.rejected(relation);
