@@ -153,7 +153,7 @@ class ShieldAtReplicasTest {
                         while (reader.ask("get p:1").equals("first")) {
                             Thread.onSpinWait();
                         }
-                        boolean isEarly = primary.ask("exists p:1").equals(":1");
+                        boolean isEarly = primary.ask("strlen p:1").equals(":5");
                         return primary.ask("setnx p:1 second").equals(":1") && isEarly;
                     });
         }

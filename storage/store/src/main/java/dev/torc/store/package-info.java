@@ -63,7 +63,7 @@
  *   shared  Invalidations InvalidatedTags PartitionTags DeadTags DeadEntrySweeper TagSweeps
  *   own     Invalidators Invalidator OldestLease RemoteInvalidations TagHistory TagFigures TagReach
  *   own     UsedTags RecentTags TagTable
- *   own     InvalidationCounter InvalidationRequest LaneReplay
+ *   own     InvalidationCounter InvalidationTimes InvalidationRequest LaneReplay
  *   uses    records index keyspace expiry maxmemory changes
  *
  * cuts: keep the data of one moment for a snapshot, by copy-on-write

@@ -7,6 +7,7 @@ import dev.torc.commands.call.client.Client;
 import dev.torc.commands.feature.blocking.WatchedKeys;
 import dev.torc.commands.feature.shield.ActiveRule.Counter;
 import dev.torc.commands.feature.survey.LoadSurvey;
+import dev.torc.commands.feature.tracking.ClientTracking;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.settings.ShieldRule;
 import dev.torc.store.Partition;
@@ -87,7 +88,7 @@ public final class ShieldedReads {
     public static long probe(Call call, Key key) {
         long record = call.findKey(key, Access.INSPECT);
         PartitionShield shield = PartitionShield.of(call.partition(key));
-        ActiveRule rule = shield == null || call.client().noTouch() ? null : shield.ruleOf(key);
+        ActiveRule rule = shield == null || onlyObserves(call.client()) ? null : shield.ruleOf(key);
         if (shield == null || rule == null) {
             return record;
         }
@@ -102,6 +103,11 @@ public final class ShieldedReads {
         }
         shield.probed.raise(key.hash(), nowMs + ShieldRule.WITHIN_MS, nowMs);
         return record;
+    }
+
+    /** A proxy asks for the TTL of the hot keys that it tracks, precisely so that they can be refreshed early. */
+    private static boolean onlyObserves(Client client) {
+        return client.noTouch() || Reader.proxyReads(client) != null && ClientTracking.of(client) != null;
     }
 
     // ---- hits

@@ -200,6 +200,13 @@ class ProvisionalValuesTest {
     }
 
     @Test
+    void aProxyThatCachesAHotKeyDoesNotPreventItsRefresh() {
+        run("P client capa proxy-reads-first; P hello 3; P client tracking on; A set p:1 v px 1000; A get p:1; 900");
+        assertThat(run("P pttl p:1; A get p:1")).isEqualTo(MISS);
+        assertThat(run("P pttl p:1")).isEqualTo(":100");
+    }
+
+    @Test
     void collectionsAreReportedAndLeftAlone() {
         assertThat(run("A hgetall p:1; B del p:1; A hset p:1 f v; A expire p:1 60; A hset q:1 f v; A ttl p:1"))
                 .isEqualTo(":60");
