@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a row before or after a change, by the columns' names in small letters. A column is missing if the
- * log lacks it, or if its value has no known text.
+ * What is known of a row before or after a change, by lowercase column name. A column is missing if the log lacks it,
+ * or if its value has no known text.
  */
 public final class RowImage {
     /** A value. Its text is null for NULL. */
