@@ -12,17 +12,23 @@ import java.util.Arrays;
  * snapshot of the whole file system looks unchanged; only the nodes can detect that.
  */
 final class DirectoryIdentity {
+    private static final String FILE = "identity";
+
     private DirectoryIdentity() {}
 
-    /** Returns whether a directory has been copied since the last call, and records its present identity. */
+    /** Returns whether a directory has been copied since its identity was recorded. */
     static boolean hasChanged(Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
+        return Files.exists(file) && !Arrays.equals(Files.readAllBytes(file), of(directory));
+    }
+
+    static void record(Path directory) throws IOException {
+        WholeFile.write(directory.resolve(FILE), of(directory));
+    }
+
+    private static byte[] of(Path directory) throws IOException {
         Path witness = directory.resolve("myid");
-        Path record = directory.resolve("identity");
-        byte[] identity = (Files.getAttribute(witness, "unix:ino") + " " + Files.getAttribute(witness, "creationTime")
-                        + "\n")
+        return (Files.getAttribute(witness, "unix:ino") + " " + Files.getAttribute(witness, "creationTime") + "\n")
                 .getBytes(StandardCharsets.US_ASCII);
-        boolean hasChanged = Files.exists(record) && !Arrays.equals(Files.readAllBytes(record), identity);
-        WholeFile.write(record, identity);
-        return hasChanged;
     }
 }

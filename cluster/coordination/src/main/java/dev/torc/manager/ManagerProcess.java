@@ -7,6 +7,7 @@ import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Manager;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,9 @@ public final class ManagerProcess implements AutoCloseable {
     private final NodeConnections nodes;
     private final Manager manager;
     private volatile boolean active;
+
+    /** The directory, while it is a copy that the nodes have not confirmed. Only the deciding thread uses it. */
+    private @Nullable Path unconfirmedCopy;
 
     private ManagerProcess(ManagerSettings settings, @Nullable EmbeddedZooKeeper server) throws IOException {
         this.server = server;
@@ -65,10 +69,13 @@ public final class ManagerProcess implements AutoCloseable {
                         settings.id(), settings.managers(), settings.directory(), settings.tls(), ManagerProcess::end);
         try {
             boolean isCopy = server != null && DirectoryIdentity.hasChanged(settings.directory());
+            if (server != null && !isCopy) {
+                DirectoryIdentity.record(settings.directory());
+            }
             ManagerProcess process = new ManagerProcess(settings, server);
             if (isCopy) {
                 LOG.warn("{} is a copy and may be outdated, so the nodes must confirm its state", settings.directory());
-                process.decide(process.manager::startsFromCopy);
+                process.decide(() -> process.startFromCopy(settings.directory()));
             }
             process.decisions.scheduleWithFixedDelay(
                     () -> process.carryOut(process::tick), 0, Timing.TICK_NANOS, TimeUnit.NANOSECONDS);
@@ -101,9 +108,22 @@ public final class ManagerProcess implements AutoCloseable {
         }
     }
 
+    private void startFromCopy(Path directory) {
+        unconfirmedCopy = directory;
+        manager.startsFromCopy();
+    }
+
     private void tick() {
         manager.tick();
         active = manager.isActive();
+        if (unconfirmedCopy instanceof Path directory && !manager.isUnconfirmedCopy()) {
+            unconfirmedCopy = null;
+            try {
+                DirectoryIdentity.record(directory);
+            } catch (IOException e) {
+                LOG.warn("Cannot write to {}, so the next start will treat it as a copy again", directory, e);
+            }
+        }
     }
 
     /** Returns whether this manager is the active one. */

@@ -149,6 +149,11 @@ public final class Manager {
         rebuild.mayBeRestored(true);
     }
 
+    /** Returns whether {@link #startsFromCopy} would have to be called again after a restart. */
+    public boolean isUnconfirmedCopy() {
+        return rebuild.mayBeRestored();
+    }
+
     public boolean isActive() {
         return election.isActive();
     }

@@ -60,6 +60,10 @@ final class StateRebuild {
         mayBeRestored = suspected;
     }
 
+    boolean mayBeRestored() {
+        return mayBeRestored;
+    }
+
     /** Begins a turn's draft, which skips epochs if the coordination service was interrupted since the last change. */
     Draft draft(View view, Topology topology, int maxChanges, long steadySince) {
         if (steadySince != steadySinceNanos) {
@@ -114,19 +118,22 @@ final class StateRebuild {
             return true;
         }
         Topology offered = offer.value();
+        // Only a manager offers the current topology. It may have stopped before it could rebuild.
+        boolean isCopy = mayBeRestored
+                || (offered != null && offered.epoch() == draft.topology().epoch());
         if (offered != null && roster.view().lineage().relation(offered, draft.topology()) == Relation.LOST) {
-            merge(offered, roster, draft);
-        } else if (mayBeRestored) {
-            merge(draft.topology(), roster, draft);
+            merge(offered, isCopy, roster, draft);
+        } else if (isCopy) {
+            merge(draft.topology(), true, roster, draft);
         }
         draft.add("the offered topology is handled", new Change.Delete(Paths.OFFER, offer.version()));
         return true;
     }
 
-    private void merge(Topology lost, Roster roster, Draft draft) {
+    private void merge(Topology lost, boolean isCopy, Roster roster, Draft draft) {
         Topology current = draft.topology();
         Lineage before = draft.lineage();
-        boolean isLate = lost.epoch() < before.rebuiltAt() && !mayBeRestored;
+        boolean isLate = lost.epoch() < before.rebuiltAt() && !isCopy;
         Set<String> settled = new HashSet<>();
         Set<String> written = new HashSet<>();
         for (Shard shard : current.shards()) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.torc.peers.Large;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Lineage.Evidence;
+import dev.torc.topology.Paths;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
@@ -133,6 +134,24 @@ class LostManagersTest {
         stopAllNodes();
         lose(loss);
 
+        world.restart(former);
+        world.run(200 * SECOND);
+
+        assertThat(world.lineage().waiting()).containsOnlyKeys("shard-1");
+        assertRecovers();
+    }
+
+    @Test
+    void managersThatRestartBeforeTheRebuildStillWaitForTheNodes() {
+        form(3, 1, 2);
+        String former = world.primary("shard-1").id;
+        world.kill(former);
+        world.run(10 * SECOND);
+        stopAllNodes();
+        lose(Loss.COPY);
+        world.await("the copy is marked", 20 * SECOND, () -> world.coordination.newest(Paths.OFFER) != null);
+
+        world.restoreManagers(world.coordination.backUp(), false);
         world.restart(former);
         world.run(200 * SECOND);
 

@@ -48,6 +48,9 @@ class RestoredManagersTest {
             IntStream.range(0, 3).forEach(node -> cluster.node(node).kill());
 
             cluster.restoreManager(home.resolve("copy"));
+            await("the manager sees the copy")
+                    .until(() -> cluster.manager().log().contains("is a copy"));
+            cluster.startManager(); // a restart must not make it forget
             cluster.startNode(0);
             cluster.startNode(1);
 
