@@ -4,7 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-relay</artifactId>
   <name>Torc relay</name>
-  <properties><torc.test.jvms>2</torc.test.jvms></properties>
+  <properties><torc.test.jvms>2</torc.test.jvms><torc.test.optimized>RegionSimulationTest</torc.test.optimized></properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-kit</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-store</artifactId><version>${project.version}</version></dependency>

@@ -244,9 +244,15 @@ class SearchOfAllShardsTest {
     private CompletableFuture<Void> occupyWorkers(int shard) {
         CompletableFuture<Void> free = new CompletableFuture<>();
         SearchState search = SearchState.of(shards.server(shard).state());
-        for (int i = 0; search.waitingSearches() == 0; i++) {
-            search.workers("user" + i).execute(free::join);
+        // An earlier search may still hold a worker, so only counting the started tasks shows that all are taken.
+        AtomicInteger occupied = new AtomicInteger();
+        for (int i = 0; i < search.workerCount(); i++) {
+            search.workers("user" + i).execute(() -> {
+                occupied.incrementAndGet();
+                free.join();
+            });
         }
+        awaitTrue(() -> occupied.get() == search.workerCount());
         return free;
     }
 

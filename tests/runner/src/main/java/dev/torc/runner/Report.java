@@ -60,9 +60,13 @@ final class Report {
             log.println("==== " + times(result) + " in " + job.module().name());
         }
         output.transferTo(log);
+        showFailures(result);
+    }
+
+    private void showFailures(Result result) {
         List<String> failures = result.outcome().failures();
         for (String failure : failures.subList(0, Math.min(failures.size(), MAX_FAILURES_PER_CLASS))) {
-            println("FAILED " + job.className() + ": " + failure.replace("\n", "\n    "));
+            println("FAILED " + result.job().className() + ": " + failure.replace("\n", "\n    "));
         }
     }
 
@@ -98,6 +102,8 @@ final class Report {
                     .sorted(comparingLong(Result::wallMs).reversed())
                     .limit(SLOWEST_CLASSES)
                     .forEachOrdered(result -> println(times(result)));
+            // In a long run, the first report of a failure has scrolled away.
+            results.forEach(this::showFailures);
         }
         Map<String, Set<String>> skipped = new TreeMap<>();
         Set<String> failed = new TreeSet<>();

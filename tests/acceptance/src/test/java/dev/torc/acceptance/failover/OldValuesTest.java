@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
+import dev.torc.topology.Pulse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,11 @@ class OldValuesTest {
     void storeAValue(TestInfo test) throws IOException {
         cluster.useNodeTimeout(NODE_TIMEOUT_MS);
         cluster.awaitComplete();
+        await("both nodes have reconnected to the manager")
+                .until(() -> cluster.report().pulses().values().stream()
+                                .filter(Pulse::coordinated)
+                                .count()
+                        == 2);
         primary = cluster.primary();
         replica = 1 - primary;
         awaitReply(primary, "OK", "SET", "k", "old");
@@ -105,7 +111,8 @@ class OldValuesTest {
 
     @Test
     void aReplicaThatIsCutOffWhileItIsPromotedAnswersNoReads() throws Exception {
-        cluster.network().delay(nodeName(replica), MANAGER, 500);
+        // The delays of successive requests add up, and must stay below ZooKeeper's read timeout of 1.3 seconds.
+        cluster.network().delay(nodeName(replica), MANAGER, 200);
         cluster.beginFailover(0);
         await("the replica hears of its promotion")
                 .until(() -> ask(replica, "CLUSTER", "NODES").contains("myself,master"));

@@ -84,6 +84,10 @@ final class SearchQueue {
         startNext();
     }
 
+    int threads() {
+        return threads;
+    }
+
     synchronized int waiting() {
         return waiting;
     }

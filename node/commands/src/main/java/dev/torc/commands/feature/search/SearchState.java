@@ -159,6 +159,10 @@ public final class SearchState {
         return task -> queue.add(user, task);
     }
 
+    public int workerCount() {
+        return queue.threads();
+    }
+
     /** Returns how many searches wait for a worker. */
     public int waitingSearches() {
         return queue.waiting();
