@@ -8,7 +8,7 @@ final class InvalidationCounter {
     static final int COUNT_BITS = 16;
 
     /** How far another server's clock may be behind. */
-    private static final long SKEW_MS = 5_000;
+    static final long SKEW_MS = 5_000;
 
     private final AtomicLong last = new AtomicLong();
 

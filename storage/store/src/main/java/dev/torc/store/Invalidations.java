@@ -50,6 +50,9 @@ public final class Invalidations {
     /** Which keys regions replicate, and for how many milliseconds their values may be on their way. */
     public record Replicated(KeyFilter keys, LongSupplier lateMs) {}
 
+    /** When a number was first seen. */
+    private record Sighting(long number, long atMs) {}
+
     private final Keyspace keyspace;
     private final ClockSkewLimit skewLimit;
     private final UsedTags used;
@@ -64,6 +67,7 @@ public final class Invalidations {
     private final AtomicLong refusedValues = new AtomicLong();
     private final AtomicLong replacedNumbers = new AtomicLong();
     private volatile @Nullable Replicated replicated;
+    private volatile Sighting futureNumber = new Sighting(0, 0);
 
     /** The {@link #last} number when all data was replaced. */
     private volatile long clearedAt;
@@ -462,13 +466,28 @@ public final class Invalidations {
         long number = Extension.tagged(extension);
         Replicated now = replicated;
         long lacked = keyspace.notes().numberOf(0, Notes.PAST_TAGS);
-        long lackedMs = lacked >>> COUNT_BITS;
+        long lackedMs = latestTimeOf(lacked, nowMs);
         boolean mayLack =
                 now != null && number < lacked && writtenMs <= lackedMs && nowMs - lackedMs < now.lateMs.getAsLong();
         if (mayLack) {
             refusedValues.incrementAndGet();
         }
         return mayLack;
+    }
+
+    /**
+     * Returns when an invalidation happened at the latest. Numbers stay in the future after the clock was ahead once.
+     */
+    private long latestTimeOf(long number, long nowMs) {
+        Sighting known = futureNumber;
+        if (known.number == number) {
+            return known.atMs;
+        }
+        if (number >>> COUNT_BITS <= nowMs + InvalidationCounter.SKEW_MS) {
+            return number >>> COUNT_BITS;
+        }
+        futureNumber = new Sighting(number, nowMs + InvalidationCounter.SKEW_MS);
+        return nowMs + InvalidationCounter.SKEW_MS;
     }
 
     private boolean isUnknown(long tag, long number, AtomicLong losses) {

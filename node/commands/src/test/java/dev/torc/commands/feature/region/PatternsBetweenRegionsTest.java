@@ -3,6 +3,7 @@ package dev.torc.commands.feature.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.feature.caching.PatternInvalidations;
+import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.notes.Notes;
 import java.nio.charset.StandardCharsets;
@@ -248,6 +249,24 @@ class PatternsBetweenRegionsTest {
         assertThat(us.tell(eu, "{a}:r") + us.tell(eu, "{a}:r2")).isEqualTo("11");
         assertThat(eu.run("exists {a}:r {a}:r2")).isEqualTo(GONE);
         assertThat(eu.run("region past function 1")).startsWith("-ERR note");
+    }
+
+    @Test
+    void aCopyWhoseNumbersAreADayAheadSoonAcceptsTaggedValuesAgain() {
+        Keyspace copy = eu.commands.keyspace();
+        copy.lockAll();
+        copy.note(0, Notes.PAST_TAGS, (eu.commands.nowMs() + 86_400_000) << 16);
+        copy.unlockAll();
+        us.run("set {a}:r old tags 1 t");
+        us.tell(eu, "{a}:r");
+
+        us.commands.advance(10_000);
+        eu.commands.advance(10_000);
+        us.run("set {a}:r2 new tags 1 t");
+        us.tell(eu, "{a}:r2");
+
+        assertThat(eu.run("exists {a}:r")).isEqualTo(GONE);
+        assertThat(eu.run("get {a}:r2")).contains("new");
     }
 
     @Test
