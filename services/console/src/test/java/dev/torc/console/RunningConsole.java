@@ -8,6 +8,7 @@ import dev.torc.nodes.Cluster;
 import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.RespValue;
 import dev.torc.terminal.Json;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -111,7 +112,8 @@ final class RunningConsole implements AutoCloseable {
 
     String ask(String... words) throws IOException {
         try (NodeClient client = asking.connect(node)) {
-            return client.call(words).text();
+            RespValue reply = client.call(words);
+            return reply.isNull() ? "(nil)" : reply.text();
         }
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,5 +71,17 @@ class ShieldApiTest {
             console.send("GET", "/v1/keys/hot", "");
         } while (console.send("GET", "/v1/keys/hot?raw", "").statusCode() == 200);
         assertThat(rule().get("earlyRefreshes")).hasToString("0");
+    }
+
+    @Test
+    void aKeyIsShownWhileAReaderRefreshesIt() throws Exception {
+        console.ask("SHIELD", "ADD", "hot");
+        console.ask("GET", "hot");
+        Thread.sleep(1_000); // a slow load, so that the refresh begins seconds before the key expires
+        console.ask("SET", "hot", "v", "PX", "6000");
+        Awaitility.await().until(() -> console.ask("GET", "hot").equals("(nil)"));
+
+        assertThat(console.ask("TYPE", "hot")).isEqualTo("none");
+        assertThat(console.get("/v1/keys/hot").get("value")).isEqualTo("v");
     }
 }

@@ -64,8 +64,22 @@ record KeySearch(Commands commands, @Nullable String type) {
         keys.forEach(key -> questions.addAll(questions(key)));
         Iterator<RespValue> answers = commands.at(node, questions).iterator();
         for (byte[] key : keys) {
-            into.add(description(key, answers));
+            List<RespValue> its = List.of(answers.next(), answers.next(), answers.next());
+            into.add(description(key, unhidden(commands, key, its).iterator()));
         }
+    }
+
+    /**
+     * Corrects the answers to a key's {@link #questions}: outside a transaction, the shield hides a key during its
+     * refresh.
+     */
+    static List<RespValue> unhidden(Commands commands, byte[] key, List<RespValue> answers) throws IOException {
+        RespValue bytes = answers.get(2);
+        if (!answers.getFirst().text().equals("none") || bytes.isError() || bytes.isNull()) {
+            return answers;
+        }
+        RespValue exact = commands.atOnce(key, false, questions(key)).getLast();
+        return exact.isError() ? answers : exact.items();
     }
 
     static List<byte[][]> questions(byte[] key) {

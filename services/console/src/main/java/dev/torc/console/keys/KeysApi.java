@@ -6,7 +6,6 @@ import dev.torc.console.http.Problem;
 import dev.torc.console.keys.ValueWriter.Options;
 import dev.torc.console.users.Commands;
 import dev.torc.console.users.User;
-import dev.torc.nodes.NodeClient;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.types.JsonType;
 import java.io.ByteArrayOutputStream;
@@ -85,7 +84,7 @@ public final class KeysApi {
 
     /** Returns false also if the user may not run TYPE, which reading a string does not need. */
     private static boolean isDocument(Commands commands, byte[] key) throws IOException {
-        RespValue type = commands.together(key, List.<byte[][]>of(NodeClient.words("TYPE", key)))
+        RespValue type = KeySearch.unhidden(commands, key, commands.together(key, KeySearch.questions(key)))
                 .getFirst();
         return type.text().equals(JsonType.TYPE.name());
     }

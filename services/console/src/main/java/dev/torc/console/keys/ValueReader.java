@@ -72,7 +72,8 @@ final class ValueReader {
     Map<String, Object> read() throws IOException {
         List<byte[][]> questions = new ArrayList<>(KeySearch.questions(key));
         questions.add(words("TORC", "TAGS", key));
-        List<RespValue> about = commands.together(key, questions);
+        List<RespValue> replies = commands.together(key, questions);
+        List<RespValue> about = KeySearch.unhidden(commands, key, replies);
         String type = checked(about.get(0)).text();
         if (type.equals("none")) {
             throw new Problem(Problem.NOT_FOUND, "there is no such key");
@@ -82,8 +83,8 @@ final class ValueReader {
         }
         checked(about.get(1)); // a key without "ttl" would seem to have no end
         data.putAll(KeySearch.description(key, about.iterator()));
-        if (!about.getLast().isError()) {
-            data.put("tags", about.getLast().integer());
+        if (!replies.getLast().isError()) {
+            data.put("tags", replies.getLast().integer());
         }
         switch (ValueType.named(type)) {
             case StringType _ -> string();
