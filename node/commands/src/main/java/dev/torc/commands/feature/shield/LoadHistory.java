@@ -132,6 +132,10 @@ final class LoadHistory {
 
     // ---- waits
 
+    boolean hasSample() {
+        return hasSample;
+    }
+
     boolean readsTwice() {
         return readsTwice;
     }

@@ -145,11 +145,17 @@ public final class Shield {
 
     /** Notes how long a load has taken, also if that exceeds the window. */
     void timedLoad(ActiveRule rule, long ms) {
-        if (ms > rule.windowMs()) {
+        int beforeMs = rule.windowMs();
+        if (ms > beforeMs) {
             report(rule, Counter.SLOW_LOADS);
         }
         if (rule.isAdaptive() && rule.history.adaptWindow(ms)) {
-            measureWindows();
+            // A window shrinks a little with each fast load. The upper bound follows in whole seconds, to spare the
+            // lock.
+            int afterMs = rule.windowMs();
+            if (afterMs > beforeMs || Math.ceilDiv(afterMs, 1000) < Math.ceilDiv(beforeMs, 1000)) {
+                measureWindows();
+            }
         }
     }
 

@@ -166,12 +166,15 @@ final class ShieldedKey {
 
     /** Many libraries take a lock after a miss and read again. That read must not wait for its own load. */
     private boolean isRepeatedRead(long client, long nowMs) {
-        return rule.history.readsTwice() && client == loader && !hasReadTwice && isUnderWay(nowMs);
+        // Assumed until the first load has ended: a loader that waits for itself stalls all readers, which then
+        // stampede.
+        boolean readsTwice = rule.history.readsTwice() || client != 0 && !rule.history.hasSample();
+        return readsTwice && client == loader && !hasReadTwice && isUnderWay(nowMs);
     }
 
-    /** Called for a SET. Clients read twice if loads end only after a wait has timed out. */
+    /** Called for a SET. Clients read twice if it follows a second read, or a wait that has timed out. */
     private void learnWhetherClientsReadTwice(long nowMs) {
-        if (beganMs != 0 && isFruitless) {
+        if (beganMs != 0 && (isFruitless || hasReadTwice)) {
             rule.history.readsTwice(true);
         } else if (hasReadTwice ? underWay == 0 && nowMs < expectedUntilMs() : beganMs != 0 && underWay == 1) {
             rule.history.readsTwice(false); // both reads have loaded, or there was only one

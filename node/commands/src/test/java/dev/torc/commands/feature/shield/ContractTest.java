@@ -49,9 +49,7 @@ class ContractTest {
                                 windowMs,
                                 behaviour);
                 System.out.println(outcome);
-                // The size of a single stampede is a matter of chance, so it counts as a full one.
-
-                if (shielded.loads > 3 * Math.max(plain.loads, behaviour.readers())
+                if (shielded.loads > 3 * plain.loads
                         || shielded.stalestMs > windowMs + behaviour.longestLoadMs() + SLACK_MS
                         || shielded.contradictions > 0) {
                     breaches.add(outcome);

@@ -57,7 +57,22 @@ class StampedeTest {
     }
 
     @Test
+    void theFirstLoaderDoesNotWaitForItself() {
+        loader.send("get p:1");
+
+        assertThat(loader.send("get p:1")).isEqualTo(MISS);
+        assertThat(reader.send("get p:1")).isEqualTo(WAITS);
+    }
+
+    private void loadAfterOneRead() {
+        loader.send("get p:first");
+        server.advance(5);
+        loader.send("set p:first v");
+    }
+
+    @Test
     void requestBehindAWaitingOneEndsAllWaitsOfItsConnection() {
+        loadAfterOneRead();
         loader.send("get p:1");
         assertThat(loader.send("get p:1")).isEqualTo(WAITS);
 
@@ -148,6 +163,7 @@ class StampedeTest {
 
     @Test
     void ruleWhoseWaitsAreInVainStopsThemUntilACrowdWouldHaveGained() {
+        loadAfterOneRead();
         for (int i = 0; i < 1_000; i++) { // a client that asks again under a lock of its own
             loader.send("get p:" + i);
             loader.send("get p:" + i);
