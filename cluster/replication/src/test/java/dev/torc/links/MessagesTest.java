@@ -22,6 +22,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MessagesTest {
     private static final EpochTable EPOCHS =
@@ -207,5 +209,22 @@ class MessagesTest {
     void anotherVersionIsRefused() {
         assertThatThrownBy(() -> FollowRequest.parse(List.of("version", "2")))
                 .hasMessage("replication protocol 2 (expected: 1)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "position, -1, position -1",
+        "port, 65536, port 65536",
+        "formats, -1, formats -1",
+        "epochs, 1:2, 3 numbers",
+        "copy, 1, 2 numbers",
+        "stripes, x, a number"
+    })
+    void aMalformedRequestIsRefusedWithItsFault(String name, String value, String fault) {
+        List<String> words = List.of("version", "1", "position", "0", "port", "1", "priority", "1", name, value);
+
+        assertThatThrownBy(() -> FollowRequest.parse(words))
+                .isInstanceOf(LinkException.class)
+                .hasMessageContaining(fault);
     }
 }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.journal.Effects;
+import dev.torc.journal.EntryCheck;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.peers.Large;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.AccessHistory;
 import dev.torc.store.Change;
+import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.eviction.EvictionPolicy;
@@ -208,6 +210,31 @@ class EntryFileTest {
         assertThatThrownBy(() -> data.loadAll(file))
                 .isInstanceOf(RdbFormatException.class)
                 .hasMessageContaining("an entry twice");
+    }
+
+    @Test
+    void effectsThatNoServerWritesAreRefused() {
+        long bytes = data.value("abc");
+        assertRefused(effect(Change.Effect.SET).key(bytes, Record.KEY_MAX + 1), "key of");
+        assertRefused(effect(Change.Effect.SET_RANGE).offset(-1), "offset -1");
+        assertRefused(
+                effect(Change.Effect.SET_RANGE).offset(Record.VALUE_MAX).value(Record.STRING, 0, bytes, 3), "offset");
+        assertRefused(effect(Change.Effect.EXPIRE_AT).expireAtMs(-2), "expiry time -2");
+        assertRefused(effect(Change.Effect.SET).value(Record.STRING, Record.COPIED + 1, bytes, 3), "encoding");
+        assertRefused(effect(Change.Effect.SET).value(Record.SET, 0, bytes, 3), "a collection");
+    }
+
+    private static Change effect(Change.Effect kind) {
+        return new Change().begin(kind, Change.Cause.COMMAND, 0, 0);
+    }
+
+    private void assertRefused(Change effect, String fault) {
+        try (CollectionBuffer buffer = new CollectionBuffer(data.keyspace);
+                EntryCheck check = new EntryCheck(data.keyspace.pages(), buffer)) {
+            assertThatThrownBy(() -> check.check(effect))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining(fault);
+        }
     }
 
     @Test

@@ -8,6 +8,8 @@ import dev.torc.commands.call.client.Client;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rules of users that Redis 7.0 does not have: databases, as in Valkey 9.1, connections and requests. */
 class LimitedUsersTest {
@@ -174,5 +176,32 @@ class LimitedUsersTest {
 
         setUser("allchannels", "-torc|messages");
         assertThat(link.killed()).isTrue();
+    }
+
+    @Test
+    void onlyAUserThatMayCreateUsersCanContinueAsAnother() {
+        assertThat(run("TORC AS nobody")).isEqualTo("-ERR User 'nobody' not found\r\n");
+        setUser("-acl|setuser");
+
+        assertThat(run("TORC AS default")).startsWith("-NOPERM only a user that may run ACL SETUSER");
+        assertThat(run("ACL WHOAMI")).contains("shop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "(+get, Unmatched parenthesis",
+        "<other, does not exist",
+        "#abc, 64 characters",
+        "+nosuch, Unknown command",
+        "+@nosuch, Unknown command",
+        "~more, after the * pattern",
+        "&more, after the * pattern",
+        "nonsense, Syntax error"
+    })
+    void aWrongRuleLeavesTheUserUnchanged(String rule, String error) {
+        String before = commands.run("ACL", "GETUSER", "shop");
+
+        assertThat(trySetUser("off", rule)).startsWith("-ERR ").contains(error);
+        assertThat(commands.run("ACL", "GETUSER", "shop")).isEqualTo(before);
     }
 }
