@@ -4,7 +4,7 @@ import dev.torc.console.http.JsonReader;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.UsageException;
 import dev.torc.text.TextFile;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -27,7 +27,7 @@ import dev.torc.terminal.Quantity;
 import dev.torc.text.TextFile;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -41,7 +41,7 @@ public final class Priorities {
 
     /** Threads that clients wait for. The one that follows a primary may start later, and inherits its rank then. */
     private static final List<String> SERVING =
-            List.of("torc-loop", "torc-tls", "torc-replicat", "torc-primary", "torc-cluster", "coordination");
+            List.of("torc-loop", "torc-replicat", "torc-primary", "torc-cluster", "coordination");
 
     private static final int THIS_THREAD = 0;
 

@@ -9,7 +9,7 @@ import dev.torc.storage.FileNames;
 import dev.torc.storage.Storage;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsConfig.ClientCertificates;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.DirectoryStream;

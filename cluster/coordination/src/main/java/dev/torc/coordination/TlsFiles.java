@@ -2,7 +2,7 @@ package dev.torc.coordination;
 
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;

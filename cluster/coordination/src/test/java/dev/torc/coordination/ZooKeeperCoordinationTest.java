@@ -13,7 +13,7 @@ import dev.torc.transport.MountedSecret;
 import dev.torc.transport.TestCertificates;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

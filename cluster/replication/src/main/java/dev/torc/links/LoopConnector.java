@@ -5,7 +5,7 @@ import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.Pipe;
 import dev.torc.transport.TlsConfig;
-import dev.torc.transport.TlsTransport;
+import dev.torc.transport.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -76,14 +76,11 @@ public final class LoopConnector {
     }
 
     /** Keeps the transport's context while the settings stay, because it has the last valid files. */
-    private synchronized TlsTransport tlsTransport() throws IOException {
-        TlsTransport transport = server.tlsTransport();
-        if (transport == null) {
-            throw new IOException("this node has tls-replication, but no TLS (expected: tls-port)");
-        }
+    private synchronized Transport tlsTransport() throws IOException {
+        Transport transport = server.transport();
         TlsConfig now = server.outgoingTls();
         if (!now.equals(tlsSettings)) {
-            transport.outgoingTls(now);
+            transport.tls().connectWith(now);
             tlsSettings = now;
         }
         return transport;

@@ -3,7 +3,7 @@ package dev.torc.links;
 import dev.torc.server.TorcServer;
 import dev.torc.transport.ClientSockets;
 import dev.torc.transport.TlsConfig;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.net.Socket;
 import javax.net.ssl.SSLSocketFactory;

@@ -14,9 +14,8 @@ import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.TlsPolicy;
-import dev.torc.transport.TlsTransport;
 import dev.torc.transport.Transport;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Binds the addresses of the settings: TCP and Unix sockets on one transport, TLS on another. */
+/** Binds the addresses of the settings: TCP, TLS and Unix sockets. */
 final class ListenSockets {
     private final Settings settings;
     private final @Nullable Path tlsSocket;
@@ -64,18 +63,23 @@ final class ListenSockets {
     }
 
     /** Binds the TLS ports. */
-    void listenTls(TlsTransport transport) throws IOException {
-        transport.tls(tls(settings.tls));
+    void listenTls(Transport transport) throws IOException {
+        transport.tls().serve(tls(settings.tls));
         reportLibrary(transport);
-        listenOnTls(transport);
+        try {
+            listenOnTls(transport);
+        } catch (IOException e) {
+            closeTcp(true);
+            throw e;
+        }
         if (tlsSocket != null) {
             listeners.add(transport.listen(
                     new Endpoint.Unix(tlsSocket, 0, "", settings.network.tcpBacklog.intValue(), true)));
         }
     }
 
-    private synchronized void reportLibrary(TlsTransport transport) {
-        String now = transport.tlsLibrary();
+    private synchronized void reportLibrary(Transport transport) {
+        String now = transport.tls().library();
         if (!now.equals(library)) {
             library = now;
             log.info("TLS is served by {}", now);
@@ -118,10 +122,10 @@ final class ListenSockets {
     /**
      * Applies changed certificates and TLS settings. CONFIG SET reads the files again, and new connections use them.
      */
-    void followTls(TlsTransport transport) {
+    void followTls(Transport transport) {
         TlsSettings tls = settings.tls;
         Setting.Listener listener = () -> orRefusal(() -> {
-            transport.tls(tls(tls));
+            transport.tls().serve(tls(tls));
             reportLibrary(transport);
         });
         List.of(
@@ -147,7 +151,7 @@ final class ListenSockets {
     }
 
     /** Binds the TLS ports as the settings say now, in place of the old ones. */
-    void listenOnTls(TlsTransport transport) throws IOException {
+    void listenOnTls(Transport transport) throws IOException {
         closeTcp(true);
         listenOnAddresses(transport, settings.tls.port.intValue(), true);
         listenOnAddresses(transport, settings.network.memcachedTlsPort.intValue(), true);

@@ -28,7 +28,6 @@ import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsPolicy;
-import dev.torc.transport.TlsTransport;
 import dev.torc.transport.Transport;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.Transports;
@@ -53,7 +52,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One server: store, commands, sessions and transports, put together from settings.
+ * One server: store, commands, sessions and transport, put together from settings.
  *
  * <p>Life: construct, {@link #start}, {@link #awaitEnd}, {@link #close}. Several may live in one process, as tests do.
  */
@@ -152,7 +151,7 @@ public final class TorcServer implements AutoCloseable {
     private final int loops;
     private final Transport transport;
     private @Nullable SsdThreads ssd;
-    private volatile @Nullable TlsTransport tlsTransport;
+    private volatile boolean servesTls;
     private @Nullable AdminServer admin;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -193,7 +192,6 @@ public final class TorcServer implements AutoCloseable {
         this.listening = new ListenSockets(settings, surroundings.tlsSocket(), LOG);
         this.transport = choose(new TransportConfig(
                 loops,
-                0,
                 surroundings.loopThreads(),
                 settings.network.coalescing.isOn(),
                 sessions,
@@ -320,9 +318,8 @@ public final class TorcServer implements AutoCloseable {
     }
 
     private void relistenTls() throws IOException {
-        TlsTransport tls = tlsTransport;
-        if (tls != null) {
-            listening.listenOnTls(tls);
+        if (servesTls) {
+            listening.listenOnTls(transport);
         } else if (listening.needsTls()) {
             startTls();
         }
@@ -343,18 +340,9 @@ public final class TorcServer implements AutoCloseable {
     }
 
     private void startTls() throws IOException {
-        TlsTransport tls =
-                Transports.netty(new TransportConfig(loops, loops, "torc-tls", false, sessions, sessions::watch));
-        try {
-            listening.listenTls(tls);
-        } catch (IOException e) {
-            tls.close();
-            throw e;
-        }
-        tlsTransport = tls;
-        sessions.attend(tls);
-        listening.followTls(tls);
-        tls.start();
+        listening.listenTls(transport);
+        listening.followTls(transport);
+        servesTls = true;
     }
 
     /** Starts the admin port if the settings name one. */
@@ -379,14 +367,8 @@ public final class TorcServer implements AutoCloseable {
         return state;
     }
 
-    /** Returns the transport of plain connections. */
     public Transport transport() {
         return transport;
-    }
-
-    /** Returns the transport of encrypted connections, or null if the server has never listened for them. */
-    public @Nullable TlsTransport tlsTransport() {
-        return tlsTransport;
     }
 
     /** Returns what makes a client of a new connection. */
@@ -454,10 +436,7 @@ public final class TorcServer implements AutoCloseable {
     /** Returns a future that completes when each event loop has ended the commands that it runs now. */
     public CompletableFuture<?> loopsHaveTurned() {
         List<EventLoop> all = new ArrayList<>(transport.loops());
-        TlsTransport tls = tlsTransport;
-        if (tls != null) {
-            all.addAll(tls.loops());
-        }
+
         all.removeIf(EventLoop::inLoop);
         List<CompletableFuture<?>> turns = new ArrayList<>();
         for (EventLoop loop : all) {
@@ -558,11 +537,7 @@ public final class TorcServer implements AutoCloseable {
                         + " the script's changes");
                 state.process().halt();
             }
-            TlsTransport tls = tlsTransport;
-            if (tls != null) {
-                tls.drain(DRAIN_MS);
-                tls.close();
-            }
+
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -8,7 +8,7 @@ import dev.torc.protocol.client.RespClient;
 import dev.torc.transport.ClientSockets;
 import dev.torc.transport.TestCertificates;
 import dev.torc.transport.TlsConfig;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;

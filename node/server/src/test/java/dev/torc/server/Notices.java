@@ -3,7 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.transport.TestCertificates;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -22,11 +22,10 @@ import dev.torc.transport.EventLoop;
 import dev.torc.transport.Listener;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.TlsConfig;
-import dev.torc.transport.TlsTransport;
 import dev.torc.transport.Transport;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.Transports;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,10 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A running proxy. If clients or nodes use TLS, Netty serves all connections; else an epoll transport does, which costs
- * less.
- */
+/** A running proxy. */
 public final class ProxyServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyServer.class);
 
@@ -77,9 +73,8 @@ public final class ProxyServer implements AutoCloseable {
         moveTo(topology.first());
         users = new AskedUsers(login(settings), state::placement, state.users()::haveClients, state::users);
         state.users().source(users::ask);
-        TransportConfig config =
-                new TransportConfig(settings.loops(), 0, THREADS, true, this::open, this::housekeeping);
-        transport = settings.hasTls() ? Transports.netty(config) : Transports.choose(config);
+        TransportConfig config = new TransportConfig(settings.loops(), THREADS, true, this::open, this::housekeeping);
+        transport = Transports.choose(config);
         useCertificates();
         plain = listen(settings.port(), false);
         encrypted = listen(settings.tlsPort(), true);
@@ -107,13 +102,11 @@ public final class ProxyServer implements AutoCloseable {
     }
 
     private void useCertificates() throws IOException {
-        if (transport instanceof TlsTransport tls) {
-            if (settings.tls() != null) {
-                tls.tls(settings.tls());
-            }
-            if (settings.nodeTls() != null) {
-                tls.outgoingTls(settings.nodeTls());
-            }
+        if (settings.tls() != null) {
+            transport.tls().serve(settings.tls());
+        }
+        if (settings.nodeTls() != null) {
+            transport.tls().connectWith(settings.nodeTls());
         }
     }
 

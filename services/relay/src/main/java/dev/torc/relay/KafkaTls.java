@@ -1,7 +1,7 @@
 package dev.torc.relay;
 
 import dev.torc.text.TextFile;
-import dev.torc.transport.netty.ReloadingTls;
+import dev.torc.transport.tls.ReloadingTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore;

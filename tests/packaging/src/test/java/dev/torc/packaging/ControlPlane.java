@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Programs;
 import dev.torc.terminal.Json;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -6,7 +6,7 @@ import dev.torc.topology.MalformedException;
 import dev.torc.topology.Node;
 import dev.torc.transport.ClientSockets;
 import dev.torc.transport.TlsConfig;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

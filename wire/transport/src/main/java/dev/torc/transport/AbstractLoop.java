@@ -18,6 +18,7 @@ public abstract class AbstractLoop implements EventLoop {
     protected volatile boolean handedOver;
     protected volatile boolean wantedBack;
     protected boolean draining;
+    private long connectionTurns;
     private @Nullable CountDownLatch drained;
 
     protected AbstractLoop(int index) {
@@ -79,5 +80,14 @@ public abstract class AbstractLoop implements EventLoop {
             drained.countDown();
             drained = null;
         }
+    }
+
+    /** Counts a connection's turn in which its handler got input or ran buffered requests. */
+    public final void countConnectionTurn() {
+        connectionTurns++;
+    }
+
+    public final long connectionTurns() {
+        return connectionTurns;
     }
 }

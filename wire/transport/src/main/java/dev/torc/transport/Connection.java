@@ -36,7 +36,9 @@ public interface Connection {
         return false;
     }
 
-    boolean isTls();
+    default boolean isTls() {
+        return socket().tls();
+    }
 
     /** Returns the socket's file descriptor, or -1 if the transport does not know it. For display only. */
     default int fd() {

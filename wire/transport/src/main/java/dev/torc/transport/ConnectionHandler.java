@@ -69,6 +69,19 @@ public interface ConnectionHandler {
     /** Returns the length in bytes of the piece at {@link #outputAddress()}, or 0 if no output is waiting. */
     int outputLength();
 
+    /** Whether output is waiting. Unlike {@link #outputLength()}, it may be called after {@link #flushed()}. */
+    default boolean hasOutput() {
+        return outputLength() > 0;
+    }
+
+    /**
+     * Called before a graceful close that the handler has not asked for. Returns whether it has added output to send
+     * first.
+     */
+    default boolean addTrailer() {
+        return false;
+    }
+
     /**
      * Tells that the transport has taken the first {@code bytes} of the output (at least 1, at most
      * {@link #outputLength()}). The kernel has them, or the transport's own bounded buffer if it encrypts.

@@ -5,10 +5,7 @@ import java.util.concurrent.Executor;
 
 /** One thread that serves its share of the connections, in turns. */
 public interface EventLoop extends Executor {
-    /**
-     * Returns the loop's number. It counts from {@link TransportConfig#firstLoop()}, so that the transports of a
-     * process can have distinct numbers.
-     */
+    /** Returns the loop's number, from 0. */
     int index();
 
     /** Whether the calling thread is this loop's thread. */
@@ -70,7 +67,7 @@ public interface EventLoop extends Executor {
      * <p>Closing such a connection resets it. Otherwise the system would go on sending into a silent network, and a
      * write that was given up could arrive a minute later, after newer ones.
      *
-     * @param tls whether to begin with a TLS handshake, configured by {@link TlsTransport#outgoingTls}
+     * @param tls whether to begin with a TLS handshake, configured by {@link TlsOptions#connectWith}
      */
     void connect(InetSocketAddress address, boolean tls, HandlerFactory handlers);
 }

@@ -9,10 +9,11 @@ import java.net.InetSocketAddress;
  * @param outgoing whether this server opened the connection, so that the peer is no client
  */
 public record SocketInfo(
-        int fd, String remoteAddress, String localAddress, boolean local, boolean unix, boolean outgoing) {
+        int fd, String remoteAddress, String localAddress, boolean local, boolean unix, boolean outgoing, boolean tls) {
     /** Describes a connection to another server. */
-    public static SocketInfo to(InetSocketAddress server, int fd) {
+    public static SocketInfo to(InetSocketAddress server, int fd, boolean tls) {
         InetAddress host = server.getAddress();
-        return new SocketInfo(fd, AddressText.of(host, server.getPort()), "?:0", host.isLoopbackAddress(), false, true);
+        return new SocketInfo(
+                fd, AddressText.of(host, server.getPort()), "?:0", host.isLoopbackAddress(), false, true, tls);
     }
 }

@@ -18,6 +18,8 @@ public interface Transport extends AutoCloseable {
     /** Starts the threads of the event loops. */
     void start();
 
+    TlsOptions tls();
+
     /**
      * Binds and listens.
      *

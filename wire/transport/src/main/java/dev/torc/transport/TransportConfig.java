@@ -6,7 +6,6 @@ import java.util.function.Function;
  * The settings that every transport needs.
  *
  * @param loops how many event loops, at least 1
- * @param firstLoop the number of the first loop; two transports of one process need distinct ranges
  * @param threadName begins the names of the loops' threads; a hyphen and the loop's number follow
  * @param coalescing whether a busy loop may sleep for a moment to let several requests arrive; Netty's loops never do
  * @param handlers opens a handler for each connection
@@ -15,7 +14,6 @@ import java.util.function.Function;
  */
 public record TransportConfig(
         int loops,
-        int firstLoop,
         String threadName,
         boolean coalescing,
         HandlerFactory handlers,

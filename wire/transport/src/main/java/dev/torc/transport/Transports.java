@@ -11,13 +11,13 @@ import java.io.IOException;
 public final class Transports {
     private Transports() {}
 
-    /** Returns the fastest transport for plain TCP and Unix sockets: epoll where it is available, else Netty. */
+    /** Returns the fastest transport: epoll where it is available, else Netty. */
     public static Transport choose(TransportConfig config) throws IOException {
         return EpollTransport.isAvailable() ? new EpollTransport(config) : netty(config);
     }
 
-    /** Returns the transport on Netty, which runs on every platform and serves TLS. */
-    public static TlsTransport netty(TransportConfig config) {
+    /** Returns the transport on Netty, which runs on every platform. */
+    public static Transport netty(TransportConfig config) {
         return new NettyTransport(config);
     }
 }

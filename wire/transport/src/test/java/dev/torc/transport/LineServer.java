@@ -37,7 +37,7 @@ final class LineServer implements AutoCloseable {
 
     LineServer(TransportKind kind, int loops, Function<EventLoop, LoopTask> tasks) throws IOException {
         this.kind = kind;
-        transport = kind.open(new TransportConfig(loops, 0, "torc-loop", true, this::open, tasks));
+        transport = kind.open(new TransportConfig(loops, "torc-loop", true, this::open, tasks));
         transport.start();
     }
 

@@ -65,11 +65,11 @@ class LoopsTest {
     @Test
     void loopsAreNumberedAndNamed() throws Exception {
         HandlerFactory none = _ -> null;
-        TransportConfig config = new TransportConfig(2, 3, "torc-test", true, none, _ -> _ -> TransportKind.IDLE_NS);
+        TransportConfig config = new TransportConfig(2, "torc-test", true, none, _ -> _ -> TransportKind.IDLE_NS);
         try (Transport transport = kind.open(config)) {
             transport.start();
             List<EventLoop> loops = transport.loops();
-            assertThat(loops).extracting(EventLoop::index).containsExactly(3, 4);
+            assertThat(loops).extracting(EventLoop::index).containsExactly(0, 1);
             for (EventLoop loop : loops) {
                 assertThat(loop.inLoop()).isFalse();
                 Queue<String> seen = new ConcurrentLinkedQueue<>();

@@ -6,14 +6,14 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 
 /** Answers whatever comes with the same line, once for each read. */
-final class OneLine implements ConnectionHandler {
+public final class OneLine implements ConnectionHandler {
     private static final long INPUT = Arena.global().allocate(4096).address();
 
     private final MemorySegment line;
     private final int length;
     private int left;
 
-    OneLine(String line) {
+    public OneLine(String line) {
         byte[] bytes = line.getBytes(StandardCharsets.US_ASCII);
         length = bytes.length;
         this.line = Arena.ofAuto().allocate(length);

@@ -8,7 +8,7 @@ import dev.torc.peers.OnLinux;
 import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.netty.NettyTransport;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Large
 class TlsLibraryTest {
     @AutoClose
-    private final TlsTransport transport = new NettyTransport(TransportKind.config(1, _ -> new OneLine("secret\n")));
+    private final Transport transport = new NettyTransport(TransportKind.config(1, _ -> new OneLine("secret\n")));
 
     private final TestCertificates certificates = TestCertificates.shared();
     private final TlsConfig rsa = TlsConfig.of(
@@ -43,7 +43,7 @@ class TlsLibraryTest {
     private Path folder;
 
     TlsLibraryTest() throws IOException {
-        transport.tls(rsa);
+        transport.tls().serve(rsa);
         port = transport
                 .listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, true))
                 .port();
@@ -72,8 +72,8 @@ class TlsLibraryTest {
     @ValueSource(
             strings = {"", "HIGH:!AES128", "EECDH+AESGCM", "DEFAULT@SECLEVEL=2", "AESGCM:ECDHE-ECDSA-AES256-SHA384"})
     void boringSslServesUsualSettings(String ciphers) throws IOException {
-        transport.tls(rsa.with(new TlsPolicy("", ciphers, "")));
-        assertThat(transport.tlsLibrary()).isEqualTo("BoringSSL");
+        transport.tls().serve(rsa.with(new TlsPolicy("", ciphers, "")));
+        assertThat(transport.tls().library()).isEqualTo("BoringSSL");
     }
 
     @ParameterizedTest
@@ -87,13 +87,13 @@ class TlsLibraryTest {
             String protocols, String ciphers, String suites, String reason, String client, String negotiated)
             throws IOException {
         TlsConfig settings = rsa.with(new TlsPolicy(protocols, ciphers, suites));
-        assertThatThrownBy(() -> transport.tls(settings.with(Library.BORINGSSL)))
+        assertThatThrownBy(() -> transport.tls().serve(settings.with(Library.BORINGSSL)))
                 .hasMessageStartingWith("tls-library, boringssl (expected: auto or java")
                 .hasMessageContaining(reason);
 
-        transport.tls(settings);
+        transport.tls().serve(settings);
 
-        assertThat(transport.tlsLibrary()).startsWith("Java").contains(reason);
+        assertThat(transport.tls().library()).startsWith("Java").contains(reason);
         assertThat(new OpensslProgram(folder).negotiate(port, client)).isEqualTo(negotiated);
     }
 
@@ -101,10 +101,10 @@ class TlsLibraryTest {
     @EnumSource(names = {"BORINGSSL", "JAVA"})
     void onlyTheNamedVersionsAreSpokenAndTheClientsOrderDecides(Library library) throws IOException {
         OpensslProgram openssl = new OpensslProgram(folder);
-        transport.tls(rsa.with(library).with(new TlsPolicy("TLSv1.3", "SHA256", "")));
+        transport.tls().serve(rsa.with(library).with(new TlsPolicy("TLSv1.3", "SHA256", "")));
         assertThat(openssl.negotiate(port, "-tls1_2")).isEqualTo(OpensslProgram.REFUSED);
 
-        transport.tls(rsa.with(library).with(new TlsPolicy("TLSv1.2", "", "TLS_AES_128_GCM_SHA256")));
+        transport.tls().serve(rsa.with(library).with(new TlsPolicy("TLSv1.2", "", "TLS_AES_128_GCM_SHA256")));
         assertThat(openssl.negotiate(port, "-tls1_3")).isEqualTo(OpensslProgram.REFUSED);
         assertThat(openssl.negotiate(port, "-cipher ECDHE+SHA1+AES128:AESGCM")).isEqualTo("ECDHE-RSA-AES128-SHA");
     }
@@ -113,10 +113,10 @@ class TlsLibraryTest {
     @ValueSource(strings = {"ed25519", "ec -pkeyopt ec_paramgen_curve:P-521", "rsa-pss"})
     void unusualKeysWorkForServersAndForClients(String kind) throws IOException {
         TlsConfig unusual = new OpensslProgram(folder).certificate("unusual", "-subj /CN=unusual -newkey " + kind);
-        transport.tls(unusual);
+        transport.tls().serve(unusual);
         assertThat(ask(certificates.clientSettings()).getPeerPrincipal()).hasToString("CN=unusual");
 
-        transport.tls(rsa.withClients(ClientCertificates.YES, authority));
+        transport.tls().serve(rsa.withClients(ClientCertificates.YES, authority));
         assertThat(ask(unusual).getLocalPrincipal()).hasToString("CN=unusual");
     }
 
@@ -127,7 +127,7 @@ class TlsLibraryTest {
                 TlsClient.sockets(certificates.clientSettings().with(new TlsPolicy(version, "", "")));
         assertThat(isResumed(client)).isTrue();
 
-        transport.tls(rsa.withClients(ClientCertificates.YES, authority).with(Library.BORINGSSL));
+        transport.tls().serve(rsa.withClients(ClientCertificates.YES, authority).with(Library.BORINGSSL));
         assertThat(isResumed(client)).isFalse();
     }
 
@@ -142,14 +142,14 @@ class TlsLibraryTest {
     void aSecurityLevelRefusesShortKeysOnEverySide() throws IOException {
         TlsConfig weak = new OpensslProgram(folder).certificate("weak", "-subj /CN=weak -newkey rsa:1024");
         TlsPolicy strict = new TlsPolicy("", "DEFAULT:@SECLEVEL=2", "");
-        assertThatThrownBy(() -> transport.tls(weak.with(strict))).hasMessageContaining("@SECLEVEL");
+        assertThatThrownBy(() -> transport.tls().serve(weak.with(strict))).hasMessageContaining("@SECLEVEL");
 
-        transport.tls(weak.withClients(ClientCertificates.YES, authority));
+        transport.tls().serve(weak.withClients(ClientCertificates.YES, authority));
         ask(weak);
         assertThatThrownBy(() -> ask(certificates.clientSettings().with(strict)))
                 .isInstanceOf(IOException.class);
 
-        transport.tls(rsa.withClients(ClientCertificates.YES, authority).with(strict));
+        transport.tls().serve(rsa.withClients(ClientCertificates.YES, authority).with(strict));
         ask(certificates.clientSettings().with(strict));
         assertThatThrownBy(() -> ask(weak)).isInstanceOf(IOException.class);
     }

@@ -9,7 +9,8 @@ import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.netty.NettySockets;
 import dev.torc.transport.netty.NettyTransport;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
+import dev.torc.transport.tls.TlsService;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,7 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TlsTest {
     private final Library library;
     private final TestCertificates certificates;
-    private final TlsTransport transport;
+    private final Transport transport;
     private final Listener listener;
 
     TlsTest(Library library) throws IOException {
@@ -57,7 +58,7 @@ class TlsTest {
         this.library = library;
         certificates = TestCertificates.shared();
         HandlerFactory handlers = connection -> new OneLine(connection.isTls() ? "secret\n" : "plain\n");
-        transport = new NettyTransport(TransportKind.config(1, handlers));
+        transport = Transports.choose(TransportKind.config(1, handlers));
         use(certificates.serverSettings());
         listener = transport.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, true));
     }
@@ -74,9 +75,9 @@ class TlsTest {
 
     @Test
     void refusesConnectionsBeyondWhatTheHeapHolds() throws Exception {
-        try (NettyTransport bounded =
-                new NettyTransport(TransportKind.config(1, _ -> new OneLine("secret\n")), NettySockets.best(), 2)) {
-            bounded.tls(certificates.serverSettings().with(library));
+        try (NettyTransport bounded = new NettyTransport(
+                TransportKind.config(1, _ -> new OneLine("secret\n")), NettySockets.best(), new TlsService(2))) {
+            bounded.tls().serve(certificates.serverSettings().with(library));
             Listener few = bounded.listen(new Endpoint.Tcp(InetAddress.getByName("127.0.0.1"), 0, 5, 0, true));
             bounded.start();
             try (Peer first = Peer.connect(few);
@@ -109,7 +110,7 @@ class TlsTest {
     }
 
     private void use(TlsConfig settings) throws IOException {
-        transport.tls(settings.with(library));
+        transport.tls().serve(settings.with(library));
     }
 
     private SSLSocket connect(@Nullable String client) throws IOException {
@@ -229,7 +230,7 @@ class TlsTest {
         SSLSession session = ask(null);
         assertThat(session.getProtocol()).isEqualTo("TLSv1.2");
         assertThat(session.getCipherSuite()).isEqualTo("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
-        transport.tls(rsa.with(new TlsPolicy("TLSv1.3", "", "TLS_CHACHA20_POLY1305_SHA256")));
+        transport.tls().serve(rsa.with(new TlsPolicy("TLSv1.3", "", "TLS_CHACHA20_POLY1305_SHA256")));
         assertThat(ask(null).getCipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
     }
 

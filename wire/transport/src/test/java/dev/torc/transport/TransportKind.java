@@ -33,15 +33,15 @@ public enum TransportKind {
             case EPOLL_PAUSING -> PausingEpoll.open(config);
             case NETTY_EPOLL -> new NettyTransport(config, NettySockets.EPOLL);
             case NETTY_NIO -> new NettyTransport(config, NettySockets.NIO);
-            case TLS_EPOLL -> tls(config, NettySockets.EPOLL, Library.BORINGSSL);
-            case TLS_NIO -> tls(config, NettySockets.NIO, Library.JAVA);
+            case TLS_EPOLL -> tls(new EpollTransport(config), Library.BORINGSSL);
+            case TLS_NIO -> tls(new NettyTransport(config, NettySockets.NIO), Library.JAVA);
         };
     }
 
-    private static Transport tls(TransportConfig config, NettySockets sockets, Library library) throws IOException {
-        TlsTransport transport = new NettyTransport(config, sockets);
-        transport.tls(TestCertificates.shared().serverSettings().with(library));
-        transport.outgoingTls(TestCertificates.shared().clientSettings());
+    private static Transport tls(Transport transport, Library library) throws IOException {
+
+        transport.tls().serve(TestCertificates.shared().serverSettings().with(library));
+        transport.tls().connectWith(TestCertificates.shared().clientSettings());
         return transport;
     }
 
@@ -54,6 +54,6 @@ public enum TransportKind {
 
     /** Returns settings for loops numbered from 0. They may coalesce requests and have no housekeeping. */
     public static TransportConfig config(int loops, HandlerFactory handlers) {
-        return new TransportConfig(loops, 0, "torc-loop", true, handlers, _ -> _ -> IDLE_NS);
+        return new TransportConfig(loops, "torc-loop", true, handlers, _ -> _ -> IDLE_NS);
     }
 }

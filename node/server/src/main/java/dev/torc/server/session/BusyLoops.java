@@ -5,9 +5,7 @@ import dev.torc.commands.feature.scripting.RunningScripts;
 import dev.torc.store.lock.LongWait;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.Transport;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +19,7 @@ final class BusyLoops implements LongWait {
 
     private final ServerState server;
     private final Collection<EventLoop> loops;
-    private final List<Transport> transports = new ArrayList<>();
+    private @Nullable Transport transport;
     private boolean running;
 
     /** One responder serves all long scripts, because its buffers and statistics are never freed. */
@@ -34,9 +32,9 @@ final class BusyLoops implements LongWait {
         server.keyspace().longWait(this);
     }
 
-    /** Adds a transport whose connections are attended. */
-    synchronized void transport(Transport more) {
-        transports.add(more);
+    /** Sets the transport whose connections are attended. */
+    synchronized void transport(Transport attended) {
+        transport = attended;
     }
 
     /** The calling event loop's turn takes long. */
@@ -46,7 +44,7 @@ final class BusyLoops implements LongWait {
     }
 
     private synchronized void start() {
-        if (!running && !transports.isEmpty()) {
+        if (!running && transport != null) {
             running = true;
             Thread.ofPlatform().daemon().name("torc-busy").start(this::attend);
         }
@@ -76,10 +74,7 @@ final class BusyLoops implements LongWait {
     }
 
     private synchronized boolean goesOn(BusyResponder responder) {
-        running = false;
-        for (Transport transport : transports) {
-            running |= transport.attend(responder);
-        }
+        running = transport != null && transport.attend(responder);
         return running;
     }
 

@@ -48,7 +48,7 @@ public final class SessionFactory implements HandlerFactory {
         return server.settings().network.protectedMode.isOn() && !server.requiresPassword();
     }
 
-    /** Adds a transport whose clients get an answer while a script holds up their event loops. */
+    /** Sets the transport whose clients get an answer while a script holds up their event loops. */
     public void attend(Transport transport) {
         busyLoops.transport(transport);
     }
@@ -100,11 +100,6 @@ public final class SessionFactory implements HandlerFactory {
         connection.farewell(why.encoded(isMemcached(connection)));
         server.clients().countRefused();
         return null;
-    }
-
-    /** Creates the background work of an event loop without a share of the partitions. */
-    public LoopTask watch(EventLoop loop) {
-        return new SessionUpkeep(context(loop));
     }
 
     /**

@@ -1,11 +1,10 @@
 package dev.torc.server.session;
 
 import dev.torc.commands.feature.memcached.MemcachedState;
-import dev.torc.transport.LoopTask;
 
 /** The background work of every event loop: ends waits in time, and checks its sessions once a second. */
-final class SessionUpkeep implements LoopTask {
-    private static final long TICK_NS = 10_000_000;
+final class SessionUpkeep {
+
     private static final long SECOND_NS = 1_000_000_000;
 
     /** How soon the sessions are checked again while long replies are copied ahead of slow readers. */
@@ -20,14 +19,12 @@ final class SessionUpkeep implements LoopTask {
         this.context = context;
     }
 
-    @Override
-    public long run(long nowNs) {
+    void run(long nowNs) {
         context.dispatcher.endWaits();
         if (!started || nowNs - nextWatchNs >= 0) {
             started = true;
             nextWatchNs = nowNs + watch();
         }
-        return TICK_NS;
     }
 
     /** Whether a client depends on the next call being in time. */

@@ -13,7 +13,7 @@ import dev.torc.server.TestClient;
 import dev.torc.server.TorcServer;
 import dev.torc.transport.OpensslProgram;
 import dev.torc.transport.TestCertificates;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.torc.server.TestClient;
 import dev.torc.transport.ClientSockets;
 import dev.torc.transport.TestCertificates;
 import dev.torc.transport.TlsConfig;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -25,7 +25,8 @@ final class RawAddresses {
             # Search indexes, which lie beside the store.
             search.document search.index search.terms search.vector
             # A request's way from the socket to its handler and back, in a server and in the proxy.
-            transport.epoll transport.netty protocol.request protocol.reply protocol.text protocol.memcached
+            transport.epoll transport.netty transport.tls
+            protocol.request protocol.reply protocol.text protocol.memcached
             protocol.client server.session proxy.client proxy.link proxy.topology
             proxy.resp proxy.merge proxy.hotkeys proxy.memcached
             commands.call commands.call.spec commands.call.client commands.execution commands.feature.users

@@ -16,7 +16,7 @@ import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.server.RunningServer;
 import dev.torc.transport.TlsConfig;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import dev.torc.peers.Large;
 import dev.torc.relay.KafkaAccess;
 import dev.torc.transport.MountedSecret;
 import dev.torc.transport.TestCertificates;
-import dev.torc.transport.netty.TlsClient;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,11 +1,11 @@
 package dev.torc.transport.epoll;
 
 import dev.torc.memory.NativeBuffer;
-import dev.torc.transport.BusyHandler;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
 import dev.torc.transport.SocketInfo;
+import dev.torc.transport.tls.TlsBusyHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,25 +120,21 @@ final class EpollConnection implements Connection {
      * Lets a busy handler answer the waiting input, while another connection's turn holds the loop up. Connections with
      * buffered requests or unsent output are left alone.
      */
-    void attend(BusyHandler busyHandler, Libc libc, long buffer, int capacity) {
+    void attend(TlsBusyHandler busyHandler, Libc libc, long buffer, int capacity) {
         if ((state & (BUFFERED | DOOMED | BROKEN | CLOSED | PAUSED | FULL)) != 0) {
             return;
         }
-        int come = libc.peek(fd, buffer, capacity);
-        int answered = come <= 0 ? 0 : busyHandler.answer(handler(), buffer, come);
+        int answered = busyHandler.answer(handler(), buffer, Math.max(0, libc.peek(fd, buffer, capacity)));
         if (answered > 0) {
             libc.recv(fd, buffer, answered);
-            if (busyHandler.replyLength() > 0) {
-                // The reply is short and the socket's buffer empty. A client that cannot take even this loses the reply
-                // and the connection.
-                int sent = libc.send(fd, busyHandler.replyAddress(), busyHandler.replyLength());
-                if (sent != busyHandler.replyLength()) {
-                    closeNow();
-                }
-            }
-            if (handler().wantsClose()) {
-                wake();
-            }
+        }
+        // The reply is short and the socket's buffer empty. A client that cannot take even this is disconnected.
+        int length = busyHandler.replyLength();
+        if (length > 0 && libc.send(fd, busyHandler.replyAddress(), length) != length) {
+            closeNow();
+        }
+        if (answered > 0 && handler().wantsClose()) {
+            wake();
         }
     }
 
@@ -153,6 +149,7 @@ final class EpollConnection implements Connection {
             if ((state & DOOMED) == 0) {
                 if ((state & BUFFERED) != 0) {
                     if (h.wantsTurn()) { // pushed messages may have filled the output since, so that no turn is wanted
+                        loop.countConnectionTurn();
                         h.turn();
                     }
                 } else if (isReading()) {
@@ -181,6 +178,7 @@ final class EpollConnection implements Connection {
             if (n < wanted && (state & LAST_INPUT) == 0) {
                 state &= ~READABLE;
             }
+            loop.countConnectionTurn();
             h.received(n);
             return;
         }
@@ -206,7 +204,7 @@ final class EpollConnection implements Connection {
             close();
             return;
         }
-        boolean output = h.outputLength() > 0;
+        boolean output = h.hasOutput();
         boolean ending = h.wantsClose();
         if (ending && !output) {
             discardInput();
@@ -216,7 +214,12 @@ final class EpollConnection implements Connection {
         boolean buffered = !ending && h.wantsTurn();
         boolean inputOver = (state & (ENDED | DRAINING)) != 0;
         if (inputOver && !output && !buffered && !h.owesReply((state & (ENDED | LAST_INPUT)) != 0)) {
-            close();
+            if (h.addTrailer()) {
+                state |= PAUSED;
+                enqueue();
+            } else {
+                close();
+            }
             return;
         }
         if (buffered) {
@@ -345,11 +348,6 @@ final class EpollConnection implements Connection {
     @Override
     public SocketInfo socket() {
         return socket;
-    }
-
-    @Override
-    public boolean isTls() {
-        return false;
     }
 
     @Override

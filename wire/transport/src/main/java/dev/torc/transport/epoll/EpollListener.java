@@ -127,7 +127,7 @@ final class EpollListener implements Listener {
             return null; // no connection is waiting, or it has gone already and the kernel will report the next
         }
         if (localAddress != null && isUnix()) {
-            return new SocketInfo(accepted, localAddress, localAddress, true, true, false);
+            return new SocketInfo(accepted, localAddress, localAddress, true, true, false, endpoint.tls());
         }
         String remote = SocketAddresses.text(libc.scratch() + 8);
         boolean loopback = SocketAddresses.isLoopback(libc.scratch() + 8);
@@ -137,7 +137,8 @@ final class EpollListener implements Listener {
                 localAddress == null ? localAddressOf(accepted) : localAddress,
                 loopback,
                 false,
-                false);
+                false,
+                endpoint.tls());
     }
 
     private String localAddressOf(int accepted) {

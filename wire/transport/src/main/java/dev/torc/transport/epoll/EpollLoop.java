@@ -3,13 +3,14 @@ package dev.torc.transport.epoll;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.AbstractLoop;
-import dev.torc.transport.BusyHandler;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
 import dev.torc.transport.thread.Joining;
+import dev.torc.transport.tls.TlsBusyHandler;
+import dev.torc.transport.tls.TlsLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -81,6 +82,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
     private final NativeBuffer events = NativeBuffer.permanent((long) EVENTS_PER_TURN * Libc.EVENT_BYTES);
     private LoopTask task = _ -> 0;
     private @Nullable Runnable whenSignalled;
+    private @Nullable TlsLoop tlsLoop;
 
     /** Connections, indexed by file descriptor. */
     private @Nullable EpollConnection[] connections = new EpollConnection[64];
@@ -314,7 +316,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
      */
     // compares identity: only the very connection whose turn is running is left out
     @SuppressWarnings("ReferenceEquality")
-    void attend(BusyHandler busyHandler, Libc itsLibc, long buffer, int capacity) {
+    void attend(TlsBusyHandler busyHandler, Libc itsLibc, long buffer, int capacity) {
         synchronized (attendance) {
             if (!handedOver) {
                 return;
@@ -331,14 +333,19 @@ final class EpollLoop extends AbstractLoop implements Runnable {
 
     @Override
     public void connect(InetSocketAddress address, boolean tls, HandlerFactory factory) {
-        if (tls) {
-            throw new IllegalArgumentException("TLS (expected: a transport that has it)");
-        }
-        open(SocketInfo.to(address, OutgoingSocket.open(libc, address)), factory);
+        HandlerFactory outermost = tls ? tls().connecting(address, factory) : factory;
+        open(SocketInfo.to(address, OutgoingSocket.open(libc, address), tls), outermost);
     }
 
     private void open(SocketInfo accepted) {
-        open(accepted, handlers);
+        open(accepted, accepted.tls() ? tls().accepting(handlers) : handlers);
+    }
+
+    private TlsLoop tls() {
+        if (tlsLoop == null) {
+            tlsLoop = new TlsLoop(transport.tls(), this);
+        }
+        return tlsLoop;
     }
 
     private void open(SocketInfo accepted, HandlerFactory factory) {

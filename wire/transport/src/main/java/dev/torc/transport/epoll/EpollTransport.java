@@ -8,16 +8,20 @@ import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
 import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
+import dev.torc.transport.tls.TlsBusyHandler;
+import dev.torc.transport.tls.TlsService;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Serves plain TCP and Unix sockets through Linux's epoll. */
+/** Serves TCP and Unix sockets through Linux's epoll. */
 public final class EpollTransport extends AbstractTransport<EpollLoop, EpollListener> {
     /** Most bytes of a client's input that a {@link BusyHandler} answers at once. Larger input waits for the loop. */
     private static final int ATTENDED_BYTES = 16 << 10;
 
+    private final TlsService tls = new TlsService();
+    private @Nullable TlsBusyHandler attendant;
     private @Nullable Libc attendantsLibc;
     private NativeBuffer attendantsBuffer = NativeBuffer.EMPTY;
 
@@ -35,7 +39,7 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
         if (!Platform.HAS_LINUX_CALLS) {
             throw new IOException("the transport epoll needs Linux (expected: auto or netty)");
         }
-        for (int i = config.firstLoop(); i < config.firstLoop() + config.loops(); i++) {
+        for (int i = 0; i < config.loops(); i++) {
             loops.add(new EpollLoop(this, config, i, coalescers.get()));
         }
     }
@@ -68,13 +72,16 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
 
     @Override
     public Listener listen(Endpoint endpoint) throws IOException {
-        if (endpoint.tls()) {
-            throw new IllegalArgumentException("endpoint, " + endpoint + " (expected: one without TLS)");
-        }
+        tls.check(endpoint);
         EpollListener listener = new EpollListener(this, endpoint);
         listeners.add(listener);
         loops.getFirst().accept(listener);
         return listener;
+    }
+
+    @Override
+    public TlsService tls() {
+        return tls;
     }
 
     List<EpollListener> listeners() {
@@ -90,11 +97,14 @@ public final class EpollTransport extends AbstractTransport<EpollLoop, EpollList
             attendantsLibc = new Libc();
             attendantsBuffer = NativeBuffer.permanent(ATTENDED_BYTES);
         }
+        if (attendant == null || !attendant.wraps(busyHandler)) {
+            attendant = new TlsBusyHandler(busyHandler);
+        }
         if (loops.getFirst().isHandedOver()) {
             acceptInItsPlace();
         }
         for (EpollLoop loop : loops) {
-            loop.attend(busyHandler, attendantsLibc, attendantsBuffer.address(), ATTENDED_BYTES);
+            loop.attend(attendant, attendantsLibc, attendantsBuffer.address(), ATTENDED_BYTES);
         }
         return true;
     }

@@ -4,6 +4,7 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.transport.BusyHandler;
 import dev.torc.transport.ConnectionHandler;
+import dev.torc.transport.tls.TlsBusyHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.IoOps;
@@ -38,15 +39,15 @@ final class BusyInput {
 
     private static final int BYTES = 64 << 10;
 
-    private final BusyHandler busyHandler;
+    private final TlsBusyHandler busyHandler;
     private final NativeBuffer buffer = NativeBuffer.permanent(BYTES);
 
     BusyInput(BusyHandler busyHandler) {
-        this.busyHandler = busyHandler;
+        this.busyHandler = new TlsBusyHandler(busyHandler);
     }
 
     boolean isOf(BusyHandler other) {
-        return busyHandler.equals(other);
+        return busyHandler.wraps(other);
     }
 
     /** Takes what is answered out of the input. Returns the replies, or null if there are none. */
@@ -57,7 +58,7 @@ final class BusyInput {
         Memory.copy(copy, 0, buffer.address(), length);
         int answered = busyHandler.answer(handler, buffer.address(), length);
         input.skipBytes(answered);
-        if (answered == 0 || busyHandler.replyLength() == 0) {
+        if (busyHandler.replyLength() == 0) {
             return null;
         }
         byte[] reply = Memory.toArray(busyHandler.replyAddress(), busyHandler.replyLength());

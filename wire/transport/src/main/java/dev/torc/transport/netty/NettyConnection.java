@@ -10,17 +10,13 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoHandle;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.DecoderException;
-import io.netty.handler.ssl.SslCloseCompletionEvent;
-import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
-import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +34,6 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
      * every event loop.
      */
     private static final int CHUNK_BYTES = 64 << 10;
-
-    /**
-     * Most TLS records that may wait to be sent, far more than a chunk of output needs. Only a peer that keeps asking
-     * for new keys and does not read exceeds it.
-     */
-    private static final int TLS_RECORDS_MAX = 64;
 
     /**
      * How long a connection that was closed in order still takes input and throws it away. If input were left unread,
@@ -70,31 +60,16 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     private final Channel channel;
     private final SocketInfo socket;
     private int state;
-    private final @Nullable TlsHandler ssl;
-    private @Nullable HandshakeGate gate;
     private @Nullable ConnectionHandler handler;
     /** Input that was already on its way when reading was switched off. */
     private @Nullable ArrayDeque<ByteBuf> backlog;
     /** Size of the piece of output that the kernel has not taken yet. A turn follows when it has. */
     private int unsentBytes;
 
-    NettyConnection(NettyLoop loop, Channel channel, SocketInfo socket, @Nullable TlsHandler ssl) {
+    NettyConnection(NettyLoop loop, Channel channel, SocketInfo socket) {
         this.loop = loop;
         this.channel = channel;
         this.socket = socket;
-        this.ssl = ssl;
-    }
-
-    @Override
-    public void handlerAdded(ChannelHandlerContext context) {
-        if (ssl != null) {
-            if (!socket.outgoing()) {
-                ssl.setHandshakeTimeoutMillis(0); // the gate has the time limit
-                gate = new HandshakeGate(loop.logins(), ssl.handshakeFuture());
-                context.pipeline().addFirst(gate);
-            }
-            context.pipeline().addBefore(context.name(), null, ssl);
-        }
     }
 
     /** Sets the connection's handler, before the channel is connected. */
@@ -126,17 +101,13 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         ConnectionHandler opened = null;
         if (!loop.isDraining()) {
             try {
-                opened = loop.handlers().open(this);
+                opened = loop.handlers(socket.tls()).open(this);
             } catch (Throwable e) {
                 LOG.error("Connection from {} closed: it could not be set up", remoteAddress(), e);
             }
         }
         if (opened == null) {
-            if (ssl == null) {
-                endInOrder();
-            } else {
-                abort();
-            }
+            endInOrder();
             return;
         }
         handler = opened;
@@ -156,6 +127,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
                 && !unread
                 && handler != null
                 && channel.config().isAutoRead()) {
+            if (socket.tls() && loop.attended() instanceof BusyInput attended) {
+                answer(attended, handler, Unpooled.EMPTY_BUFFER);
+            }
             ((IoHandle) channel.unsafe()).handle(BusyInput.REGISTRATION, input);
         }
     }
@@ -173,7 +147,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         } else {
             input.release();
         }
-        later(this::finishTurn);
+        enqueue();
     }
 
     /** Runs an action on the loop's own thread, once its long turn is over. */
@@ -216,29 +190,18 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        if (loop.attended() != null) {
-            return;
-        }
-        ChannelOutboundBuffer output = channel.unsafe().outboundBuffer();
-        if (ssl != null && output != null && output.size() > TLS_RECORDS_MAX) {
-            LOG.info("Connection from {} closed: it does not read what it makes TLS answer", remoteAddress());
-            abortTurn();
-        } else {
+        if (loop.attended() == null) {
             finishTurn();
         }
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
-            identify(); // also for a busy handler, which may answer the first request
-            return;
-        }
         if (loop.attended() != null) {
             later(() -> userEventTriggered(context, event));
             return;
         }
-        if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
+        if (event instanceof ChannelInputShutdownEvent) {
             state |= ENDED;
             if ((state & ENDING) != 0) {
                 channel.close();
@@ -248,22 +211,13 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         }
     }
 
-    private void identify() {
-        X509Certificate certificate = ssl == null ? null : ssl.clientCertificate();
-        if (handler != null && certificate != null) {
-            handler.identified(certificate);
-        }
-    }
-
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (loop.attended() != null) {
             later(() -> exceptionCaught(context, cause));
             return;
         }
-        if (cause instanceof DecoderException) {
-            LOG.info("Connection from {} closed: {}", remoteAddress(), String.valueOf(cause.getCause()));
-        } else if (cause instanceof IOException) {
+        if (cause instanceof IOException) {
             LOG.debug("Connection from {} lost", remoteAddress(), cause);
         } else {
             LOG.error("Connection {} closed: error in its pipeline", remoteAddress(), cause);
@@ -377,7 +331,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         if (!channel.isActive()) {
             return; // a write has failed, and closed() will be called soon
         }
-        boolean output = h.outputLength() > 0;
+        boolean output = h.hasOutput();
         boolean ending = h.wantsClose();
         if (ending && !output) {
             endInOrder();
@@ -388,7 +342,11 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         boolean unread = backlog != null && !backlog.isEmpty();
         boolean inputOver = (state & DRAINING) != 0 || ((state & ENDED) != 0 && !unread);
         if (inputOver && !output && !buffered && !h.owesReply((state & ENDED) != 0)) {
-            endInOrder();
+            if (h.addTrailer()) {
+                enqueue();
+            } else {
+                endInOrder();
+            }
             return;
         }
         state = buffered ? state | BUFFERED : state & ~BUFFERED;
@@ -397,7 +355,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         }
         // The JDK's sockets notice a hang-up only while they are read, so a handler that waits is read ahead once.
         boolean waiting = !ending && !buffered && !output && (state & (DRAINING | ENDED)) == 0;
-        wanting |= waiting && channel instanceof NioSocketChannel;
+        wanting |= waiting
+                && (channel instanceof NioSocketChannel
+                        || channel instanceof NioDomainSocketChannel && !h.owesReply(true));
         // Netty's Unix sockets have no half close: they close at the end of input. So they are not read while output is
         // waiting, and do not notice that end.
         boolean read = wanting && !unread && (!socket.unix() || unsentBytes == 0);
@@ -470,17 +430,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         releaseHandler();
     }
 
-    /** Closes the socket at once, also under TLS. */
     void abort() {
         state |= DOOMED;
-        TlsHandler tls = ssl;
-        ChannelHandlerContext beforeTls =
-                tls == null ? null : channel.pipeline().context(tls);
-        if (beforeTls != null) {
-            beforeTls.close();
-        } else {
-            channel.close();
-        }
+        channel.close();
     }
 
     /**
@@ -492,7 +444,8 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
         }
         state |= ENDING;
         channel.config().setAutoRead(true);
-        (ssl == null ? context().writeAndFlush(Unpooled.EMPTY_BUFFER) : ssl.closeOutbound())
+        context()
+                .writeAndFlush(Unpooled.EMPTY_BUFFER)
                 .addListener(_ -> ((DuplexChannel) channel).shutdownOutput().addListener(_ -> {
                     if ((state & ENDED) != 0) {
                         channel.close();
@@ -521,21 +474,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     @Override
-    public boolean isTls() {
-        return ssl != null;
-    }
-
-    @Override
-    public boolean isNearTransportLimit() {
-        return ssl != null && loop.transport().isNearTlsLimit();
-    }
-
-    @Override
     public long bufferedBytes() {
         long bytes = unsentBytes;
-        if (ssl != null) {
-            bytes += ssl.inputBytes() + (gate == null ? 0 : gate.heldBytes());
-        }
+
         if (backlog != null) {
             for (ByteBuf input : backlog) {
                 bytes += input.capacity();
@@ -561,8 +502,6 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 
     @Override
     public void farewell(byte[] bytes) {
-        if (ssl == null) {
-            context().writeAndFlush(Unpooled.wrappedBuffer(bytes), channel.voidPromise());
-        }
+        context().writeAndFlush(Unpooled.wrappedBuffer(bytes), channel.voidPromise());
     }
 }

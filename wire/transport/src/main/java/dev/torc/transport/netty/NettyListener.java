@@ -11,10 +11,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.SocketProtocolFamily;
@@ -45,7 +43,6 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
     private final int port;
     private volatile int keepAliveSeconds;
     private boolean acceptTroubleLogged;
-    private boolean refusalLogged;
 
     /** Binds and listens. Connections are accepted only if {@code accepting}. */
     NettyListener(NettyTransport transport, Endpoint endpoint, NettyLoop loop, boolean accepting) throws IOException {
@@ -114,51 +111,17 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
     public void channelRead(ChannelHandlerContext context, Object message) {
         acceptTroubleLogged = false;
         Channel accepted = (Channel) message;
-        if (endpoint.tls() && transport.connections() >= transport.tlsConnectionsMax()) {
-            refuse(accepted);
-            return;
-        }
-        refusalLogged = false;
         NettyLoop target = transport.leastLoaded();
         try {
             configure(accepted.config());
             SocketInfo socket = describe(accepted);
-            accepted.pipeline()
-                    .addLast(
-                            endpoint.tls()
-                                    ? encrypted(target, socket)
-                                    : new NettyConnection(target, accepted, socket, null));
+            accepted.pipeline().addLast(new NettyConnection(target, accepted, socket));
         } catch (RuntimeException e) {
             LOG.debug("Connection lost before it was set up", e);
             accepted.unsafe().closeForcibly();
             return;
         }
         target.assign(accepted);
-    }
-
-    /**
-     * Sets TLS up only when the loop has taken the channel. A channel that never gets there would not free a native
-     * engine.
-     */
-    private ChannelHandler encrypted(NettyLoop target, SocketInfo socket) {
-        TlsContext tls = transport.tlsContext();
-        return new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(Channel taken) {
-                taken.pipeline().addLast(new NettyConnection(target, taken, socket, tls.newHandler(taken.alloc())));
-            }
-        };
-    }
-
-    /** Closes a connection before its TLS handshake, which would take memory. */
-    private void refuse(Channel accepted) {
-        accepted.unsafe().closeForcibly();
-        if (!refusalLogged) {
-            LOG.warn(
-                    "TLS connections refused: {} are open, and more would take too much of the Java heap (-Xmx)",
-                    transport.tlsConnectionsMax());
-            refusalLogged = true;
-        }
     }
 
     private void configure(ChannelConfig config) {
@@ -191,11 +154,12 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
     private SocketInfo describe(Channel accepted) {
         if (isUnix()) {
             String path = endpoint + ":0";
-            return new SocketInfo(-1, path, path, true, true, false);
+            return new SocketInfo(-1, path, path, true, true, false, endpoint.tls());
         }
         boolean local = accepted.remoteAddress() instanceof InetSocketAddress inet
                 && inet.getAddress().isLoopbackAddress();
-        return new SocketInfo(-1, text(accepted.remoteAddress()), text(accepted.localAddress()), local, false, false);
+        return new SocketInfo(
+                -1, text(accepted.remoteAddress()), text(accepted.localAddress()), local, false, false, endpoint.tls());
     }
 
     private static String text(@Nullable SocketAddress address) {

@@ -6,6 +6,7 @@ import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TransportConfig;
+import dev.torc.transport.tls.TlsLoop;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -46,7 +47,7 @@ final class NettyLoop extends AbstractLoop {
     private final Set<NettyConnection> connections = new LinkedHashSet<>();
     private final Queue<NettyConnection> turns = new ArrayDeque<>();
     private final Runnable runTurns = this::runTurns;
-    private final Logins logins = new Logins(this::afterNextPoll, System::nanoTime);
+    private @Nullable TlsLoop tlsLoop;
     private boolean turnsScheduled;
     private LoopTask task = _ -> 0;
 
@@ -109,12 +110,15 @@ final class NettyLoop extends AbstractLoop {
         return netty;
     }
 
-    Logins logins() {
-        return logins;
+    private TlsLoop tls() {
+        if (tlsLoop == null) {
+            tlsLoop = new TlsLoop(transport.tls(), this);
+        }
+        return tlsLoop;
     }
 
-    HandlerFactory handlers() {
-        return handlers;
+    HandlerFactory handlers(boolean tls) {
+        return tls ? tls().accepting(handlers) : handlers;
     }
 
     boolean isDraining() {
@@ -133,7 +137,7 @@ final class NettyLoop extends AbstractLoop {
             reportDrained();
         });
         arrivals.add(channel);
-        netty.execute(() -> logins.add(this::openArrival, false));
+        netty.execute(this::openArrival);
     }
 
     private void openArrivals() {
@@ -158,7 +162,9 @@ final class NettyLoop extends AbstractLoop {
     /** Notes whose turn begins; null after its end. */
     void current(@Nullable NettyConnection connection) {
         current = connection;
-        logins.clientWasServed();
+        if (connection != null) {
+            countConnectionTurn();
+        }
     }
 
     /** Returns who answers this loop's clients in place of their handlers; null if the loop itself runs. */
@@ -189,10 +195,7 @@ final class NettyLoop extends AbstractLoop {
                         connection.attend(transport.sockets().input());
                     }
                 }
-                boolean more = true;
-                while (more && !wantedBack) {
-                    more = logins.runStep();
-                }
+
             } finally {
                 netty.substitute(null);
                 attended = null;
@@ -202,14 +205,14 @@ final class NettyLoop extends AbstractLoop {
 
     @Override
     public void connect(InetSocketAddress address, boolean tls, HandlerFactory factory) {
+        HandlerFactory outermost = tls ? tls().connecting(address, factory) : factory;
         Channel channel = transport.sockets().client();
         transport.configure(channel.config());
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
         channel.config().setAutoRead(false);
-        NettyConnection connection = new NettyConnection(
-                this, channel, SocketInfo.to(address, -1), tls ? transport.newOutgoingTls(address) : null);
-        ConnectionHandler opened = factory.open(connection);
+        NettyConnection connection = new NettyConnection(this, channel, SocketInfo.to(address, -1, tls));
+        ConnectionHandler opened = outermost.open(connection);
         if (opened == null) {
             channel.unsafe().closeForcibly();
             return;

@@ -1,13 +1,11 @@
 package dev.torc.transport.netty;
 
-import dev.torc.heap.SharedHeap;
 import dev.torc.transport.AbstractTransport;
 import dev.torc.transport.BusyHandler;
 import dev.torc.transport.Endpoint;
 import dev.torc.transport.Listener;
-import dev.torc.transport.TlsConfig;
-import dev.torc.transport.TlsTransport;
 import dev.torc.transport.TransportConfig;
+import dev.torc.transport.tls.TlsService;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.ChannelConfig;
@@ -15,13 +13,10 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import java.io.IOException;
 import java.net.Inet6Address;
-import java.net.InetSocketAddress;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** Serves plain TCP, TLS and Unix sockets through Netty. */
-public final class NettyTransport extends AbstractTransport<NettyLoop, NettyListener> implements TlsTransport {
+/** Serves TCP and Unix sockets through Netty. */
+public final class NettyTransport extends AbstractTransport<NettyLoop, NettyListener> {
     private static final int PAGE_BYTES = 8 << 10;
     /** Size of the chunks in which Netty takes memory from the system, as a power of two of its page size: 1 MB. */
     private static final int CHUNK_ORDER = 7;
@@ -29,15 +24,8 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
     /** Most bytes that one turn reads. */
     private static final int READ_BYTES = 32 << 10;
 
-    /**
-     * Java heap that the JDK's TLS takes for a connection: 7.5 KB, during the handshake twice that, and up to 16 KB for
-     * an incomplete message. BoringSSL takes about as much outside the heap, so the same limit bounds both. The worst
-     * case counts, because any client may stop in the middle of a handshake.
-     */
-    private static final long TLS_HEAP_BYTES = 24L << 10;
-
     private final NettySockets sockets;
-    private final long tlsConnectionsMax;
+    private final TlsService tls;
     private final ByteBufAllocator allocator;
     /**
      * Loop that has the listeners and no connections. Opening or closing a listener waits for its loop. A loop that
@@ -45,8 +33,6 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
      */
     private final NettyLoop acceptor;
 
-    private volatile @Nullable ReloadingTls<TlsContext> tls;
-    private volatile @Nullable SSLContext outgoingTls;
     private @Nullable BusyInput attended;
 
     /** Creates a transport with the fastest sockets that the system has. */
@@ -54,16 +40,14 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
         this(config, NettySockets.best());
     }
 
-    /** Creates a transport that limits TLS connections, so that their state takes at most half of the Java heap. */
     public NettyTransport(TransportConfig config, NettySockets sockets) {
-        this(config, sockets, Runtime.getRuntime().maxMemory() / 2 / TLS_HEAP_BYTES);
+        this(config, sockets, new TlsService());
     }
 
-    /** @param tlsConnectionsMax limit of TLS connections; further ones are refused */
-    public NettyTransport(TransportConfig config, NettySockets sockets, long tlsConnectionsMax) {
+    public NettyTransport(TransportConfig config, NettySockets sockets, TlsService tls) {
         super(config);
         this.sockets = sockets;
-        this.tlsConnectionsMax = tlsConnectionsMax;
+        this.tls = tls;
         allocator = new PooledByteBufAllocator(
                 true,
                 1,
@@ -73,7 +57,7 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
                 PooledByteBufAllocator.defaultSmallCacheSize(),
                 PooledByteBufAllocator.defaultNormalCacheSize(),
                 false);
-        for (int i = config.firstLoop(); i < config.firstLoop() + config.loops(); i++) {
+        for (int i = 0; i < config.loops(); i++) {
             loops.add(new NettyLoop(this, config.handlers(), i, config.threadName() + "-" + i));
         }
         acceptor = new NettyLoop(this, config.handlers(), -1, config.threadName() + "-accept");
@@ -92,9 +76,7 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
 
     @Override
     public synchronized Listener listen(Endpoint endpoint) throws IOException {
-        if (endpoint.tls() && tls == null) {
-            throw new IllegalStateException("endpoint, " + endpoint + " (expected: tls() before)");
-        }
+        tls.check(endpoint);
         if (endpoint instanceof Endpoint.Tcp tcp) {
             NettyListener otherFamily = otherWildcard(tcp);
             if (otherFamily != null && !isIpv6(tcp)) {
@@ -134,46 +116,8 @@ public final class NettyTransport extends AbstractTransport<NettyLoop, NettyList
     }
 
     @Override
-    public void tls(TlsConfig settings) throws IOException {
-        tls = new ReloadingTls<>(ReloadingTls.paths(settings), () -> TlsContext.of(settings), System::nanoTime);
-    }
-
-    @Override
-    public String tlsLibrary() {
-        return tlsContext().library();
-    }
-
-    @Override
-    public void outgoingTls(TlsConfig settings) throws IOException {
-        outgoingTls = TlsClient.context(settings);
-    }
-
-    TlsHandler newOutgoingTls(InetSocketAddress server) {
-        SSLContext context = outgoingTls;
-        if (context == null) {
-            throw new IllegalStateException("no TLS settings for connections to other servers");
-        }
-        SSLEngine engine = context.createSSLEngine(server.getHostString(), server.getPort());
-        engine.setUseClientMode(true);
-        return new TlsHandler(engine);
-    }
-
-    TlsContext tlsContext() {
-        ReloadingTls<TlsContext> context = tls;
-        if (context == null) {
-            throw new IllegalStateException("no TLS settings");
-        }
-        return context.get();
-    }
-
-    /** The last sixteenth of the TLS connections is left to the server's own links. */
-    boolean isNearTlsLimit() {
-        return connections() > tlsConnectionsMax - tlsConnectionsMax / 16
-                || !SharedHeap.PROCESS.hasRoom(TLS_HEAP_BYTES, 0);
-    }
-
-    long tlsConnectionsMax() {
-        return tlsConnectionsMax;
+    public TlsService tls() {
+        return tls;
     }
 
     NettySockets sockets() {

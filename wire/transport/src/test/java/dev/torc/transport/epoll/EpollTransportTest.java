@@ -137,7 +137,8 @@ class EpollTransportTest {
 
     private static void fill(EpollConnection[] connections, EpollLoop loop) {
         for (int i = 0; i < connections.length; i++) {
-            SocketInfo accepted = new SocketInfo(i, "127.0.0.1:" + (10_000 + i), "127.0.0.1:6379", true, false, false);
+            SocketInfo accepted =
+                    new SocketInfo(i, "127.0.0.1:" + (10_000 + i), "127.0.0.1:6379", true, false, false, false);
             connections[i] = new EpollConnection(loop, accepted);
         }
     }
@@ -196,7 +197,7 @@ class EpollTransportTest {
             }
             return 200_000;
         };
-        TransportConfig config = new TransportConfig(1, 0, "torc-loop", true, _ -> null, _ -> task);
+        TransportConfig config = new TransportConfig(1, "torc-loop", true, _ -> null, _ -> task);
         try (EpollTransport transport = new EpollTransport(config)) {
             transport.start();
             awaitCount(calls, at.length);
@@ -214,7 +215,7 @@ class EpollTransportTest {
     @ValueSource(booleans = {true, false})
     void sleepsPreciselyOnlyToCoalesce(boolean coalescing) throws Exception {
         TransportConfig config =
-                new TransportConfig(1, 0, "torc-loop", coalescing, _ -> null, _ -> _ -> TransportKind.IDLE_NS);
+                new TransportConfig(1, "torc-loop", coalescing, _ -> null, _ -> _ -> TransportKind.IDLE_NS);
         try (EpollTransport transport = new EpollTransport(config)) {
             transport.start();
             CompletableFuture<String> slackNs = new CompletableFuture<>();

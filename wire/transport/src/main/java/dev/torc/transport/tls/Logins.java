@@ -1,4 +1,4 @@
-package dev.torc.transport.netty;
+package dev.torc.transport.tls;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
  * <p>So the steps of logins wait here. They run in slices, and the loop polls its sockets after each. While connected
  * clients have requests, these get as much time as the last slice took. Time that they leave goes to logins.
  *
- * <p>Netty could run handshakes on other threads. But their results would wait for a loop that a script holds up, and
- * so would the client that wants to send SCRIPT KILL.
+ * <p>Handshakes could run on other threads. But their results would wait for a loop that a script holds up, and so
+ * would the client that wants to send SCRIPT KILL.
  *
  * <p>Only the loop's thread, or the thread that attends in its place, uses this object.
  */
@@ -47,7 +47,7 @@ final class Logins {
     }
 
     /** Runs the next step. Returns false if there is none. */
-    boolean runStep() {
+    private boolean runStep() {
         Runnable step = urgent.isEmpty() ? others.poll() : urgent.poll();
         if (step != null) {
             step.run();

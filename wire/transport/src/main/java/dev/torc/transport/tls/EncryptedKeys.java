@@ -1,4 +1,4 @@
-package dev.torc.transport.netty;
+package dev.torc.transport.tls;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.torc.transport.netty;
+package dev.torc.transport.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.torc.transport.netty;
+package dev.torc.transport.tls;
 
 import dev.torc.transport.TlsConfig;
 import java.io.IOException;

@@ -1,9 +1,10 @@
-package dev.torc.transport.netty;
+package dev.torc.transport.tls;
 
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.TlsConfig.Library;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class BoringSsl {
     private static final Cleaner CLEANER = Cleaner.create();
+
+    /** The engine copies handshake messages through these buffers: one arena, in chunks of 256 KB. */
+    private static final ByteBufAllocator BUFFERS = new PooledByteBufAllocator(true, 1, 1, 8 << 10, 5, 0, 0, false);
 
     /** BoringSSL always offers these in TLS 1.3. */
     private static final List<String> SUITES =
@@ -99,16 +103,16 @@ final class BoringSsl {
                 .orElse(null);
     }
 
-    TlsHandler newHandler(ByteBufAllocator allocator) {
+    RecordCodec newCodec() {
         try {
-            ReferenceCountedOpenSslEngine engine = (ReferenceCountedOpenSslEngine) context.newEngine(allocator);
+            ReferenceCountedOpenSslEngine engine = (ReferenceCountedOpenSslEngine) context.newEngine(BUFFERS);
             // The client's order decides, as by default in Redis.
             SSL.clearOptions(engine.sslPointer(), SSL.SSL_OP_CIPHER_SERVER_PREFERENCE);
             if (engine.getNeedClientAuth() || engine.getWantClientAuth()) {
                 // A ticket is good for two days, and would let a client in after its certificate has ended.
                 SSL.setOptions(engine.sslPointer(), SSL.SSL_OP_NO_TICKET);
             }
-            return new BoringSslHandler(engine);
+            return new BoringSslCodec(engine);
         } finally {
             Reference.reachabilityFence(this);
         }

@@ -1,4 +1,4 @@
-package dev.torc.transport.netty;
+package dev.torc.transport.tls;
 
 import dev.torc.transport.TlsPolicy;
 import java.io.IOException;

@@ -1,9 +1,9 @@
-package dev.torc.transport.netty;
+package dev.torc.transport.tls;
 
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsConfig.ClientCertificates;
 import dev.torc.transport.TlsConfig.Library;
-import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -13,7 +13,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
@@ -27,11 +27,11 @@ final class TlsContext {
 
     private static final int SESSION_SECONDS = 300;
 
-    private final Function<ByteBufAllocator, TlsHandler> handlers;
+    private final Supplier<RecordCodec> codecs;
     private final String library;
 
-    private TlsContext(Function<ByteBufAllocator, TlsHandler> handlers, String library) {
-        this.handlers = handlers;
+    private TlsContext(Supplier<RecordCodec> codecs, String library) {
+        this.codecs = codecs;
         this.library = library;
     }
 
@@ -62,7 +62,7 @@ final class TlsContext {
             }
             String obstacle = BoringSsl.obstacle(settings, rules, key);
             if (obstacle == null) {
-                return new TlsContext(new BoringSsl(builder, rules)::newHandler, "BoringSSL");
+                return new TlsContext(new BoringSsl(builder, rules)::newCodec, "BoringSSL");
             }
             if (settings.library() == Library.BORINGSSL) {
                 throw new IOException(
@@ -92,15 +92,14 @@ final class TlsContext {
                 .sessionTimeout(SESSION_SECONDS);
     }
 
-    private static Function<ByteBufAllocator, TlsHandler> java(SslContextBuilder builder, TlsRules rules)
-            throws IOException {
+    private static Supplier<RecordCodec> java(SslContextBuilder builder, TlsRules rules) throws IOException {
         SslContext context = builder.sslProvider(SslProvider.JDK).build();
-        return allocator -> {
-            SSLEngine engine = context.newEngine(allocator);
+        return () -> {
+            SSLEngine engine = context.newEngine(UnpooledByteBufAllocator.DEFAULT);
             SSLParameters parameters = rules.restrict(engine.getSSLParameters());
             parameters.setUseCipherSuitesOrder(false); // the client's order decides, as by default in Redis
             engine.setSSLParameters(parameters);
-            return new TlsHandler(engine);
+            return new RecordCodec(engine);
         };
     }
 
@@ -109,8 +108,8 @@ final class TlsContext {
         return library;
     }
 
-    /** Creates the TLS handler of one new connection. It has to be put into a pipeline, which frees its memory. */
-    TlsHandler newHandler(ByteBufAllocator allocator) {
-        return handlers.apply(allocator);
+    /** Creates the codec of a new connection, which has to free it. */
+    RecordCodec newCodec() {
+        return codecs.get();
     }
 }

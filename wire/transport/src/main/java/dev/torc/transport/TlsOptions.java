@@ -1,0 +1,23 @@
+package dev.torc.transport;
+
+import java.io.IOException;
+
+/** Configures a transport's TLS. Changes apply to new connections. */
+public interface TlsOptions {
+    /**
+     * Sets the certificate, key and policy of listeners. Files that change later are read again without a call.
+     *
+     * @throws IOException if a file cannot be read or a setting is invalid; the message says why, and the former
+     *     settings stay
+     */
+    void serve(TlsConfig settings) throws IOException;
+
+    /** Says for a log which library serves the listeners, and why it is not the faster one. */
+    String library();
+
+    /**
+     * Sets the TLS of connections to other servers. Their certificate must be signed by one of the authorities, but may
+     * have any name. They are shown this server's certificate, if there is one.
+     */
+    void connectWith(TlsConfig settings) throws IOException;
+}

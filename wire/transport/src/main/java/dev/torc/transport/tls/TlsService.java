@@ -1,0 +1,100 @@
+package dev.torc.transport.tls;
+
+import dev.torc.heap.SharedHeap;
+import dev.torc.transport.Endpoint;
+import dev.torc.transport.TlsConfig;
+import dev.torc.transport.TlsOptions;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A transport's TLS settings, and its limit on TLS clients. Thread-safe. */
+public final class TlsService implements TlsOptions {
+    private static final Logger LOG = LoggerFactory.getLogger(TlsService.class);
+
+    /**
+     * Java heap that the JDK's TLS takes for a connection: 7.5 KB, during the handshake twice that, and up to 16 KB for
+     * an incomplete message. BoringSSL takes about as much outside the heap, so the same limit bounds both. The worst
+     * case counts, because any client may stop in the middle of a handshake.
+     */
+    private static final long HEAP_BYTES = 24L << 10;
+
+    private final long connectionsMax;
+    private final AtomicLong connections = new AtomicLong();
+    private volatile @Nullable ReloadingTls<TlsContext> incoming;
+    private volatile @Nullable SSLContext outgoing;
+    private volatile boolean isRefusing;
+
+    /** Limits connections so that their state takes at most half of the Java heap. */
+    public TlsService() {
+        this(Runtime.getRuntime().maxMemory() / 2 / HEAP_BYTES);
+    }
+
+    public TlsService(long connectionsMax) {
+        this.connectionsMax = connectionsMax;
+    }
+
+    @Override
+    public void serve(TlsConfig settings) throws IOException {
+        incoming = new ReloadingTls<>(ReloadingTls.paths(settings), () -> TlsContext.of(settings), System::nanoTime);
+    }
+
+    @Override
+    public String library() {
+        return Objects.requireNonNull(incoming).get().library();
+    }
+
+    @Override
+    public void connectWith(TlsConfig settings) throws IOException {
+        outgoing = TlsClient.context(settings);
+    }
+
+    /** @throws IllegalStateException if the endpoint needs TLS, which is not configured */
+    public void check(Endpoint endpoint) {
+        if (endpoint.tls() && incoming == null) {
+            throw new IllegalStateException("endpoint, " + endpoint + " (expected: TLS settings first)");
+        }
+    }
+
+    /** Counts a new client until it is {@link #released}, and returns its codec. Returns null if there are too many. */
+    @Nullable RecordCodec admit() {
+        if (connections.get() >= connectionsMax) {
+            if (!isRefusing) {
+                LOG.warn(
+                        "TLS connections refused: {} are open, and more would take too much of the Java heap (-Xmx)",
+                        connectionsMax);
+            }
+            isRefusing = true;
+            return null;
+        }
+        isRefusing = false;
+        RecordCodec codec = Objects.requireNonNull(incoming).get().newCodec();
+        connections.incrementAndGet();
+        return codec;
+    }
+
+    void released() {
+        connections.decrementAndGet();
+    }
+
+    /** The last sixteenth of the TLS connections is left to the server's own links. */
+    boolean isNearLimit() {
+        return connections.get() > connectionsMax - connectionsMax / 16 || !SharedHeap.PROCESS.hasRoom(HEAP_BYTES, 0);
+    }
+
+    RecordCodec codecFor(InetSocketAddress server) {
+        SSLContext context = outgoing;
+        if (context == null) {
+            throw new IllegalStateException("no TLS settings for connections to other servers");
+        }
+        SSLEngine engine = context.createSSLEngine(server.getHostString(), server.getPort());
+        engine.setUseClientMode(true);
+        return new RecordCodec(engine);
+    }
+}
