@@ -79,6 +79,13 @@ final class EpollLoop extends AbstractLoop implements Runnable {
 
     private final int epollFd;
     private final int wakeFd;
+
+    /** Ends a sleep in time. A timeout of {@code epoll_wait} would start and cancel a kernel timer for each request. */
+    private final int timerFd;
+
+    private long timerDueNs = turnStartNs;
+    private boolean isTimerSet;
+
     private final NativeBuffer events = NativeBuffer.permanent((long) EVENTS_PER_TURN * Libc.EVENT_BYTES);
     private LoopTask task = _ -> 0;
     private @Nullable Runnable whenSignalled;
@@ -131,6 +138,13 @@ final class EpollLoop extends AbstractLoop implements Runnable {
             throw new IOException("eventfd: " + libc.message(-wakeFd));
         }
         libc.epollControl(epollFd, Libc.EPOLL_CTL_ADD, wakeFd, Libc.EPOLLIN | Libc.EPOLLET, wakeFd);
+        timerFd = libc.timerFd();
+        if (timerFd < 0) {
+            libc.close(wakeFd);
+            libc.close(epollFd);
+            throw new IOException("timerfd_create: " + libc.message(-timerFd));
+        }
+        libc.epollControl(epollFd, Libc.EPOLL_CTL_ADD, timerFd, Libc.EPOLLIN | Libc.EPOLLET, timerFd);
     }
 
     @Override
@@ -169,6 +183,8 @@ final class EpollLoop extends AbstractLoop implements Runnable {
                 accepting = true;
             } else if (data == wakeFd) {
                 signalled();
+            } else if (data == timerFd) {
+                isTimerSet = false;
             } else {
                 EpollConnection connection = connections[(int) data];
                 if (connection != null) {
@@ -212,13 +228,28 @@ final class EpollLoop extends AbstractLoop implements Runnable {
         } else {
             asleep = true;
             long timeoutNs = tasks.isEmpty() && !stopping ? sleepNs() : 0;
-            n = libc.poll(epollFd, events.address(), EVENTS_PER_TURN, timeoutNs);
+            n = sleep(timeoutNs);
             asleep = false;
         }
         if (n < 0 && n != -Libc.EINTR) {
             throw new IllegalStateException("epoll_wait: " + libc.message(-n));
         }
         return Math.max(n, 0);
+    }
+
+    private int sleep(long timeoutNs) {
+        if (timeoutNs == 0) {
+            return libc.pollNow(epollFd, events.address(), EVENTS_PER_TURN);
+        }
+        if (!isTimerSet || timeoutNs < timerDueNs - turnStartNs) {
+            int result = libc.setTimer(timerFd, timeoutNs);
+            if (result < 0) {
+                throw new IllegalStateException("timerfd_settime: " + libc.message(-result));
+            }
+            isTimerSet = true;
+            timerDueNs = turnStartNs + timeoutNs;
+        }
+        return libc.poll(epollFd, events.address(), EVENTS_PER_TURN);
     }
 
     private long sleepNs() {
@@ -477,6 +508,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
         ended = true;
         runTasks(Integer.MAX_VALUE); // tasks that arrived before other threads could see that the loop has ended
         synchronized (wakeLock) {
+            libc.close(timerFd);
             libc.close(wakeFd);
             libc.close(epollFd);
         }

@@ -22,13 +22,11 @@ import java.lang.invoke.MethodHandle;
  * <p>Functions return what C's return, and {@code -errno} where C's return -1.
  */
 final class Libc {
-    private static final int EPERM = 1;
     static final int EINTR = 4;
     static final int EAGAIN = 11;
     static final int ENOMEM = 12;
     static final int ENFILE = 23;
     static final int EMFILE = 24;
-    static final int ENOSYS = 38;
     static final int ENOPROTOOPT = 92;
     static final int EPROTONOSUPPORT = 93;
     static final int ESOCKTNOSUPPORT = 94;
@@ -78,6 +76,7 @@ final class Libc {
     private static final int MSG_TRUNC = 0x20;
     private static final int MSG_NOSIGNAL = 0x4000;
     private static final int SHUT_WR = 1;
+    private static final int CLOCK_MONOTONIC = 1;
     private static final int PR_SET_TIMERSLACK = 29;
 
     private static final MethodHandle FREQUENT_CALL = NativeCall.link(Linker.Option.critical(false));
@@ -88,8 +87,6 @@ final class Libc {
     private static final MemorySegment CONNECT = NativeCall.function("connect");
     private static final MemorySegment EPOLL_CREATE1 = NativeCall.function("epoll_create1");
     private static final MemorySegment EPOLL_CTL = NativeCall.function("epoll_ctl");
-    /** The call that waits with nanosecond precision, or null. It needs Linux 5.11 and glibc 2.35. */
-    private static final MemorySegment EPOLL_PWAIT2 = NativeCall.functionIfPresent("epoll_pwait2");
 
     private static final MemorySegment EPOLL_WAIT = NativeCall.function("epoll_wait");
     private static final MemorySegment EVENTFD = NativeCall.function("eventfd");
@@ -104,27 +101,18 @@ final class Libc {
     private static final MemorySegment SHUTDOWN = NativeCall.function("shutdown");
     private static final MemorySegment SOCKET = NativeCall.function("socket");
     private static final MemorySegment STRERROR = NativeCall.function("strerror");
+    private static final MemorySegment TIMERFD_CREATE = NativeCall.function("timerfd_create");
+    private static final MemorySegment TIMERFD_SETTIME = NativeCall.function("timerfd_settime");
     private static final MemorySegment WRITE = NativeCall.function("write");
-
-    private static final long NS_PER_MS = 1_000_000L;
-
-    /** Length from which a wait is given in milliseconds, which every kernel supports. */
-    private static final long COARSE_NS = 10 * NS_PER_MS;
 
     /** Room for one {@code struct sockaddr_storage}, the length that precedes it, and small arguments. */
     private static final int SCRATCH_BYTES = 256;
 
     private final MemorySegment errno = Arena.global().allocate(JAVA_INT);
-    private boolean preciseWait = waitsPrecisely();
     private final NativeBuffer scratch = NativeBuffer.permanent(SCRATCH_BYTES);
 
     private static boolean isX86() {
         return Platform.IS_X86_64;
-    }
-
-    /** Whether the C library can wait with nanosecond precision. An old kernel may still refuse. */
-    static boolean waitsPrecisely() {
-        return !EPOLL_PWAIT2.equals(MemorySegment.NULL);
     }
 
     /** Returns memory for the arguments of one call: {@value #SCRATCH_BYTES} bytes, which other calls overwrite. */
@@ -157,29 +145,6 @@ final class Libc {
         return frequentCall(EPOLL_WAIT, epollFd, events, capacity, 0);
     }
 
-    /**
-     * Waits for events for up to {@code timeoutNs}. Safepoints do not wait for this call. It may return a millisecond
-     * late on an old kernel. A wait that fails is repeated without waiting, to learn the error number.
-     */
-    int poll(int epollFd, long events, int capacity, long timeoutNs) {
-        if (timeoutNs < COARSE_NS && preciseWait) {
-            Memory.putLong(scratch.address(), 0);
-            Memory.putLong(scratch.address() + 8, timeoutNs);
-            int n = waitingCall(EPOLL_PWAIT2, epollFd, events, capacity, scratch.address());
-            if (n == -1) {
-                Memory.putLong(scratch.address() + 8, 0);
-                n = call(EPOLL_PWAIT2, epollFd, events, capacity, scratch.address(), 0);
-            }
-            if (n != -ENOSYS && n != -EPERM) { // containers answer so to calls that they do not know
-                return n;
-            }
-            preciseWait = false;
-        }
-        long timeoutMs = Math.min((timeoutNs + NS_PER_MS - 1) / NS_PER_MS, Integer.MAX_VALUE);
-        int n = waitingCall(EPOLL_WAIT, epollFd, events, capacity, timeoutMs);
-        return n == -1 ? pollNow(epollFd, events, capacity) : n;
-    }
-
     /** Makes the calling thread's sleeps precise to the microsecond. If the system refuses, they take longer. */
     void sleepPrecisely() {
         call(PRCTL, PR_SET_TIMERSLACK, 1_000, 0, 0, 0);
@@ -200,6 +165,29 @@ final class Libc {
         Memory.putInt(scratch.address(), events);
         Memory.putLong(scratch.address() + EVENT_DATA, data);
         return call(EPOLL_CTL, epollFd, operation, fd, scratch.address(), 0);
+    }
+
+    int timerFd() {
+        return call(TIMERFD_CREATE, CLOCK_MONOTONIC, CLOEXEC | NONBLOCK, 0, 0, 0);
+    }
+
+    /** Makes a timer descriptor readable after a positive delay, once. */
+    int setTimer(int timerFd, long delayNs) {
+        long spec = scratch.address(); // struct itimerspec: the interval, then the delay
+        Memory.putLong(spec, 0);
+        Memory.putLong(spec + 8, 0);
+        Memory.putLong(spec + 16, delayNs / 1_000_000_000);
+        Memory.putLong(spec + 24, delayNs % 1_000_000_000);
+        return frequentCall(TIMERFD_SETTIME, timerFd, 0, spec, 0);
+    }
+
+    /**
+     * Waits for events. Safepoints do not wait for this call. A wait that fails is repeated without waiting, to learn
+     * the error number.
+     */
+    int poll(int epollFd, long events, int capacity) {
+        int n = waitingCall(EPOLL_WAIT, epollFd, events, capacity, -1);
+        return n == -1 ? pollNow(epollFd, events, capacity) : n;
     }
 
     int eventFd() {

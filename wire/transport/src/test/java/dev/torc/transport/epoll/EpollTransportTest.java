@@ -1,7 +1,6 @@
 package dev.torc.transport.epoll;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.torc.peers.Large;
@@ -187,7 +186,6 @@ class EpollTransportTest {
     @Large
     @Test
     void housekeepingMaySleepLessThanAMillisecond() throws Exception {
-        assumeThat(Libc.waitsPrecisely()).isTrue();
         long[] at = new long[500];
         AtomicInteger calls = new AtomicInteger();
         LoopTask task = nowNs -> {
