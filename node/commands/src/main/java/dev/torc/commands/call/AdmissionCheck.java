@@ -48,6 +48,15 @@ public interface AdmissionCheck {
         return false;
     }
 
+    /**
+     * Whether a short command, whose only key is at {@link CommandSpec#firstKey}, is certainly allowed. Asked on the
+     * fast path unless the check {@linkplain #allowsRepeats allows repeats}. It has no side effects, and false only
+     * means that {@link #refusal} decides.
+     */
+    default boolean allowsShort(Client client, CommandSpec spec, Arguments arguments) {
+        return false;
+    }
+
     /** Returns the same check, declared to {@linkplain #allowsRepeats allow repeats} to all clients. */
     static AdmissionCheck allowingRepeats(AdmissionCheck check) {
         return new AdmissionCheck() {

@@ -14,6 +14,9 @@ final class Checks {
 
     private final AdmissionCheck[] checks;
 
+    /** A bit for each check that did not allow repeats at the last {@link #openFastPath}. */
+    private int perCommand;
+
     Checks(ServerState server, Call call) {
         this.call = call;
         this.checks = server.commands().newChecks(server);
@@ -23,6 +26,23 @@ final class Checks {
     boolean allowRepeats(Client client) {
         for (AdmissionCheck check : checks) {
             if (!check.allowsRepeats(client)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    void openFastPath(Client client) {
+        perCommand = 0;
+        for (int i = 0; i < checks.length; i++) {
+            perCommand |= checks[i].allowsRepeats(client) ? 0 : 1 << i;
+        }
+    }
+
+    /** Whether the checks that depend on a command's arguments allow the call's command on the {@link FastPath}. */
+    boolean allowOnFastPath(Client client, CommandSpec spec) {
+        for (int left = perCommand; left != 0; left &= left - 1) {
+            if (!checks[Integer.numberOfTrailingZeros(left)].allowsShort(client, spec, call)) {
                 return false;
             }
         }

@@ -26,6 +26,7 @@ public final class Dispatcher {
     private final CommandRegistry registry;
     private final Call call;
     private final Reply reply;
+    private final Checks checks;
     private final Admission admission;
     private final Execution execution;
     private final Transactions transactions;
@@ -41,7 +42,7 @@ public final class Dispatcher {
         this.registry = server.commands();
         this.call = call;
         this.reply = call.reply();
-        Checks checks = new Checks(server, call);
+        this.checks = new Checks(server, call);
         this.execution = new Execution(server, call, stats, log);
         this.transactions = new Transactions(server, call, log, execution, checks);
         this.admission = new Admission(server, call, stats, log, transactions, checks);
@@ -82,7 +83,7 @@ public final class Dispatcher {
                 && !client.isKilled()) {
             execution.begin();
             call.begin(client, spec, nowMs);
-            if (admission.allowsAgain(client, spec, hash, bytes, nowMs)) {
+            if (checks.allowOnFastPath(client, spec) && admission.allowsAgain(client, spec, hash, bytes, nowMs)) {
                 client.sent(spec);
                 execution.runShort(spec, hash);
                 if (!client.postponed()) {
@@ -99,7 +100,8 @@ public final class Dispatcher {
         boolean hasRun = run(client, spec, hash, nowMs);
         if (isLast || spec == null || !hasRun || !registry.isShort(spec)) {
             fastPath.close();
-        } else if (isUsual && execution.isUnwatched() && admission.allowsRepeats(client)) {
+        } else if (isUsual && execution.isUnwatched()) {
+            checks.openFastPath(client);
             fastPath.openFor(spec);
         }
     }

@@ -34,6 +34,11 @@ public final class PermissionCheck implements AdmissionCheck {
         return isFree(client) || users.find(client.user()) instanceof User user && user.isUnrestricted();
     }
 
+    @Override
+    public boolean allowsShort(Client client, CommandSpec spec, Arguments arguments) {
+        return users.find(client.user()) instanceof User user && user.allowsShort(spec, arguments, client.db());
+    }
+
     @SuppressWarnings("ReferenceEquality") // the same constant, mostly; otherwise the name is looked up
     private boolean isFree(Client client) {
         return client.user() == User.DEFAULT && users.isDefaultFree() || client.member();
@@ -41,7 +46,9 @@ public final class PermissionCheck implements AdmissionCheck {
 
     private @Nullable String refusalOf(
             Client client, @Nullable User user, CommandSpec spec, Arguments arguments, Context context) {
-        if (user != null && user.isUnrestricted()) {
+        if (user != null
+                && (user.isUnrestricted()
+                        || isShort(spec, arguments) && user.allowsShort(spec, arguments, client.db()))) {
             return null;
         }
         if (user != null
@@ -80,6 +87,10 @@ public final class PermissionCheck implements AdmissionCheck {
         return option == null || user.readsAllKeys(spec, arguments, arguments.keys(spec), db)
                 ? null
                 : "ERR " + option + " option of SORT denied due to insufficient ACL permissions.";
+    }
+
+    private boolean isShort(CommandSpec spec, Arguments arguments) {
+        return server.commands().isShort(spec) && spec.allowsArguments(arguments.count());
     }
 
     private boolean isOverLimit(User user) {

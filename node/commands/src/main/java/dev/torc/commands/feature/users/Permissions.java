@@ -287,6 +287,20 @@ final class Permissions {
         return Verdict.ALLOWED;
     }
 
+    /** Returns whether a command is allowed on its only key, whichever access to it the arguments imply. */
+    boolean allowsShort(CommandSpec spec, Arguments arguments, int db) {
+        if (!commands.allows(spec) || !databases.allow(spec, arguments, db)) {
+            return false;
+        }
+        int at = spec.firstKey();
+        for (int p = 0; p < keys.size(); p++) {
+            if (keys.get(p).allows(arguments.address(at), arguments.length(at), true, true)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean allowsKey(Arguments arguments, KeyPositions found, int i) {
         boolean read = found.has(i, KeyFlag.ACCESS);
         boolean write = found.has(i, KeyFlag.INSERT) || found.has(i, KeyFlag.DELETE) || found.has(i, KeyFlag.UPDATE);

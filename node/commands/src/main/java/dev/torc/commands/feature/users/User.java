@@ -258,6 +258,11 @@ public final class User {
         return best;
     }
 
+    /** Returns true if a short command needs no full {@link #verdict}, and counts against no quota. */
+    boolean allowsShort(CommandSpec spec, Arguments arguments, int db) {
+        return limits().requests() <= 0 && rights.allowsShort(spec, arguments, db);
+    }
+
     /** Returns whether one set of rights allows a command and reading every key of every database. */
     boolean mayRunOnAllKeys(CommandSpec spec) {
         return allRights().anyMatch(each -> each.allowsOnAllKeys(spec));

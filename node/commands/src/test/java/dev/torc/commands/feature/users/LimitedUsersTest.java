@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeConnection;
 import dev.torc.commands.call.client.Client;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -203,5 +204,29 @@ class LimitedUsersTest {
 
         assertThat(trySetUser("off", rule)).startsWith("-ERR ").contains(error);
         assertThat(commands.run("ACL", "GETUSER", "shop")).isEqualTo(before);
+    }
+
+    @Test
+    void eachCommandOfAPipelineIsCheckedByItsOwnKeyAndArguments() {
+        setUser("resetkeys", "~a:*", "%W~w:*", "%R~r:*");
+        List<String> pipeline = List.of(
+                "SET a:1 v",
+                "SET a:2 v",
+                "SET b:1 v",
+                "SET a:3 v",
+                "SET w:1 v",
+                "SET w:1 v GET",
+                "SET a:4 v",
+                "SET r:1 v",
+                "GET a:5",
+                "GET r:1",
+                "GET w:1");
+
+        String replies = commands.runBatch(
+                shop, pipeline.stream().map(line -> line.split(" ", -1)).toList());
+
+        assertThat(replies.lines().map(line -> line.split(" ", -1)[0]))
+                .containsExactly(
+                        "+OK", "+OK", "-NOPERM", "+OK", "+OK", "-NOPERM", "+OK", "-NOPERM", "$-1", "$-1", "-NOPERM");
     }
 }
