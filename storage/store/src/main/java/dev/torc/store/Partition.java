@@ -812,14 +812,16 @@ public final class Partition extends PartitionCounters {
      * entries takes a minute.
      *
      * @param segments maximum number of segments to visit
+     * @return whether the round goes on
      */
-    public void sweepAges(int segments, long nowMs) {
+    public boolean sweepAges(int segments, long nowMs) {
         sweeper.run(segments, nowMs);
+        return sweeper.isInRound();
     }
 
-    /** Returns whether keys expire before this time, or a round of {@link #sweepAges} is under way. */
-    public boolean needsUpkeepBefore(long atMs) {
-        return crawler.isDue(atMs) || sweeper.isInRound();
+    /** Returns whether any key may have expired by this time. Needs no lock. */
+    public boolean hasExpiredKeys(long atMs) {
+        return crawler.isDue(atMs);
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.PartitionStats;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.thread.SliceSize;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,7 +26,11 @@ import java.util.concurrent.TimeUnit;
  * one such slice a turn.
  *
  * <p>A loop looks for work every 10 ms. Waking up costs more than looking, so of many loops the idle ones rest for up
- * to 100 ms, Redis's usual period. The first loop never rests: it has the work that belongs to no partition.
+ * to 100 ms, Redis's usual period. The first loop has the work that belongs to no partition, and rests only on a
+ * replica, where nothing expires or is evicted.
+ *
+ * <p>Looking into every partition would flush the CPU caches each time. Quiet partitions therefore take turns, each
+ * once in 100 ms. When one has work that the others are likely to have too, all are looked at.
  */
 final class Housekeeping implements LoopTask {
     /** Target time of one slice. */
@@ -60,6 +65,9 @@ final class Housekeeping implements LoopTask {
     private final int first;
     private final int step;
     private final long restNs;
+    /** For each partition, when its next full slice is due. Expired keys do not wait for that. */
+    private final long[] dueMs;
+
     private boolean mayRest;
     private int partition;
     private long nextSecondNs;
@@ -77,6 +85,7 @@ final class Housekeeping implements LoopTask {
         this.activity = Activity.of(context.server);
         this.latencies = LatencyMonitor.of(context.server);
         this.loops = LoopStats.of(context.server);
+        this.dueMs = new long[keyspace.partitions()];
         this.first = share;
         this.step = loops;
         this.partition = share;
@@ -116,7 +125,13 @@ final class Housekeeping implements LoopTask {
 
     @Override
     public long restNs() {
-        return mayRest && !sessions.isNeededSoon() ? restNs : 0;
+        if (!mayRest || sessions.isNeededSoon()) {
+            return 0;
+        }
+        boolean onlyFollows = keyspace.isHeld(Keyspace.Hold.REPLICA)
+                && keyspace.ssd() == null
+                && !context.server.pause().isOn(context.nowMs());
+        return onlyFollows ? TimeUnit.MILLISECONDS.toNanos(RESTING_TICK_MAX_MS) - TICK_NS : restNs;
     }
 
     /** Does a slice of all work but copying. Returns the time from its start to the next slice's. */
@@ -172,24 +187,41 @@ final class Housekeeping implements LoopTask {
     }
 
     private boolean slice(int number, long nowMs) {
-        boolean more = context.server.activeExpiry() && expire(number, nowMs);
+        boolean more = context.server.activeExpiry()
+                && keyspace.partition(number).hasExpiredKeys(nowMs)
+                && expire(number, nowMs);
+        long leftMs = dueMs[number] - nowMs;
+        if (leftMs > 0 && leftMs <= RESTING_TICK_MAX_MS) {
+            mayRest &= !keyspace.partition(number).hasExpiredKeys(nowMs + RESTING_TICK_MAX_MS);
+            return more;
+        }
+        return fullSlice(number, nowMs) || more;
+    }
+
+    private boolean fullSlice(int number, long nowMs) {
         Partition p = keyspace.partition(number);
         if (!p.tryLock()) {
             mayRest = false;
-            return more;
+            return false;
         }
         try {
-            more |= p.freeDiscarded(FREED_SEGMENTS);
+            boolean more = p.freeDiscarded(FREED_SEGMENTS);
             more |= keyspace.maySweep() && p.sweepDead(SWEPT_SEGMENTS);
+            more |= keyspace.memory().prepareEviction(p);
+            if (more) {
+                Arrays.fill(dueMs, 0);
+            }
             leases.tidy(p, nowMs);
             more |= compact(p, nowMs);
-            more |= keyspace.memory().prepareEviction(p);
-            p.sweepAges(AGED_SEGMENTS, nowMs);
-            mayRest &= !p.needsUpkeepBefore(nowMs + RESTING_TICK_MAX_MS);
+            boolean isSweeping = p.sweepAges(AGED_SEGMENTS, nowMs);
+            mayRest &= !isSweeping && !p.hasExpiredKeys(nowMs + RESTING_TICK_MAX_MS);
+            long phaseMs = RESTING_TICK_MAX_MS * number / dueMs.length;
+            dueMs[number] =
+                    more || isSweeping ? 0 : nowMs + RESTING_TICK_MAX_MS - (nowMs + phaseMs) % RESTING_TICK_MAX_MS;
+            return more;
         } finally {
             p.unlock();
         }
-        return more;
     }
 
     private boolean compact(Partition p, long nowMs) {
