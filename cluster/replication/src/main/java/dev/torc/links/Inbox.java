@@ -1,12 +1,15 @@
 package dev.torc.links;
 
 import dev.torc.journal.Checksum;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +28,12 @@ public final class Inbox implements AutoCloseable {
     private final byte[] piece = new byte[PIECE];
     private @Nullable Receiver receiver;
 
-    /** The address of the {@link #receiver}'s piece that is being read, or 0 if {@link #piece} is. */
+    /** Replaces {@link #piece} after {@link #readWithoutTimeout}. */
+    private @Nullable NativeBuffer direct;
+
+    private ByteBuffer directView = ByteBuffer.allocate(0);
+
+    /** The address of the native piece that is being read, or 0 if {@link #piece} is. */
     private long ahead;
 
     private int start;
@@ -129,7 +137,22 @@ public final class Inbox implements AutoCloseable {
             }
             closeReceiver();
         }
+        if (direct != null) {
+            ahead = direct.address();
+            return channel.read(directView.clear());
+        }
         return in.read(piece, 0, piece.length);
+    }
+
+    /**
+     * Reads a plain socket with one blocking system call from now on; the JDK needs seven for a read with a timeout.
+     * The caller must close the connection if it stays silent.
+     */
+    public void readWithoutTimeout() {
+        if (direct == null && channel instanceof SocketChannel) {
+            direct = NativeBuffer.confined(PIECE);
+            directView = direct.asByteBuffer();
+        }
     }
 
     /**
@@ -197,5 +220,8 @@ public final class Inbox implements AutoCloseable {
     public void close() {
         closeReceiver();
         body.close();
+        if (direct != null) {
+            direct.close();
+        }
     }
 }

@@ -341,7 +341,7 @@ public final class ClusterRole {
         reads.look();
         PrimaryLink current = role.link();
         if (current != null && reads.isOutdated()) {
-            current.giveUpIfSilentFor(SILENCE_NS);
+            current.giveUpIfSilentFor(SILENCE_NS, "the node timeout");
         }
         noteWritesOver();
     }

@@ -222,6 +222,8 @@ public final class ReplicationNode implements ServerReplication {
         rememberReplicas();
         PrimaryLink current = role.link();
         if (current != null) {
+            long timeout = settings.timeout.longValue();
+            current.giveUpIfSilentFor(TimeUnit.SECONDS.toNanos(timeout), timeout + " s (repl-timeout)");
             current.acknowledge();
         }
         goodReplicas = connectedReplicas.good();

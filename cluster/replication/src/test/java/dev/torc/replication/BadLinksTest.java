@@ -135,6 +135,19 @@ class BadLinksTest {
         }
     }
 
+    @Large
+    @Test
+    void aSilentPrimaryIsGivenUpAfterReplTimeout() throws IOException {
+        try (Node primary = new Node(directory, "primary", "repl-ping-replica-period 600");
+                Node replica = new Node(directory, "replica", "repl-timeout 1")) {
+            replica.follow(primary);
+            awaitTrue(replica::isLinked);
+            long continued = Long.parseLong(primary.info("sync_partial_ok"));
+
+            awaitTrue(() -> Long.parseLong(primary.info("sync_partial_ok")) > continued);
+        }
+    }
+
     @Test
     void anUnfinishedCopyOfALostPrimaryCanBeAbandoned() throws Exception {
         try (ServerSocket fake = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());

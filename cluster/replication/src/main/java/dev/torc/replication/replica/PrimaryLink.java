@@ -27,6 +27,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +94,8 @@ public final class PrimaryLink {
      */
     private volatile boolean isReading;
 
-    private volatile boolean hasGivenUp;
+    /** Why {@link #giveUpIfSilentFor} has closed the connection, or null. */
+    private volatile @Nullable String silence;
 
     /** The received bytes that {@link #giveUpIfSilentFor} saw last, and since when. */
     private long seenBytes = -1;
@@ -195,7 +197,7 @@ public final class PrimaryLink {
      * Ends the connection if no byte has come since a call at least so long ago. The link then dials again. Bytes
      * count, not messages, because a large value may take longer. One thread calls this regularly.
      */
-    public void giveUpIfSilentFor(long ns) {
+    public void giveUpIfSilentFor(long ns, String limit) {
         long bytes = receivedBytes();
         if (bytes != seenBytes || !isReading) {
             seenBytes = bytes;
@@ -203,7 +205,7 @@ public final class PrimaryLink {
         }
         Socket open = socket;
         if (state == State.FOLLOWING && open != null && server.nanoTime() - seenBytesNs >= ns) {
-            hasGivenUp = true;
+            silence = "it has said nothing for " + limit;
             Connector.close(open);
         }
     }
@@ -296,7 +298,7 @@ public final class PrimaryLink {
         Backoff backoff = new Backoff(PAUSE_MIN_MS, PAUSE_MAX_MS);
         while (!isStopped()) {
             long startNs = server.nanoTime();
-            hasGivenUp = false;
+            silence = null;
             try {
                 follow();
             } catch (BadFrameException | LinkException e) {
@@ -310,7 +312,7 @@ public final class PrimaryLink {
                 fail("no address is known for this host name");
             } catch (IOException | PositionGoneException e) {
                 primarysProcess.linkBroke(e);
-                fail(hasGivenUp ? "it has said nothing for the node timeout" : String.valueOf(e.getMessage()));
+                fail(Objects.requireNonNullElse(silence, String.valueOf(e.getMessage())));
             } catch (RuntimeException | Error e) {
                 data.fail();
                 server.log().error("Following primary {} failed", primary, e);
@@ -489,6 +491,8 @@ public final class PrimaryLink {
     }
 
     private void follows() {
+        Objects.requireNonNull(inbox).readWithoutTimeout(); // giveUpIfSilentFor enforces repl-timeout
+
         brokenNs = -1;
         enter(State.FOLLOWING);
     }
