@@ -118,7 +118,7 @@ final class SimulatedLoop implements EventLoop {
 
         @Override
         public SocketInfo socket() {
-            return new SocketInfo(-1, peer, "127.0.0.1:1", true, false, false);
+            return new SocketInfo(-1, peer, "127.0.0.1:1", true, false, false, false);
         }
 
         @Override

@@ -36,7 +36,7 @@ public final class Pipe implements Connection {
 
     private Pipe(EventLoop loop, boolean outgoing) {
         this.loop = loop;
-        this.socket = new SocketInfo(-1, ADDRESS, ADDRESS, true, false, outgoing);
+        this.socket = new SocketInfo(-1, ADDRESS, ADDRESS, true, false, outgoing, false);
     }
 
     /** Connects a client with a server. Only the loop's thread may call it. */
@@ -126,11 +126,6 @@ public final class Pipe implements Connection {
     @Override
     public SocketInfo socket() {
         return socket;
-    }
-
-    @Override
-    public boolean isTls() {
-        return false;
     }
 
     @Override
