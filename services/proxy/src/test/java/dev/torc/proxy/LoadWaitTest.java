@@ -65,7 +65,16 @@ class LoadWaitTest {
     }
 
     @Test
-    void connectionThatHasHeldUpAPoolsSetDoesNotWaitForAMinute() {
+    void connectionThatHasHeldUpAPoolsSetDoesNotWaitForAGrowingTime() {
+        for (long banMs : new long[] {500, 2_000, 8_000, 32_000, 60_000}) {
+            holdUpASet(banMs);
+        }
+        client.say("GET k");
+        asked("GET k", ProxyReads.FIRST).send(SOON);
+        asked("GET k", ProxyReads.AGAIN);
+    }
+
+    private void holdUpASet(long banMs) {
         client.say("GET k");
         asked("GET k", ProxyReads.FIRST).send(SOON);
         asked("GET k", ProxyReads.AGAIN).send(MISS);
@@ -74,15 +83,12 @@ class LoadWaitTest {
         asked("SET k v", ProxyReads.FIRST).send("+OK\r\n");
         assertThat(client.replies()).isEqualTo("+OK ");
 
+        cluster.pass(banMs / 2);
         client.say("GET k");
         asked("GET k", ProxyReads.FIRST).send(SOON);
         asked("GET k", ProxyReads.MISSED).send(MISS);
         assertThat(client.replies()).isEqualTo("$-1 ");
-
-        cluster.pass(60_000);
-        client.say("GET k");
-        asked("GET k", ProxyReads.FIRST).send(SOON);
-        asked("GET k", ProxyReads.AGAIN);
+        cluster.pass(banMs / 2);
     }
 
     @Test

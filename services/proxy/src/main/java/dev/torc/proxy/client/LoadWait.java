@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.shield.AskAgain;
 import dev.torc.commands.feature.shield.ProxyReads;
+import dev.torc.commands.feature.shield.WaitBan;
 import dev.torc.memory.Memory;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +22,6 @@ final class LoadWait {
     private static final Set<String> MISSES =
             Set.of("$-1\r\n", "_\r\n", "*1\r\n$-1\r\n", "*1\r\n_\r\n", "$5\r\nEND\r\n\r\n", "$4\r\nEN\r\n\r\n");
 
-    /** How long a client does not wait after it has held up a write. It ends, since the signs can mislead. */
-    private static final long NO_WAITS_NS = 60_000 * MS;
-
     private final ClientLoop loop;
     private final Client client;
 
@@ -36,7 +34,7 @@ final class LoadWait {
     private long tooSoonNs;
 
     private long tooSoonUntilNs;
-    private long noWaitsUntilNs;
+    private final WaitBan ban = new WaitBan();
 
     /** Whether the waiting read is between two attempts. */
     private boolean isPausing;
@@ -48,7 +46,6 @@ final class LoadWait {
         this.loop = loop;
         this.client = client;
         this.tooSoonUntilNs = loop.nowNs();
-        this.noWaitsUntilNs = loop.nowNs();
     }
 
     boolean isOn() {
@@ -67,7 +64,7 @@ final class LoadWait {
         }
         boolean isAtReplica = request.replica != null;
         request.needsPrimary = true;
-        if (isShared || loop.nowNs() - noWaitsUntilNs < 0 || !client.queue().hasComeAlone(request)) {
+        if (isShared || ban.holds(loop.nowNs() / MS) || !client.queue().hasComeAlone(request)) {
             client.queue().askAgain(request, ProxyReads.MISSED);
         } else if (isAtReplica) {
             client.queue().askAgain(request, ProxyReads.FIRST);
@@ -81,7 +78,8 @@ final class LoadWait {
         if (waiting == null) {
             waiting = request;
             giveUpNs = loop.nowNs() + advice.atMostMs() * MS;
-            tooSoonNs = advice.atMostMs() * MS / 8;
+            tooSoonNs = advice.atMostMs() * MS / 32; // as at a node: about an eighth of a usual load
+
             client.wake();
         }
         isPausing = true;
@@ -131,7 +129,8 @@ final class LoadWait {
      */
     void writes() {
         if (loop.nowNs() - tooSoonUntilNs < 0) {
-            noWaitsUntilNs = loop.nowNs() + NO_WAITS_NS;
+            tooSoonUntilNs = loop.nowNs();
+            ban.impose(loop.nowNs() / MS);
         }
     }
 }

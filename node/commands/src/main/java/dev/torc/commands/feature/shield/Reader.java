@@ -14,12 +14,6 @@ import org.jspecify.annotations.Nullable;
 public final class Reader {
     private static final StateKey<Client, Reader> KEY = new StateKey<>(Reader::new);
 
-    /** How long a connection does not wait after it has held up a SET. It ends, since the signs can mislead. */
-    private static final long NO_WAITS_MS_MIN = 500;
-
-    /** The time grows up to this while the connection keeps holding up SETs. */
-    private static final long NO_WAITS_MS_MAX = 60_000;
-
     private final Client client;
 
     /** Whether several callers use the connection at once. One of them may be the loader, so none of them waits. */
@@ -36,8 +30,7 @@ public final class Reader {
     /** When a wait last ended without a value, on the shield's clock; 0 if none has. */
     private long gaveUpMs;
 
-    private long noWaitsUntilMs;
-    private long noWaitsMs;
+    private final WaitBan ban = new WaitBan();
 
     private Reader(Client client) {
         this.client = client;
@@ -97,15 +90,13 @@ public final class Reader {
     boolean hasHeldUpSet(long keyHash, long soonMs, long nowMs) {
         boolean has = gaveUpMs != 0 && keyHash == hash && nowMs - gaveUpMs <= soonMs;
         if (has) {
-            boolean isRepeat = noWaitsUntilMs != 0 && nowMs - noWaitsUntilMs <= 4 * noWaitsMs;
-            noWaitsMs = isRepeat ? Math.min(4 * noWaitsMs, NO_WAITS_MS_MAX) : NO_WAITS_MS_MIN;
-            noWaitsUntilMs = nowMs + noWaitsMs;
+            ban.impose(nowMs);
         }
         return has;
     }
 
     boolean mayWait(long nowMs) {
-        return nowMs >= noWaitsUntilMs;
+        return !ban.holds(nowMs);
     }
 
     /** Postpones the running request. */

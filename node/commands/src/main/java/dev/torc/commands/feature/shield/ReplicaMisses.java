@@ -113,7 +113,7 @@ public final class ReplicaMisses {
             known.expireAtMs = Record.expireAtMs(record, Record.layout(record));
             rule.history.refreshBegun();
         }
-        known.missed(0, call.keyspace().invalidations().last(), nowMs);
+        known.missed(0, false, call.keyspace().invalidations().last(), nowMs);
         opened(call, key, known);
     }
 

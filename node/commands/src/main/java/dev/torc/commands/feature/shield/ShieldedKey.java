@@ -54,6 +54,12 @@ final class ShieldedKey {
     /** The client whose value was dropped, until the next miss; otherwise 0. */
     private long dropped;
 
+    /** When a value was dropped while no reader waited, until the next miss; otherwise 0. */
+    private long droppedMs;
+
+    /** Whether a proxy has been told to ask again, and no reader has been woken since. */
+    private boolean hasReadersAtProxy;
+
     /** The expiry time of the value that is to be refreshed, and when that begins, in Unix milliseconds. */
     long expireAtMs;
 
@@ -82,6 +88,7 @@ final class ShieldedKey {
         dropsInARow = 0;
         hasReadTwice = false;
         dropped = 0;
+        droppedMs = 0;
         isHandingOver = false;
         expireAtMs = 0;
         isRefreshing = false;
@@ -89,15 +96,19 @@ final class ShieldedKey {
 
     /**
      * Opens a load. A client whose value was just dropped may only be reading it back, as Django's {@code get_or_set}
-     * does. Its miss is counted, but nobody waits for it, and its time teaches nothing.
+     * does. Its miss is counted, but nobody waits for it, and its time teaches nothing. Behind a proxy, only the timing
+     * tells that client from others.
      */
-    void missed(long client, long lastInvalidation, long nowMs) {
+    void missed(long client, boolean isProxy, long lastInvalidation, long nowMs) {
         boolean isFirst = loads.open(nowMs) == 0;
         if (isFirst || rule.isAdaptive() && value.hasSetSinceMiss()) {
 
             invalidation = lastInvalidation;
         }
-        if (client == 0 || client != dropped) {
+        boolean isReadBack = isProxy
+                ? droppedMs != 0 && nowMs - droppedMs <= rule.history.usualMs()
+                : client != 0 && client == dropped;
+        if (!isReadBack) {
             if (isFirst || wasEarly || beganMs == 0 && !isUnderWay(nowMs)) {
                 beganMs = nowMs;
             }
@@ -110,6 +121,7 @@ final class ShieldedKey {
         budget.missed(rule, isRefreshing, nowMs);
         value.missed(rule, nowMs);
         dropped = 0;
+        droppedMs = 0;
         isHandingOver = false;
         loader = client;
         loads.missed(nowMs + rule.windowMs(), nowMs);
@@ -155,7 +167,8 @@ final class ShieldedKey {
         } else if (underWay == 0 && loads.isOutdated(nowMs) && !rule.isAdaptive()) {
             isFruitless |= ++dropsInARow > 1; // the values differ each time, so only time ends the outdated loads
         }
-        isHandingOver = !isKept && underWay == 0 && waiting != null;
+        isHandingOver = !isKept && underWay == 0 && (waiting != null || hasReadersAtProxy);
+        droppedMs = isKept || isHandingOver ? 0 : nowMs;
         if (isHandingOver) {
             lastMissMs = nowMs;
         }
@@ -238,6 +251,10 @@ final class ShieldedKey {
         return waiting.add(client);
     }
 
+    void addReaderAtProxy() {
+        hasReadersAtProxy = true;
+    }
+
     /** Notes that the SET for which a reader has waited did not come in time. */
     void waitedInVain() {
         if (!isFruitless) {
@@ -249,6 +266,7 @@ final class ShieldedKey {
     }
 
     private void wakeReaders() {
+        hasReadersAtProxy = false;
         if (waiting != null) {
             waiting.release();
             waiting = null;

@@ -247,6 +247,7 @@ public final class ShieldedReads {
                 && known.isWorthWaiting(0, reads == ProxyReads.AGAIN, nowMs)
                 && !shield.isHeldOff(call.db(), key, rule, nowMs)
                 && allowsEarlyMiss(call)) {
+            known.addReaderAtProxy();
             long atMostMs = longestWaitMs(rule);
             throw askAgain(call, key, new AskAgain(Math.max(PAUSE_MS_MIN, atMostMs / 2 / ATTEMPTS_PER_LOAD), atMostMs));
         }
@@ -277,7 +278,11 @@ public final class ShieldedReads {
     }
 
     private static void open(Call call, Key key, ShieldedKey known, long nowMs) {
-        known.missed(Reader.idOf(call.client()), call.keyspace().invalidations().last(), nowMs);
+        known.missed(
+                Reader.idOf(call.client()),
+                Reader.proxyReads(call.client()) != null,
+                call.keyspace().invalidations().last(),
+                nowMs);
         ReplicaMisses.opened(call, key, known);
         LoadSurvey.missed(call, key);
     }

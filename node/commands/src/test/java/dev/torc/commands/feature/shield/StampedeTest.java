@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StampedeTest {
     private final ShieldedServer server = new ShieldedServer("p:*");
@@ -119,6 +121,24 @@ class StampedeTest {
         assertThat(server.figure(Counter.LOADS)).isEqualTo(1);
         assertThat(server.figure(Counter.SAVED_LOADS)).isEqualTo(1);
         assertThat(server.commands.run("info", "stats")).contains("keyspace_misses:1\r");
+    }
+
+    /** Django reads each value back after its SET, and then does not load. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nobodyBehindAProxyWaitsForAClientThatReadsItsDroppedValueBack(boolean hasWaitingReader) {
+        Connection first = proxy(ProxyReads.FIRST);
+        first.send("get p:1");
+        if (hasWaitingReader) {
+            assertThat(first.send("get p:1")).startsWith("-SHIELDWAIT");
+        }
+        loader.send("del p:1");
+        server.advance(20);
+        first.send("set p:1 old nx");
+
+        assertThat(first.send("get p:1")).startsWith(hasWaitingReader ? "-SHIELDWAIT" : MISS);
+        assertThat(proxy(hasWaitingReader ? ProxyReads.AGAIN : ProxyReads.FIRST).send("get p:1"))
+                .isEqualTo(MISS);
     }
 
     @Test
