@@ -65,30 +65,30 @@ class LoadWaitTest {
     }
 
     @Test
-    void connectionThatHasHeldUpAPoolsSetDoesNotWaitForAGrowingTime() {
-        for (long banMs : new long[] {500, 2_000, 8_000, 32_000, 60_000}) {
-            holdUpASet(banMs);
+    void connectionThatKeepsHoldingUpAPoolsSetDoesNotWaitForAGrowingTime() {
+        holdUpASet();
+        cluster.pass(500);
+        for (long banMs : new long[] {2_000, 8_000, 32_000, 60_000}) {
+            holdUpASet();
+            cluster.pass(banMs - 2_000);
+            client.say("GET k");
+            asked("GET k", ProxyReads.FIRST).send(SOON);
+            asked("GET k", ProxyReads.MISSED).send(MISS);
+            assertThat(client.replies()).isEqualTo("$-1 ");
+            cluster.pass(2_000);
         }
-        client.say("GET k");
-        asked("GET k", ProxyReads.FIRST).send(SOON);
-        asked("GET k", ProxyReads.AGAIN);
+        holdUpASet();
     }
 
-    private void holdUpASet(long banMs) {
+    /** Fails unless the client's read waits. */
+    private void holdUpASet() {
         client.say("GET k");
         asked("GET k", ProxyReads.FIRST).send(SOON);
         asked("GET k", ProxyReads.AGAIN).send(MISS);
         assertThat(client.nextReplies()).isEqualTo("$-1 ");
         client.say("SET k v");
         asked("SET k v", ProxyReads.FIRST).send("+OK\r\n");
-        assertThat(client.replies()).isEqualTo("+OK ");
-
-        cluster.pass(banMs / 2);
-        client.say("GET k");
-        asked("GET k", ProxyReads.FIRST).send(SOON);
-        asked("GET k", ProxyReads.MISSED).send(MISS);
-        assertThat(client.replies()).isEqualTo("$-1 ");
-        cluster.pass(banMs / 2);
+        assertThat(client.nextReplies()).isEqualTo("+OK ");
     }
 
     @Test
