@@ -9,9 +9,10 @@ import select
 import socket
 import ssl
 import time
+from contextlib import contextmanager
 
 from .gaps import Gaps
-from .resp import ServerError
+from .resp import ServerError, command
 
 PATIENCE_S = 60
 
@@ -37,11 +38,15 @@ def reply_end(data, at):
 
 
 class _Link:
-    def __init__(self, port, tls):
+    def __init__(self, port, tls, login):
         self.socket = socket.create_connection(("127.0.0.1", port))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if tls:
             self.socket = tls.wrap_socket(self.socket, server_hostname="localhost")
+        if login:
+            self.socket.sendall(command("AUTH", *login))
+            reply_end(self.socket.recv(1 << 10), 0)
+        if tls:
             self.socket.setblocking(False)
         self.waiting = collections.deque()
         self.rest = b""
@@ -62,21 +67,33 @@ class _Link:
         return answered
 
 
-def play(port, requests, per_second, connections, spin=True, tls=None):
-    """When each request was due and when it was answered; and the gaps of the client's core.
+class Client:
+    """Connections that stay open between rounds. `login` is a user name and a password."""
 
-    Without `spin` the client leaves its core to others, and is less exact.
-    """
-    links = [_Link(port, tls) for _ in range(connections)]
-    by_descriptor = {link.socket.fileno(): link for link in links}
-    times = [None] * len(requests)
-    sent = answered = 0
-    clock = time.perf_counter
-    gc.disable()
-    try:
-        with select.epoll() as sockets:
-            for descriptor in by_descriptor:
-                sockets.register(descriptor, select.EPOLLIN)
+    def __init__(self, port, connections, tls=None, login=None):
+        self.links = [_Link(port, tls, login) for _ in range(connections)]
+        self.by_descriptor = {link.socket.fileno(): link for link in self.links}
+        self.sockets = select.epoll()
+        for descriptor in self.by_descriptor:
+            self.sockets.register(descriptor, select.EPOLLIN)
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.sockets.close()
+        for link in self.links:
+            link.socket.close()
+
+    def play(self, requests, per_second, spin=True):
+        """When each request was due and when it was answered; and the gaps of the client's core.
+
+        Without `spin` the client leaves its core to others, and is less exact.
+        """
+        times = [None] * len(requests)
+        sent = answered = 0
+        clock = time.perf_counter
+        with _without_collections():
             gaps = Gaps(time.CLOCK_THREAD_CPUTIME_ID)
             start = clock()
             deadline = start + len(requests) / per_second + PATIENCE_S
@@ -87,16 +104,50 @@ def play(port, requests, per_second, connections, spin=True, tls=None):
                     raise ServerError(f"{sent - answered} requests have no reply after {PATIENCE_S} s")
                 due = sent < len(requests) and now >= start + sent / per_second
                 if due:
-                    link = links[sent % connections]
+                    link = self.links[sent % len(self.links)]
                     link.waiting.append(sent)
                     link.socket.sendall(requests[sent])
                     sent += 1
-                for descriptor, _ in sockets.poll(0 if spin or due else 0.001, connections):
-                    for number in by_descriptor[descriptor].receive():
+                for descriptor, _ in self.sockets.poll(0 if spin or due else 0.001, len(self.links)):
+                    for number in self.by_descriptor[descriptor].receive():
                         times[number] = start + number / per_second, clock()
                         answered += 1
+        return times, gaps.found
+
+    def saturate(self, batches, depth):
+        """Keeps one pipeline of `depth` requests in flight on each connection. Returns each one's start and end."""
+        left, starts, times = iter(batches), {}, []
+
+        def send(link):
+            if batch := next(left, None):
+                starts[link] = time.perf_counter()
+                link.waiting.extend(range(depth))
+                link.socket.sendall(batch)
+
+        with _without_collections():
+            for link in self.links:
+                send(link)
+            while len(times) < len(batches):
+                if not (events := self.sockets.poll(PATIENCE_S, len(self.links))):
+                    raise ServerError(f"no reply after {PATIENCE_S} s")
+                for descriptor, _ in events:
+                    link = self.by_descriptor[descriptor]
+                    if link.receive() and not link.waiting:
+                        times.append((starts[link], time.perf_counter()))
+                        send(link)
+        return times
+
+
+@contextmanager
+def _without_collections():
+    gc.disable()
+    try:
+        yield
     finally:
         gc.enable()
-        for link in links:
-            link.socket.close()
-    return times, gaps.found
+
+
+def play(port, requests, per_second, connections, spin=True, tls=None):
+    """Runs `Client.play` on new connections."""
+    with Client(port, connections, tls) as client:
+        return client.play(requests, per_second, spin)

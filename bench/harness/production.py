@@ -1,0 +1,148 @@
+"""The production workload, and the server setups that it runs on."""
+
+import itertools
+import os
+import random
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable
+from contextlib import ExitStack
+from dataclasses import dataclass
+from pathlib import Path
+
+from .paced import Client
+from .resp import ServerError, command
+from .server import ROOT, Kind, Server, die_with_parent, free_port
+from .tls import Certificate
+
+KEYS = 1_000_000
+ZIPF = 0.9
+CONNECTIONS = 50
+DEPTH = 16
+FULL_CACHE = {"maxmemory": "200mb", "maxmemory-policy": "allkeys-lru"}
+FILL_KEYS = 240_000
+PATIENCE_S = 120
+
+
+class Workload:
+    """Nine GETs per SETEX, on Zipf-distributed keys, with random values of 200 to 1,800 bytes."""
+
+    def __init__(self) -> None:
+        self.dice = random.Random(1)
+        self.weights = list(itertools.accumulate((rank + 1) ** -ZIPF for rank in range(KEYS)))
+        self.noise = self.dice.randbytes(1 << 20)
+
+    def _write(self, rank: int) -> bytes:
+        start = self.dice.randrange(len(self.noise) - 1800)
+        return command(b"SETEX", b"key:%012d" % rank, b"600", self.noise[start : start + self.dice.randint(200, 1800)])
+
+    def fill(self) -> list[bytes]:
+        return [self._write(rank) for rank in reversed(range(FILL_KEYS))]
+
+    def requests(self, count: int) -> list[bytes]:
+        return [
+            self._write(rank) if self.dice.random() < 0.1 else b"*2\r\n$3\r\nGET\r\n$16\r\nkey:%012d\r\n" % rank
+            for rank in self.dice.choices(range(KEYS), cum_weights=self.weights, k=count)
+        ]
+
+
+def pipelines(requests: list[bytes]) -> list[bytes]:
+    return [b"".join(requests[i : i + DEPTH]) for i in range(0, len(requests) - DEPTH + 1, DEPTH)]
+
+
+@dataclass(frozen=True)
+class Setup:
+    title: str
+    replicated: bool = False  # also turns on the AOF, and a restricted user
+    tls: bool = False
+    clustered: bool = False
+
+
+SETUPS = {
+    "plain": Setup("plain"),
+    "replica": Setup("ACL user, AOF, replica", replicated=True),
+    "tls": Setup("TLS", tls=True),
+    "cluster": Setup("all of these, in a cluster", replicated=True, tls=True, clustered=True),
+}
+
+
+class Deployment:
+    """One kind's primary, its replica if the setup has one, and a connected client. `stack` stops them."""
+
+    def __init__(self, stack: ExitStack, kind: Kind, setup: Setup, core: str, certificate: Certificate) -> None:
+        self.kind = kind
+        shared = FULL_CACHE | ({"appendonly": "yes"} if setup.replicated else {})
+        if setup.clustered and kind.is_torc:
+            shared["cluster-managers"] = _start_manager(stack, kind, core)
+        self.settings = {}
+        for _ in range(1 + setup.replicated):
+            own = shared | (certificate.settings() if setup.tls else {})
+            if not kind.is_torc:
+                own["repl-diskless-sync-delay"] = 0
+                own |= {"cluster-enabled": "yes", "cluster-port": free_port()} if setup.clustered else {}
+            self.settings[stack.enter_context(Server(kind, own, core, rehearses=True))] = own
+        self.servers = list(self.settings)
+        login = None
+        if setup.replicated:
+            self._replicate(setup.clustered)
+            login = ("shop", "secret")
+            _await(
+                lambda: self.primary.call("ACL", "SETUSER", "shop", "on", ">secret", "~key:*", "+@all", "-@dangerous")
+            )
+        port = self.settings[self.primary].get("tls-port", self.primary.port)
+        self.client = stack.enter_context(Client(port, CONNECTIONS, certificate.client if setup.tls else None, login))
+
+    @property
+    def primary(self) -> Server:
+        return self.servers[0]
+
+    def _replicate(self, clustered: bool) -> None:
+        primary, replica = self.servers
+        if not clustered:
+            replica.call("REPLICAOF", "127.0.0.1", primary.port)
+        elif not self.kind.is_torc:
+            primary.call("CLUSTER", "ADDSLOTSRANGE", 0, 16383)
+            replica.call("CLUSTER", "MEET", "127.0.0.1", primary.port, self.settings[primary]["cluster-port"])
+            _await(lambda: replica.call("CLUSTER", "REPLICATE", primary.call("CLUSTER", "MYID")))
+        _await(lambda: any(server.info().get("master_link_status") == "up" for server in self.servers))
+        self.servers.sort(key=lambda server: server.info()["role"] != "master")
+        _await(lambda: self.primary.call("SETEX", "key:ready", 1, ""))
+
+    def settle(self) -> None:
+        """Waits until the replica has caught up and AOF rewrites have ended, so that their CPU time is counted."""
+        if len(self.servers) > 1:
+            offset = int(self.primary.info()["master_repl_offset"])
+            _await(lambda: int(self.servers[1].info()["master_repl_offset"]) >= offset)
+            _await(lambda: all(server.info()["aof_rewrite_in_progress"] == "0" for server in self.servers))
+
+
+def _start_manager(stack: ExitStack, kind: Kind, core: str) -> str:
+    address = f"127.0.0.1:{free_port()}"
+    directory = stack.enter_context(tempfile.TemporaryDirectory())
+    words = ["taskset", "-c", core, *kind.command[: kind.command.index("server")], "manager", "--id", "1"]
+    words += ["--managers", f"{address}:{free_port()}:{free_port()}", "--dir", directory, "--shards", "1"]
+    words += ["--replicas", "1", "--node-timeout", "10000"]
+    quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
+    stack.callback(stack.enter_context(subprocess.Popen(words, cwd=ROOT, preexec_fn=die_with_parent, **quiet)).kill)
+    return address
+
+
+def _await(condition: Callable[[], object]) -> None:
+    """An error reply counts as "not yet"."""
+    deadline, problem = time.monotonic() + PATIENCE_S, "a server is not ready"
+    while time.monotonic() < deadline:
+        try:
+            if condition():
+                return
+        except ServerError as error:
+            problem = str(error)
+        time.sleep(0.05)
+    raise SystemExit(f"after {PATIENCE_S} s: {problem}")
+
+
+def cpu_times_s(server: Server) -> tuple[float, float]:
+    """Total and kernel CPU time of all threads and of finished children. The kernel's share is only sampled."""
+    fields = Path(f"/proc/{server.process.pid}/stat").read_text().rpartition(")")[2].split()
+    kernel, children_user, children_kernel = (int(ticks) / os.sysconf("SC_CLK_TCK") for ticks in fields[12:15])
+    return server.cpu_s() + children_user + children_kernel, kernel + children_kernel
