@@ -74,6 +74,7 @@ public abstract class AbstractTransport<L extends AbstractLoop, S extends Listen
             closed = true;
             listeners.forEach(Listener::close);
             stopLoops();
+            tls().stopWatchingFiles();
         }
     }
 

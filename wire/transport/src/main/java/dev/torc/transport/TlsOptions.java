@@ -20,4 +20,7 @@ public interface TlsOptions {
      * have any name. They are shown this server's certificate, if there is one.
      */
     void connectWith(TlsConfig settings) throws IOException;
+
+    /** Called by the transport when it closes. */
+    void stopWatchingFiles();
 }

@@ -68,6 +68,11 @@ public final class ReloadingTls<T> {
         return current;
     }
 
+    /** Returns the context without checking the files, for a thread that must not wait for the disk. */
+    T current() {
+        return current;
+    }
+
     /** Tries refused files again each time, because mending their permissions does not change their version. */
     private void look() {
         String found = version(); // before the reading, so that the next look sees a change during it

@@ -26,7 +26,7 @@ import javax.net.ssl.TrustManager;
  * <p>Each engine and socket follows the policy of the moment in which it is made.
  */
 final class RenewedContext extends SSLContext {
-    RenewedContext(ReloadingTls<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+    RenewedContext(Supplier<SSLContext> renewed, Supplier<TlsPolicy> policy) {
         super(
                 new Engines(renewed, policy),
                 renewed.get().getProvider(),
@@ -34,10 +34,10 @@ final class RenewedContext extends SSLContext {
     }
 
     private static final class Engines extends SSLContextSpi {
-        private final ReloadingTls<SSLContext> renewed;
+        private final Supplier<SSLContext> renewed;
         private final Supplier<TlsPolicy> policy;
 
-        Engines(ReloadingTls<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+        Engines(Supplier<SSLContext> renewed, Supplier<TlsPolicy> policy) {
             this.renewed = renewed;
             this.policy = policy;
         }
@@ -98,10 +98,10 @@ final class RenewedContext extends SSLContext {
     }
 
     private static final class Sockets extends SSLSocketFactory {
-        private final ReloadingTls<SSLContext> renewed;
+        private final Supplier<SSLContext> renewed;
         private final Supplier<TlsPolicy> policy;
 
-        Sockets(ReloadingTls<SSLContext> renewed, Supplier<TlsPolicy> policy) {
+        Sockets(Supplier<SSLContext> renewed, Supplier<TlsPolicy> policy) {
             this.renewed = renewed;
             this.policy = policy;
         }

@@ -49,8 +49,11 @@ public final class TlsClient {
      */
     public static SSLContext context(TlsConfig settings, Supplier<TlsPolicy> policy) throws IOException {
         check(policy.get());
-        return new RenewedContext(
-                new ReloadingTls<>(ReloadingTls.paths(settings), () -> read(settings), System::nanoTime), policy);
+        return new RenewedContext(reloading(settings)::get, policy);
+    }
+
+    static ReloadingTls<SSLContext> reloading(TlsConfig settings) throws IOException {
+        return new ReloadingTls<>(ReloadingTls.paths(settings), () -> read(settings), System::nanoTime);
     }
 
     /** @throws IOException if a policy is invalid; the message names the setting */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,10 @@ public final class TlsService implements TlsOptions {
     private final AtomicLong connections = new AtomicLong();
     private volatile @Nullable ReloadingTls<TlsContext> incoming;
     private volatile @Nullable SSLContext outgoing;
+    private volatile @Nullable ReloadingTls<SSLContext> outgoingFiles;
     private volatile boolean isRefusing;
+    private @Nullable Thread watcher;
+    private volatile boolean isClosed;
 
     /** Limits connections so that their state takes at most half of the Java heap. */
     public TlsService() {
@@ -43,16 +47,46 @@ public final class TlsService implements TlsOptions {
     @Override
     public void serve(TlsConfig settings) throws IOException {
         incoming = new ReloadingTls<>(ReloadingTls.paths(settings), () -> TlsContext.of(settings), System::nanoTime);
+        watchFiles();
     }
 
     @Override
     public String library() {
-        return Objects.requireNonNull(incoming).get().library();
+        return Objects.requireNonNull(incoming).current().library();
     }
 
     @Override
     public void connectWith(TlsConfig settings) throws IOException {
-        outgoing = TlsClient.context(settings);
+        TlsClient.check(settings.policy());
+        ReloadingTls<SSLContext> files = TlsClient.reloading(settings);
+        outgoing = new RenewedContext(files::current, settings::policy);
+        outgoingFiles = files;
+        watchFiles();
+    }
+
+    /** Reloads changed certificates on a thread of its own, because a slow disk must not stall an event loop. */
+    private synchronized void watchFiles() {
+        if (watcher == null) {
+            watcher = Thread.ofPlatform().name("torc-tls-files").daemon().start(() -> {
+                while (!isClosed) {
+                    LockSupport.parkNanos(this, ReloadingTls.PAUSE_NANOS);
+                    reload(incoming);
+                    reload(outgoingFiles);
+                }
+            });
+        }
+    }
+
+    private static void reload(@Nullable ReloadingTls<?> files) {
+        if (files != null) {
+            files.get();
+        }
+    }
+
+    @Override
+    public synchronized void stopWatchingFiles() {
+        isClosed = true;
+        LockSupport.unpark(watcher);
     }
 
     /** @throws IllegalStateException if the endpoint needs TLS, which is not configured */
@@ -74,7 +108,7 @@ public final class TlsService implements TlsOptions {
             return null;
         }
         isRefusing = false;
-        RecordCodec codec = Objects.requireNonNull(incoming).get().newCodec();
+        RecordCodec codec = Objects.requireNonNull(incoming).current().newCodec();
         connections.incrementAndGet();
         return codec;
     }

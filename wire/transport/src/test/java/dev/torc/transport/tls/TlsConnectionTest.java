@@ -12,6 +12,11 @@ import dev.torc.transport.OneLine;
 import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TestCertificates;
 import dev.torc.transport.TlsConfig;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -287,5 +292,23 @@ class TlsConnectionTest {
         public void farewell(byte[] bytes) {
             throw new UnsupportedOperationException();
         }
+    }
+
+    @Test
+    void closingFreesTheNativeEngine() throws IOException {
+        assumeTrue(OS.LINUX.isCurrentOs(), "BoringSSL is shipped for Linux");
+        TestCertificates.Identity identity = TestCertificates.shared().get("server");
+        SslContext context = SslContextBuilder.forServer(
+                        identity.certificateFile().toFile(), identity.keyFile().toFile())
+                .sslProvider(SslProvider.OPENSSL)
+                .build();
+        ReferenceCountedOpenSslEngine engine =
+                (ReferenceCountedOpenSslEngine) context.newEngine(ByteBufAllocator.DEFAULT);
+
+        TlsConnection connection = new TlsConnection(loop, greeted(), new BoringSslCodec(engine));
+        connection.open(clients.removeLast().server); // any handler will do
+        assertThat(engine.sslPointer()).isNotZero();
+        connection.closed();
+        assertThat(engine.sslPointer()).isZero();
     }
 }
