@@ -31,11 +31,9 @@ class Workload:
     def __init__(self) -> None:
         self.dice = random.Random(1)
         self.weights = list(itertools.accumulate((rank + 1) ** -ZIPF for rank in range(KEYS)))
-        self.noise = self.dice.randbytes(1 << 20)
 
     def _write(self, rank: int) -> bytes:
-        start = self.dice.randrange(len(self.noise) - 1800)
-        return command(b"SETEX", b"key:%012d" % rank, b"600", self.noise[start : start + self.dice.randint(200, 1800)])
+        return command(b"SETEX", b"key:%012d" % rank, b"600", self.dice.randbytes(self.dice.randint(200, 1800)))
 
     def fill(self) -> list[bytes]:
         return [self._write(rank) for rank in reversed(range(FILL_KEYS))]
