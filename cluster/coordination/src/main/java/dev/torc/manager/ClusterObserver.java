@@ -243,7 +243,10 @@ public final class ClusterObserver implements AutoCloseable {
             nodes.ask(node, new Question.Pulse(topology.epoch()), new Peers.Answer() {
                 @Override
                 public void answered(Pulse pulse) {
-                    pulses.put(node.id(), pulse);
+                    // After a disk is lost, a new node answers at the old node's address.
+                    if (Node.idOf(pulse.process()).equals(node.id())) {
+                        pulses.put(node.id(), pulse);
+                    }
                     missing.countDown();
                 }
 
