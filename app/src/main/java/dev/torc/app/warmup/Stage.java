@@ -45,7 +45,7 @@ final class Stage implements AutoCloseable {
 
     /** The real server's settings that decide which code a request runs. */
     private static final List<String> SHARED_SETTINGS =
-            List.of("transport", "request-coalescing", "latency-tracking", "latency-monitor-threshold");
+            List.of("transport", "request-coalescing", "latency-tracking", "latency-monitor-threshold", "compression");
 
     /** The real server's settings that a stage with TLS takes too. Its clients show no certificates. */
     private static final List<String> TLS_SETTINGS = List.of(

@@ -22,6 +22,7 @@ import dev.torc.retry.Backoff;
 import dev.torc.server.TorcServer;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.Compression;
 import dev.torc.store.Keyspace;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
@@ -335,6 +336,12 @@ final class SlotFetch implements Runnable {
     }
 
     private void makeRoom(long bytes) throws IOException {
+        while (keyspace.compression() instanceof Compression compression
+                && compression.delaysImport(bytes)
+                && !stopped) {
+            compression.hurry();
+            LockSupport.parkNanos(this, 1_000_000);
+        }
         SsdTier ssd = keyspace.ssd();
         if (ssd != null) {
             ssd.awaitRoom(); // a busy SSD would refuse values, and they would be evicted

@@ -114,7 +114,7 @@ final class SlotSender implements AutoCloseable {
         long[] found = new long[2];
         RangeWalk.Visitor counter = (_, hash, record) -> {
             found[0]++;
-            found[1] += keyspace.partitionOf(hash).memory().chunkBytes(record);
+            found[1] += keyspace.partitionOf(hash).memory().plainBytes(record);
         };
         HashRange.visit(keyspace, ranges, () -> true, counter.within(slots, keyspace.whole()));
         move.totalBytes = found[1];

@@ -85,6 +85,7 @@ final class LoadingState {
 
     /** Runs commands again. */
     void end() {
+        keyspace.memory().excessWarning().ifPresent(log::warn);
         progress = null;
         keyspace.hold(Keyspace.Hold.LOADING, false);
     }

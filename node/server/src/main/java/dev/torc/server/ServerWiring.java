@@ -33,6 +33,11 @@ final class ServerWiring {
 
     void connect() {
         BigKeys.follow(state);
+        boolean isNode = !settings.cluster.managers.value().isEmpty();
+        settings.cluster.managers.onChange(
+                () -> settings.cluster.managers.value().isEmpty() == isNode
+                        ? "joining or leaving a cluster requires a restart"
+                        : null);
         MemorySettings memory = settings.memory;
         follow(this::applyMaxMemory, List.of(memory.maxMemory));
         follow(

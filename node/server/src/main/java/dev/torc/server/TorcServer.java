@@ -22,6 +22,7 @@ import dev.torc.settings.Settings;
 import dev.torc.storage.FileNames;
 import dev.torc.storage.FileStorage;
 import dev.torc.storage.Storage;
+import dev.torc.store.Compression;
 import dev.torc.store.Keyspace;
 import dev.torc.store.hashing.WholeDatabases;
 import dev.torc.transport.EventLoop;
@@ -147,6 +148,7 @@ public final class TorcServer implements AutoCloseable {
     private final @Nullable ServerCluster cluster;
     private final SessionFactory sessions;
     private final MemoryKeeper memoryKeeper;
+    private final CompressionThread compression;
     private final ListenSockets listening;
     private final int loops;
     private final Transport transport;
@@ -179,7 +181,7 @@ public final class TorcServer implements AutoCloseable {
         this.state = new ServerState(keyspace, commands.renamed(settings.renamedCommands()), settings, world, LOG);
         NetworkMemory.Budget network = new NetworkMemory.Budget(settings.network.networkMemory.longValue());
         ClientEviction eviction = new ClientEviction(state, network);
-        this.persistence = new DiskPersistence(state, surroundings::openStorage, this::awaitLoops, 2 * loops);
+        this.persistence = new DiskPersistence(state, surroundings::openStorage, this::awaitLoops, loops);
         state.persistence(persistence);
         this.replication = surroundings.replication(this);
         if (replication != null) {
@@ -189,6 +191,7 @@ public final class TorcServer implements AutoCloseable {
         state.cluster(cluster);
         this.sessions = new SessionFactory(state, network, eviction, pages, persistence);
         this.memoryKeeper = new MemoryKeeper(pages, LOG);
+        this.compression = new CompressionThread(state, () -> surroundings.giveWay(false));
         this.listening = new ListenSockets(settings, surroundings.tlsSocket(), LOG);
         this.transport = choose(new TransportConfig(
                 loops,
@@ -265,6 +268,7 @@ public final class TorcServer implements AutoCloseable {
         Files.createDirectories(directory);
         NodeFolder.requireFree(directory);
         ssd = SsdThreads.start(state, LOG);
+        compression.followSetting();
         persistence.beginLoading();
         listening.guardLinks();
         listening.listen(transport);
@@ -509,6 +513,9 @@ public final class TorcServer implements AutoCloseable {
 
     /** Gives the memory of a closed server back, for a process that goes on. All of its threads must have ended. */
     public void freeMemory() {
+        if (state.keyspace().compression() instanceof Compression used) {
+            used.dictionaries().close();
+        }
         pages.close();
     }
 
@@ -551,6 +558,7 @@ public final class TorcServer implements AutoCloseable {
             transport.close();
             persistence.close();
             StoredIndexes.of(state).close();
+            compression.close();
             SsdThreads values = ssd;
             if (values != null) {
                 values.close();

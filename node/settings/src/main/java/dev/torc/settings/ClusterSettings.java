@@ -31,8 +31,9 @@ public final class ClusterSettings extends SettingGroup {
     ClusterSettings() {
         super("Cluster");
         managers = text(
-                own("cluster-managers", "Managers of the cluster to be a node of, host1:2181,host2:2181; empty: none")
-                        .asImmutable());
+                own(
+                        "cluster-managers",
+                        "Managers of the cluster to be a node of, host1:2181,host2:2181; empty: none. CONFIG SET can update their addresses"));
         name = text(own("cluster-name", "Name of that cluster").asImmutable(), "torc", TextSetting.Rule.ANY);
         password = text(own("cluster-password", "Password of the managers' coordination service")
                 .asImmutable()

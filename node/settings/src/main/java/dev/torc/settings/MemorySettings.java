@@ -48,6 +48,15 @@ public final class MemorySettings extends SettingGroup {
     public final BooleanSetting hitCurve =
             flag(own("hit-curve", "Sample keys for INFO curve, the hit ratio by memory, and for SHIELD SUGGEST"), true);
 
+    public final ChoiceSetting compression = choice(
+            own(
+                    "compression",
+                    "Compress cold strings in the background; 'forced' compresses every string, and is for tests only"),
+            "no",
+            "no",
+            "yes",
+            "forced");
+
     public final TextSetting ssdDirectory = text(
             own("ssd-dir", "Directory on a local SSD for values that find no room in memory; their keys stay in memory")
                     .asImmutable());

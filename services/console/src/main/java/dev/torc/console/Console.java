@@ -17,6 +17,7 @@ import dev.torc.console.http.HeapBudget;
 import dev.torc.console.http.PageFiles;
 import dev.torc.console.http.Problem;
 import dev.torc.console.keys.KeysApi;
+import dev.torc.console.live.CompressionApi;
 import dev.torc.console.live.LiveApi;
 import dev.torc.console.live.MemoryApi;
 import dev.torc.console.live.Watcher;
@@ -104,6 +105,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                         Route.of("POST", "session", LOGS_IN, Gate.SMALL_BODY, this::logIn),
                         Route.get("cluster", live::cluster, Right.WATCH),
                         Route.get("history", live::history, Right.WATCH),
+                        Route.get("compression", new CompressionApi()::serve, Right.WATCH),
                         Route.get("memory", new MemoryApi(watcher)::serve, Right.WATCH),
                         Route.get("shield", ShieldApi::list, Right.SHIELD),
                         Route.of("POST", "shield", CHANGES, Gate.SMALL_BODY, ShieldApi::add),

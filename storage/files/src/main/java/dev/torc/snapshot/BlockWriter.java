@@ -29,6 +29,7 @@ final class BlockWriter {
 
     private final BlockQueue blocks;
     private final boolean asEntries;
+    private final SnapshotCompression compression;
     private final RdbWriter rdb;
     private final PackedValue packed;
     private final ModuleWriter modules;
@@ -47,9 +48,11 @@ final class BlockWriter {
             PageHeap pages,
             BlockQueue blocks,
             Snapshot.Options options,
+            SnapshotCompression compression,
             @Nullable OffloadedStringReader ssdReader,
             LongAdder leftOut) {
         this.blocks = blocks;
+        this.compression = compression;
         this.ssdReader = ssdReader;
         this.rdb = RdbWriter.forFile(options.compress());
         this.asEntries = options.asEntries();
@@ -80,6 +83,7 @@ final class BlockWriter {
                 }
                 copy.value(copy.type(), copy.encoding(), value, place.length());
             }
+            compression.prepare(copy, packed);
             if (!(asEntries ? saveEffect(copy) : saveRdb(copy))) {
                 return false;
             }

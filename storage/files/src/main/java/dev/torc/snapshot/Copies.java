@@ -62,7 +62,8 @@ final class Copies implements Cut.Saver {
         long layout = Record.layout(record);
         int keyLength = Record.keyLength(layout);
         boolean isOffloaded = Record.isOffloaded(record);
-        int valueLength = isOffloaded ? PLACE_BYTES : Record.valueLength(layout);
+        int valueLength = isOffloaded ? PLACE_BYTES : Record.storedLength(record);
+        int encoding = Record.encoding(record) | (Record.isCompressed(record) ? EntryFile.COMPRESSED : 0);
         long extension = Record.extension(record, layout);
         int extensionLength = Extension.length(extension);
         if (end + HEAD_BYTES + keyLength + valueLength + extensionLength > start + Block.BYTES) {
@@ -73,7 +74,7 @@ final class Copies implements Cut.Saver {
         Memory.putInt(copy + KEY_LENGTH, keyLength);
         Memory.putInt(copy + VALUE_LENGTH, valueLength);
         Memory.putInt(copy + HISTORY, AccessHistory.of(partition, evictionState, cutMs));
-        Memory.putInt(copy + FORM, Record.type(record) | Record.encoding(record) << 4 | (isOffloaded ? OFFLOADED : 0));
+        Memory.putInt(copy + FORM, Record.type(record) | encoding << 4 | (isOffloaded ? OFFLOADED : 0));
         Memory.putInt(copy + EXTENSION_LENGTH, extensionLength);
         Memory.putLong(copy + EXPIRE_AT, Record.expireAtMs(record, layout));
         Memory.copy(Record.keyAddress(record, layout), copy + HEAD_BYTES, keyLength);

@@ -5,7 +5,9 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change;
 import dev.torc.store.Cut;
 import dev.torc.store.Keyspace;
+import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
+import dev.torc.store.compression.Dictionary;
 import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -20,14 +22,17 @@ final class EntryEncoder implements Encoder {
     private final Map<String, String> facts;
     private final boolean compress;
     private final List<Notes.Note> notes;
+    private final SnapshotCompression compression;
     private final EntryPieces pieces;
     private @Nullable EntryFileWriter writer;
     private SnapshotSink sink = (_, _) -> {};
 
     /** The caller holds the locks of all partitions: this is the snapshot's moment. */
-    EntryEncoder(Keyspace keyspace, Snapshot.Options options) {
+    EntryEncoder(Keyspace keyspace, Snapshot.Options options, SnapshotCompression compression) {
+        this.compression = compression;
         this.keyspace = keyspace;
         this.facts = new LinkedHashMap<>(options.aux());
+        this.facts.putAll(compression.facts());
         this.compress = options.compress();
         this.notes = keyspace.invalidations().notesOfSnapshot();
         this.pieces = new EntryPieces(keyspace.pages());
@@ -44,6 +49,9 @@ final class EntryEncoder implements Encoder {
         if (writer == null) {
             writer = new EntryFileWriter(
                     keyspace.pages(), (address, length) -> sink.write(address, length), facts, compress);
+            for (Dictionary dictionary : compression.dictionaries()) {
+                writer.addDictionary(dictionary.bytes());
+            }
             for (Notes.Note note : notes) {
                 try (NativeBuffer text = NativeBuffer.copyOf(note.text())) {
                     writer.add(new Change().ofNote(note, text));
@@ -64,12 +72,24 @@ final class EntryEncoder implements Encoder {
         }
         try (pieces) {
             if (pieces.open(large)) {
-                pieces.all(effect -> file.add(effect.history(block.largeHistory)));
+                pieces.all(effect -> file.add(asStored(effect, large.record()).history(block.largeHistory)));
             } else if (!Objects.requireNonNull(keyspace.ssd())
                     .drop(SsdTier.place(large.partition(), large.db(), large.record()))) {
                 throw new IOException("a value on the SSD cannot be read");
             }
         }
+    }
+
+    /** A compressed string is always a single piece. */
+    private Change asStored(Change effect, long record) {
+        if (!compression.keepsCompressed() || !Record.isCompressed(record)) {
+            return effect;
+        }
+        return effect.value(
+                Record.STRING,
+                effect.encoding() | EntryFile.COMPRESSED,
+                Record.valueAddress(record, Record.layout(record)),
+                Record.storedLength(record));
     }
 
     @Override

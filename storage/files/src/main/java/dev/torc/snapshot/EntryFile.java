@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
  * <pre>
  *  0   4  length of the content as it is stored, unsigned
  *  4   4  length of the content before compression; 0 if it is not compressed
- *  8   4  kind: 1 facts, 2 effects, 3 end
+ *  8   4  kind: 1 facts, 2 effects, 3 end, 4 dictionary
  * 12   4  CRC32C of the stored content
  * 16   8  offset of this block in the file
  * 24   4  CRC32C of the 24 bytes before
@@ -22,6 +22,15 @@ public final class EntryFile {
 
     static final String MAGIC = "TORCE";
     static final String SIGNATURE = MAGIC + "0001";
+
+    /** Version 2 may have dictionaries and compressed strings. It is written only if there are any. */
+    static final String SIGNATURE_2 = MAGIC + "0002";
+
+    /** The fact of version 2 that lists the IDs of the dictionaries, whose blocks follow in this order. */
+    static final String DICTIONARIES = "dictionaries";
+
+    /** The bit in a SET's encoding that marks a compressed string. */
+    static final int COMPRESSED = 4;
 
     /** This and a database's number name the fact that tells about how many keys the database gets. */
     static final String KEYS = "keys-";
@@ -37,6 +46,7 @@ public final class EntryFile {
     static final int FACTS = 1;
     static final int EFFECTS = 2;
     static final int END = 3;
+    static final int DICTIONARY = 4;
 
     /** A writer ends a block before it exceeds this size. A longer block has one effect, and is not compressed. */
     static final int BLOCK_BYTES = 512 << 10;

@@ -14,8 +14,12 @@ import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Record;
+import dev.torc.store.compression.Codec;
+import dev.torc.store.compression.Dictionaries;
+import dev.torc.store.compression.Dictionary;
 import dev.torc.values.EncodingLimits;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,7 @@ public final class EntryFileReader implements AutoCloseable {
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final Scratch stored;
     private final Scratch plain;
+    private boolean hasCompressedStrings;
     private long offset;
     private long blockOffset;
 
@@ -61,8 +66,11 @@ public final class EntryFileReader implements AutoCloseable {
         read(head.address(), EntryFile.HEADER_BYTES);
         String signature =
                 new MemoryRange().set(head.address(), EntryFile.HEADER_BYTES).toLatin1();
-        if (!signature.equals(EntryFile.SIGNATURE)) {
-            throw bad("signature " + signature.replaceAll("\\W", "?"), EntryFile.SIGNATURE);
+        hasCompressedStrings = signature.equals(EntryFile.SIGNATURE_2);
+        if (!signature.equals(EntryFile.SIGNATURE) && !hasCompressedStrings) {
+            throw bad(
+                    "signature " + signature.replaceAll("\\W", "?"),
+                    EntryFile.SIGNATURE + " or " + EntryFile.SIGNATURE_2);
         }
         EntryBlock first = block();
         long address = content(first);
@@ -77,6 +85,34 @@ public final class EntryFileReader implements AutoCloseable {
             String[] parts = line.split("=", 2);
             facts.put(parts[0], parts.length == 2 ? parts[1] : "");
         }
+        if (hasCompressedStrings != facts.containsKey(EntryFile.DICTIONARIES)) {
+            throw bad("signature " + signature, "version 2 exactly if the file lists dictionaries");
+        }
+    }
+
+    boolean hasCompressedStrings() {
+        return hasCompressedStrings;
+    }
+
+    /** Reads the dictionaries, which precede all effects. */
+    void readDictionaries(FileDictionaries into) throws IOException {
+        String ids = facts.getOrDefault(EntryFile.DICTIONARIES, "");
+        for (String id : ids.isEmpty() ? new String[0] : ids.split(",", -1)) {
+            EntryBlock block = block();
+            if (block.kind() != EntryFile.DICTIONARY || block.length() == 0 || block.length() > Dictionary.MAX_BYTES) {
+                throw bad("kind of block " + block.kind(), "a dictionary");
+            }
+            try {
+                into.add(
+                        Integer.parseInt(id),
+                        new MemoryRange()
+                                .set(content(block), block.length())
+                                .toLatin1()
+                                .getBytes(StandardCharsets.ISO_8859_1));
+            } catch (IllegalStateException | NumberFormatException e) {
+                throw EntryBlock.inBlock("invalid dictionary: " + e.getMessage(), blockOffset);
+            }
+        }
     }
 
     /** Returns the facts about the file, in their order. */
@@ -88,18 +124,25 @@ public final class EntryFileReader implements AutoCloseable {
     public <E extends Exception> void forEach(EntryPieces.Taker<E> to) throws IOException, E {
         Effects effects = new Effects();
         try (CollectionBuffer buffer = new CollectionBuffer(pages, 0, new EncodingLimits());
-                EntryCheck check = new EntryCheck(pages, buffer)) {
+                EntryCheck check = new EntryCheck(pages, buffer);
+                Dictionaries own = new Dictionaries(_ -> {});
+                FileDictionaries dictionaries = new FileDictionaries(own)) {
+            readDictionaries(dictionaries);
+            Codec codec = hasCompressedStrings ? own.take() : null;
             for (EntryBlock block = next(); block != null; block = next()) {
                 for (effects.of(content(block), block.length()); effects.hasNext(); ) {
-                    to.take(checked(effects, check));
+                    to.take(checked(effects, check, dictionaries, codec));
                 }
             }
         }
     }
 
-    private Change checked(Effects effects, EntryCheck check) {
+    private Change checked(Effects effects, EntryCheck check, FileDictionaries dictionaries, @Nullable Codec codec) {
         try {
             Change effect = effects.next();
+            if (codec != null && FileDictionaries.isCompressed(effect)) {
+                dictionaries.decompress(effect, codec);
+            }
             if (Record.isOpaqueType(effect.type())) {
                 check.checkPiece(effect); // a client's patch can damage a value, which must not spoil the whole file
             } else {

@@ -41,11 +41,16 @@ public final class EntryFileWriter implements AutoCloseable {
         StringBuilder lines = new StringBuilder();
         facts.forEach(
                 (name, value) -> lines.append(name).append('=').append(value).append('\n'));
-        try (NativeBuffer signature = NativeBuffer.copyOf(EntryFile.SIGNATURE);
+        try (NativeBuffer signature = NativeBuffer.copyOf(
+                        facts.containsKey(EntryFile.DICTIONARIES) ? EntryFile.SIGNATURE_2 : EntryFile.SIGNATURE);
                 NativeBuffer text = NativeBuffer.copyOf(lines.toString())) {
             put(signature.address(), signature.size());
             block(EntryFile.FACTS, text.address(), text.size(), 0);
         }
+    }
+
+    void addDictionary(byte[] bytes) throws IOException {
+        block(EntryFile.DICTIONARY, other.copyOf(bytes), bytes.length, 0);
     }
 
     /** Adds an effect of any kind. */

@@ -132,6 +132,9 @@ final class RdbLoader {
                 } else {
                     aux.put(name, shown(reader.value()));
                 }
+                if (name.equals(SnapshotCompression.FACT)) {
+                    load.keyspace().useCompression();
+                }
             }
             case FUNCTION -> functions.add(text(reader.value()));
             case SEARCH_INDEXES -> searchIndexes = reader.size();

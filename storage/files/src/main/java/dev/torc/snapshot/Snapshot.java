@@ -95,6 +95,7 @@ public final class Snapshot {
     private final long keysAtCut;
     private final long retiredMax;
     private final BlockQueue blocks;
+    private final SnapshotCompression compression;
     private final Encoder file;
 
     /** Finishes the first and the last blocks, on the thread that writes the file. */
@@ -141,8 +142,9 @@ public final class Snapshot {
         this.retiredMax =
                 Math.max(RETIRED_BYTES, keyspace.memory().usedBytes() / DATA_PER_EXTRA - BUFFER_BYTES - EXTRA_SLACK);
         this.blocks = new BlockQueue(keyspace.pages(), (int) (BUFFER_BYTES / Block.BYTES));
+        this.compression = new SnapshotCompression(keyspace, options.asEntries);
         this.file = options.asEntries
-                ? new EntryEncoder(keyspace, options)
+                ? new EntryEncoder(keyspace, options, compression)
                 : new FileEncoder(keyspace.pages(), keyspace.ssd(), options, leftOut);
         this.finisher = new BlockFinisher(keyspace.pages(), options);
         this.cut = new Cut(keyspace);
@@ -175,6 +177,7 @@ public final class Snapshot {
             RdbWriter rdb = new RdbWriter(false).to(head.address, head.room());
             rdb.header();
             options.aux.forEach(rdb::aux);
+            compression.facts().forEach(rdb::aux);
             for (int db = 0; db < keyspace.databases(); db++) {
                 if (keyspace.size(db) > 0) {
                     rdb.selectDb(db);
@@ -348,7 +351,7 @@ public final class Snapshot {
             }
             from = copied.pop();
             writer = idle.isEmpty()
-                    ? new BlockWriter(keyspace.pages(), blocks, options, ssdReader(), leftOut)
+                    ? new BlockWriter(keyspace.pages(), blocks, options, compression, ssdReader(), leftOut)
                     : idle.pop();
             serialising++;
         }
@@ -458,6 +461,7 @@ public final class Snapshot {
         }
         blocks.close();
         file.close();
+        compression.close();
         finisher.close();
         while (!idle.isEmpty()) {
             idle.pop().close();

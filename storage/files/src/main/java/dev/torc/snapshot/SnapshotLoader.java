@@ -6,6 +6,7 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.snapshot.rdb.RdbReader;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.Compression;
 import dev.torc.store.DivergedValueException;
 import dev.torc.store.Keyspace;
 import java.io.IOException;
@@ -110,8 +111,7 @@ public final class SnapshotLoader {
         try (EntryFileReader reader = EntryFileReader.open(keyspace.pages(), source);
                 CheckedEntries checked = new CheckedEntries(keyspace, applier)) {
             try {
-                new EntryFileLoader(keyspace, isBase ? applier : checked, afterEntry)
-                        .load(reader, source.length(), executor, workers, nowMs);
+                loadEntries(reader, source.length(), isBase ? applier : checked);
                 if (!isBase) {
                     checked.checkValues();
                 }
@@ -119,6 +119,24 @@ public final class SnapshotLoader {
                 throw new RdbFormatException(e.getMessage() + ", before what starts", reader.bytesRead());
             }
             return new Result(keys() - keysBefore, 0, reader.bytesRead(), true, reader.facts(), unsupported, 0);
+        }
+    }
+
+    private void loadEntries(EntryFileReader reader, long fileBytes, Replay.Applier applier) throws IOException {
+        if (reader.facts().containsKey(SnapshotCompression.FACT)) {
+            keyspace.useCompression();
+        }
+        if (!reader.hasCompressedStrings()) {
+            new EntryFileLoader(keyspace, applier, afterEntry).load(reader, fileBytes, executor, workers, nowMs);
+            return;
+        }
+        Compression compression = keyspace.useCompression();
+        try (FileDictionaries dictionaries = new FileDictionaries(compression.dictionaries())) {
+            reader.readDictionaries(dictionaries);
+            compression.dictionariesLoaded();
+            boolean keepsCompressed = isBase && !keepsLengthsOnly && !keyspace.hasSink();
+            new EntryFileLoader(keyspace, dictionaries.before(applier, keepsCompressed), afterEntry)
+                    .load(reader, fileBytes, executor, workers, nowMs);
         }
     }
 

@@ -4,13 +4,16 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.CollectionEditor;
 import dev.torc.store.Keyspace;
+import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -100,14 +103,17 @@ final class Data implements AutoCloseable {
                 keyspace.walks().forEach(keyspace.partition(p), db, Long.MIN_VALUE, record -> {
                     long layout = Record.layout(record);
                     String name = Memory.toLatin1(Record.keyAddress(record, layout), Record.keyLength(layout));
-                    String value = !Record.hasCollection(record)
-                            ? Memory.toLatin1(Record.valueAddress(record, layout), Record.valueLength(layout))
-                            : collection(d, record);
+                    String value = !Record.hasCollection(record) ? string(record) : collection(d, record);
                     entries.put(d + " " + name, new Entry(value, Record.expireAtMs(record, layout)));
                 });
             }
         }
         return entries;
+    }
+
+    private String string(long record) {
+        return new String(
+                Objects.requireNonNull(PackedValue.string(keyspace.partition(0), record)), StandardCharsets.ISO_8859_1);
     }
 
     private String collection(int db, long record) {

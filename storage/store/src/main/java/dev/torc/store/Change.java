@@ -90,6 +90,7 @@ public final class Change {
     int sizeBefore = UNKNOWN;
     int history;
     boolean isLoad;
+    private long trailer;
 
     /**
      * Resets this object for a new change, without key, value and expiry time. For changes without a key, the slot has
@@ -100,6 +101,7 @@ public final class Change {
         this.cause = cause;
         this.db = db;
         isLoad = false;
+        trailer = 0;
         detailsLength = 0;
         history = AccessHistory.NONE;
         sizeBefore = UNKNOWN;
@@ -232,6 +234,7 @@ public final class Change {
     /** Makes a load count as any other change. The first sink may call this, before the journal gets the change. */
     public void countLoad() {
         isLoad = false;
+        trailer = 0;
     }
 
     public int db() {
@@ -304,5 +307,16 @@ public final class Change {
     /** Returns the offset at which {@code SET_RANGE} wrote, or the second database of {@code SWAP}. */
     public int offset() {
         return offset;
+    }
+
+    /** Returns the trailer for the record if a SET's value is a compressed string, or else 0. */
+    long trailer() {
+        return trailer;
+    }
+
+    /** Declares a SET's value compressed. Only the loader of a base snapshot does that. */
+    public Change trailer(long ofRecord) {
+        trailer = ofRecord;
+        return this;
     }
 }

@@ -158,16 +158,20 @@ public final class ChangeReplay {
         switch (change.effect()) {
             case SET -> {
                 requireValue(change);
-                partition.setExtended(
-                        db,
-                        key,
-                        change.type(),
-                        change.encoding(),
-                        change.value(),
-                        change.valueLength(),
-                        change.expireAtMs(),
-                        extension,
-                        nowMs);
+                if (change.trailer() != 0) {
+                    partition.compressed().load(db, key, change, extension, nowMs);
+                } else {
+                    partition.setExtended(
+                            db,
+                            key,
+                            change.type(),
+                            change.encoding(),
+                            change.value(),
+                            change.valueLength(),
+                            change.expireAtMs(),
+                            extension,
+                            nowMs);
+                }
                 AccessHistory.restore(partition, db, key, change.history(), nowMs);
             }
             case DELETE -> {

@@ -179,6 +179,13 @@ final class ChangeReporter {
         reportSet(db, key, record, value, valueLength);
     }
 
+    /** Reports a compressed string from a base snapshot. There is no sink while that is loaded. */
+    void loaded(int db, Key key, long record) {
+        sampled.stored(db, key.hash(), record, false);
+        reportIfLarge(db, key, Record.stringLength(record));
+        count(db, key);
+    }
+
     /** Reports that a command stored a large collection, whose packed form lies at {@code value}. */
     void setLarge(int db, Key key, long record, long value, int valueLength) {
         sampled.stored(db, key.hash(), record, true);

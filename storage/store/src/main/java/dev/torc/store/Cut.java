@@ -49,9 +49,10 @@ public final class Cut {
      */
     public record Large(Partition partition, int db, long record, int evictionState, int view) {}
 
-    /** Returns the size in bytes of a record and of a value that is on the SSD only. */
+    /** Returns the size in bytes of a record plus the plain length of an offloaded or compressed value. */
     static long size(long record) {
-        return Record.size(Record.layout(record)) + (Record.isOffloaded(record) ? Record.stringLength(record) : 0);
+        return Record.size(Record.layout(record))
+                + (Record.isOffloaded(record) || Record.isCompressed(record) ? Record.stringLength(record) : 0);
     }
 
     /** Returns whether a record must be saved without the partition's lock. */

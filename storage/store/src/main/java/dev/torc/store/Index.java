@@ -248,6 +248,27 @@ final class Index {
         return 0;
     }
 
+    /** Returns the record of a key that is known only by its hash, or 0. */
+    long recordWithHash(long hash) {
+        long segment = segmentAt(hash);
+        int n = segment == 0 ? 0 : Segment.buckets(segment);
+        for (int probed = 0; probed < n; probed++) {
+            int tag = Segment.tag(hash, Segment.depth(segment));
+            int b = (Segment.home(tag, n) + probed) % n;
+            long bucket = Segment.bucket(segment, b);
+            for (int slots = Segment.slotsWith(bucket, tag); slots != 0; slots &= slots - 1) {
+                long value = Memory.getLong(bucket + 8L * Integer.numberOfTrailingZeros(slots));
+                if (value != 0 && hashOf(record(value)) == hash) {
+                    return record(value);
+                }
+            }
+            if (!Segment.overflows(segment, b)) {
+                break;
+            }
+        }
+        return 0;
+    }
+
     /** Returns whether a slot of an index has the entry of this key. */
     static boolean holdsKey(long slot, long key, int keyLength) {
         long value = Memory.getLong(slot);

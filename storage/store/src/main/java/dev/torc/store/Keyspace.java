@@ -39,9 +39,9 @@ public final class Keyspace {
     /** The number that changes and files give to the {@link #hidden} database. */
     public static final int HIDDEN = 0xFFFF;
 
-    /** Loads what the getters of two features return. The JIT compiler inlines no method with an unloaded type. */
+    /** Loads what the getters of optional features return. The JIT compiler inlines no method with an unloaded type. */
     @SuppressWarnings("UnusedVariable")
-    private static final List<Class<?>> LOADED = List.of(SecondaryIndexes.class, SsdTier.class);
+    private static final List<Class<?>> LOADED = List.of(SecondaryIndexes.class, SsdTier.class, Compression.class);
 
     private final int databases;
     private final int partitionBits;
@@ -68,6 +68,8 @@ public final class Keyspace {
     private volatile int holds;
     private volatile boolean reportsDeadKeys;
     private volatile @Nullable SsdTier ssd;
+    private volatile @Nullable Compression compression;
+    private Compression.Host compressionHost = Compression.Host.NONE;
     private volatile @Nullable SlotSet keptSlots;
     private WholeDatabases whole = WholeDatabases.NONE;
 
@@ -207,10 +209,13 @@ public final class Keyspace {
     }
 
     /**
-     * Moves values to the SSD if there is one and a load or a replica's primary has brought more than memory may take.
-     * May wait, so no lock may be held.
+     * Compresses values or moves them to the SSD if a load or a replica's primary has brought more than memory may
+     * take. May wait, so no lock may be held.
      */
     public void moveSurplus() {
+        if (compression instanceof Compression used) {
+            used.makeRoomForLoad();
+        }
         SsdTier tier = ssd;
         if (tier != null) {
             tier.moveSurplus();
@@ -220,6 +225,35 @@ public final class Keyspace {
     /** Sets the SSD to which values leave, before there are any keys. */
     public void ssd(SsdTier to) {
         ssd = to;
+    }
+
+    /** Returns null until {@link #useCompression} is called. */
+    public @Nullable Compression compression() {
+        return compression;
+    }
+
+    /**
+     * Prepares for compressed strings, without turning compression on.
+     *
+     * @throws LinkageError if zstd cannot be loaded
+     */
+    public synchronized Compression useCompression() {
+        Compression used = compression;
+        if (used == null) {
+            used = new Compression(this, compressionHost);
+            compression = used;
+            compressionHost.start(used);
+        }
+        return used;
+    }
+
+    public synchronized void compressionHost(Compression.Host host) {
+        compressionHost = host;
+    }
+
+    /** Returns whether changes are being recorded. */
+    public boolean hasSink() {
+        return sink != null;
     }
 
     /** Returns the limits up to which OBJECT ENCODING calls collections compact. */
@@ -350,6 +384,9 @@ public final class Keyspace {
             curve.flushed(db);
         }
         flushes = flushes + 1;
+        if (compression instanceof Compression used && size() == 0) {
+            used.flushedAll();
+        }
         tellIndexesOfReplaced(db);
         ChangeSink to = sink;
         // A replica that does not have the whole databases yet would refuse the effect, and lose its link.

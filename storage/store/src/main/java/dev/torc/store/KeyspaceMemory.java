@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.store.eviction.EvictionPolicy;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -79,6 +80,7 @@ public final class KeyspaceMemory {
     private final AtomicLong usedByHeaps = new AtomicLong();
 
     private final List<CountedHeap> heaps = new CopyOnWriteArrayList<>();
+    private final AtomicLong dictionaryBytes = new AtomicLong();
     private final CountedHeap tags;
     private final PartitionSizes sizes;
     private final PartitionSizes nonOffloadable;
@@ -119,7 +121,7 @@ public final class KeyspaceMemory {
      * limits.
      */
     public long usedBytesNow() {
-        long bytes = 0;
+        long bytes = dictionaryBytes();
         for (CountedHeap heap : heaps) {
             bytes += heap.usedBytes();
         }
@@ -131,7 +133,8 @@ public final class KeyspaceMemory {
 
     /** Bytes of the pages that data lies in. */
     public long heldBytes() {
-        return heaps.stream().mapToLong(CountedHeap::heldBytes).sum()
+        return dictionaryBytes()
+                + heaps.stream().mapToLong(CountedHeap::heldBytes).sum()
                 + keyspace.sum(partition -> partition.memory().heldBytes());
     }
 
@@ -205,6 +208,31 @@ public final class KeyspaceMemory {
         usedByHeaps.addAndGet(moreBytes);
     }
 
+    void chargeDictionaries(long moreBytes) {
+        dictionaryBytes.addAndGet(moreBytes);
+        publish(moreBytes);
+    }
+
+    public long dictionaryBytes() {
+        return dictionaryBytes.get();
+    }
+
+    /** Whether the data is far enough from the limit that optional growth endangers no key. */
+    boolean hasPlentyOfRoom() {
+        return maxmemory == 0 || used.get() < maxmemory * NEARLY_FULL;
+    }
+
+    /** Returns a warning if data that has just been loaded does not fit. */
+    public Optional<String> excessWarning() {
+        boolean isCompressing = keyspace.compression() instanceof Compression compression && compression.hasBacklog();
+        if (!isShortOf(-maxmemory / (isCompressing ? 8 : Compression.HEADROOM_SHARE))) {
+            return Optional.empty();
+        }
+        return Optional.of("The data takes " + used.get() + " bytes, but maxmemory is " + maxmemory
+                + ". As a primary, this server will " + (evictionPolicy.evicts() ? "evict keys" : "refuse writes")
+                + ". Raise maxmemory" + (keyspace.compression() == null ? ", or set 'compression yes'" : ""));
+    }
+
     // ---- settings
 
     public long maxmemory() {
@@ -213,6 +241,9 @@ public final class KeyspaceMemory {
 
     /** Changes the limit, 0 for none. What is over it goes with the next calls of {@link #makeRoom}. */
     public void maxmemory(long bytes) {
+        if (keyspace.compression() instanceof Compression compression) {
+            compression.tolerateExcess();
+        }
         publishStep = bytes == 0
                 ? PUBLISH_STEP_MAX
                 : Math.min(PUBLISH_STEP_MAX, bytes / (UNPUBLISHED_SHARE * (partitions.length + 1)));
@@ -377,7 +408,7 @@ public final class KeyspaceMemory {
         long before = used.get();
         return evict(0, 0, entries, null, nowMs, random)
                 && isShortOf(0)
-                && !indexesWillShrink()
+                && !willShrink()
                 && (keyspace.mayDelete() || used.get() < before);
     }
 
@@ -394,7 +425,7 @@ public final class KeyspaceMemory {
         long freed = 0;
         int barren = 0;
         boolean someAreOffloadable = keyspace.ssd() != null;
-        for (int i = 0; isShortOf(bytes) && (freed < owed || barren > 0 || i < entries && !indexesWillShrink()); i++) {
+        for (int i = 0; isShortOf(bytes) && (freed < owed || barren > 0 || i < entries && !willShrink()); i++) {
             if (barren > 2 * partitions.length || !evictionPolicy.evicts()) {
                 nothingToMoveUntilMs = nowMs + REST_MS;
                 return !keyspace.mayDelete() && mayExceed(bytes);
@@ -429,10 +460,14 @@ public final class KeyspaceMemory {
         return true;
     }
 
-    /** Whether search indexes are about to free memory. Until then a command evicts only as much as it brings. */
-    private boolean indexesWillShrink() {
+    /**
+     * Whether search indexes or compression are about to free memory. Until then a command evicts only as much as it
+     * brings.
+     */
+    private boolean willShrink() {
         SecondaryIndexes indexes = keyspace.indexes();
-        return indexes != null && indexes.willShrink();
+        return indexes != null && indexes.willShrink()
+                || keyspace.compression() instanceof Compression compression && compression.willRemoveExcess();
     }
 
     /** Whether the data that cannot be offloaded has filled its share of the memory. */

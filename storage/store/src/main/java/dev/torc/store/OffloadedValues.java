@@ -40,8 +40,9 @@ final class OffloadedValues {
         return recordBytes;
     }
 
-    /** Counts a record that comes (1) or goes (-1), if its value is offloaded. */
+    /** Counts a record that comes (1) or goes (-1), if its value is offloaded or compressed. */
     void count(long record, int sign) {
+        partition.compressed().count(record, sign);
         if (Record.isOffloaded(record)) {
             keys += sign;
             valueBytes += (long) sign * Record.stringLength(record);
@@ -63,14 +64,14 @@ final class OffloadedValues {
     boolean offload(SsdTier tier, int db, long slot, long hash, boolean isProven) {
         long record = Index.recordAt(slot);
         long layout = Record.layout(record);
-        int length = Record.valueLength(layout);
+
         ValueLog log = tier.log();
         boolean isThere = Record.isOnSsd(record) && !log.isOver(Record.ssdPosition(record));
         long position = ValueLog.NONE;
         if (isThere) {
             position = Record.ssdPosition(record);
         } else if (isProven || mustStay(db, record) || log.isFilling() || tier.isMostlyDead()) {
-            position = log.append(hash, Record.valueAddress(record, layout), length, mustStay(db, record));
+            position = append(log, hash, record, mustStay(db, record));
         }
         if (position == ValueLog.NONE) {
             return false;
@@ -80,6 +81,17 @@ final class OffloadedValues {
             return true;
         } catch (MemoryExhaustedException e) {
             return false;
+        }
+    }
+
+    /** The SSD holds plain values, so that they outlive dictionaries. */
+    private long append(ValueLog log, long hash, long record, boolean mustStay) {
+        if (!Record.isCompressed(record)) {
+            return log.append(
+                    hash, Record.valueAddress(record, Record.layout(record)), Record.stringLength(record), mustStay);
+        }
+        try (PackedValue plain = new PackedValue(keyspace.pages())) {
+            return log.append(hash, plain.of(partition, record).address(), plain.length(), mustStay);
         }
     }
 

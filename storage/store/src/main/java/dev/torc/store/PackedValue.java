@@ -4,6 +4,9 @@ import dev.torc.memory.Memory;
 import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.memory.PageHeap;
 import dev.torc.memory.Scratch;
+import dev.torc.store.compression.Codec;
+import dev.torc.store.compression.Dictionaries;
+import dev.torc.store.compression.StoredForm;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -15,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides values in one piece, as the journal, dumps and {@link Partition#set} need them. Small values are read in
- * place, large collections are copied from their nodes, and strings are read from the SSD if they are there only. The
- * object serves one value after another. Each is valid until the next one, or until something changes.
+ * place, large collections are copied from their nodes, and strings are decompressed or read from the SSD. The object
+ * serves one value after another. Each is valid until the next one, or until something changes.
  */
 public final class PackedValue implements AutoCloseable {
     private final PageHeap pages;
@@ -27,6 +30,8 @@ public final class PackedValue implements AutoCloseable {
     private Map<Long, byte[]> ahead = Map.of();
     private @Nullable SsdTier tier;
     private @Nullable ReadBuffer read;
+    private @Nullable Dictionaries lender;
+    private @Nullable Codec codec;
 
     public PackedValue(PageHeap pages) {
         this.pages = pages;
@@ -43,6 +48,12 @@ public final class PackedValue implements AutoCloseable {
         if (Record.isOffloaded(record)) {
             return readFromSsd(partition.keyspace, record);
         }
+        if (Record.isCompressed(record)) {
+            return decompress(
+                    partition.keyspace,
+                    Record.valueAddress(record, Record.layout(record)),
+                    Record.storedLength(record));
+        }
         if (LargeCollections.isLarge(record)) {
             return of(view.open(partition, record));
         }
@@ -55,6 +66,16 @@ public final class PackedValue implements AutoCloseable {
         address = value;
         length = valueLength;
         return type == Record.SORTED_SET ? withDoubles() : this;
+    }
+
+    /** Selects a string in {@link StoredForm}. The caller must keep its dictionary from being freed. */
+    public PackedValue decompress(Keyspace keyspace, long stored, int storedLength) {
+        lender = Objects.requireNonNull(keyspace.compression()).dictionaries();
+        codec = codec == null ? lender.take() : codec;
+        long trailer = StoredForm.trailerOf(stored, storedLength);
+        address = codec.decompress(lender.get(StoredForm.dictionary(trailer)), stored, storedLength);
+        length = StoredForm.plainLength(trailer);
+        return this;
     }
 
     /** Replaces the selected sorted set by a copy if it has short scores. */
@@ -144,6 +165,10 @@ public final class PackedValue implements AutoCloseable {
     @Override
     public void close() {
         copy.close();
+        if (lender != null && codec != null) {
+            lender.give(codec);
+            codec = null;
+        }
         if (tier != null && read != null) {
             tier.give(read);
             read = null;

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * {@link FieldExpiry}             frees fields of hashes that have expired
  * {@link VictimSearch}            evicts the entries that {@link Evictor} chooses; {@link AgeSweeper} updates their state
  * {@link OffloadedValues}         moves strings to the SSD and back
+ * {@link CompressedValues}        compresses strings in place; {@link CompressionQueue} knows which
  * {@link PartitionTags}           knows entries whose tags were invalidated; {@link DeadEntrySweeper} frees them
  * {@link PartitionMemory}         figures and compaction
  * {@link ChangeReporter}          reports to the sink and the {@link KeyListener}; {@link PartitionStats} has counters
@@ -83,6 +84,10 @@ public final class Partition extends PartitionCounters {
     final IndexLayout layout;
     final DiscardedDatabases discarded;
 
+    /** Null while compression is off. */
+    @Nullable CompressionQueue compressionQueue;
+
+    private final CompressedValues compressed;
     private final int number;
     private final long firstHash;
     private final PartitionStats stats;
@@ -101,6 +106,7 @@ public final class Partition extends PartitionCounters {
         this.number = number;
         this.firstHash = firstHash;
         this.heap = new Heap(pages);
+        this.compressed = new CompressedValues(this);
         this.offloaded = new OffloadedValues(keyspace, this, heap);
         this.collections = new LargeCollections(heap, offloaded);
         this.layout = new IndexLayout(number);
@@ -158,6 +164,17 @@ public final class Partition extends PartitionCounters {
     /** Returns the object that changes the {@link Extension} of records. */
     public ExtensionEditor extensions() {
         return extensions;
+    }
+
+    public CompressedValues compressed() {
+        return compressed;
+    }
+
+    /** Offers a plain string for compression. */
+    void stringWritten(int db, Key key, int length) {
+        if (compressionQueue != null && db != keyspace.hidden()) {
+            compressionQueue.written(key.hash(), length);
+        }
     }
 
     public PartitionTags tags() {
@@ -284,6 +301,9 @@ public final class Partition extends PartitionCounters {
             int used = evictor.onHit(state, key.hash(), nowMs);
             if (used != state) {
                 Index.setState(slot, value, used);
+            }
+            if (compressionQueue != null) {
+                compressionQueue.used(key.hash(), record);
             }
         }
         if (access == Access.READ || access == Access.INSPECT) {
@@ -437,6 +457,9 @@ public final class Partition extends PartitionCounters {
                 ? offered(key, value, valueLength, extension)
                 : 0;
         long record = place(db, key, type, encoding, valueLength, expireAtMs, extension, offered, nowMs);
+        if (type == Record.STRING) {
+            stringWritten(db, key, valueLength);
+        }
         try {
             // Report before the value is copied: the journal's atomic operation would have to wait for those writes.
             reporter.set(db, key, record, value, valueLength);
@@ -481,6 +504,11 @@ public final class Partition extends PartitionCounters {
      * @param record record of the key {@code from}
      */
     public void move(int db, Key from, long record, int toDb, Key to, long nowMs) {
+        if (Record.isCompressed(record)) {
+            compressed.setCopy(toDb, to, record, nowMs);
+            delete(db, from);
+            return;
+        }
         if (LargeCollections.isLarge(record)) {
             long moved = largeWriter.move(db, from, record, toDb, to, nowMs);
             extensions.deleteIfInvalidated(toDb, to, Record.extension(moved, Record.layout(moved)));
@@ -547,7 +575,7 @@ public final class Partition extends PartitionCounters {
             if (offered == 0
                     && !index.isOwed(value)
                     && !LargeCollections.isLarge(old)
-                    && !Record.isOnSsd(old)
+                    && !Record.hasTrailer(old)
                     && !Record.isLent(old)
                     && (Record.size(Record.layout(old)) == size || Heap.roundUp(size) == heap.capacity(old))) {
                 record = old;
@@ -580,7 +608,7 @@ public final class Partition extends PartitionCounters {
 
     /**
      * Copies a record to new memory, with another expiry time and a value length that is not smaller. Additional bytes
-     * of the value are undefined. A value that is offloaded stays offloaded.
+     * of the value are undefined. An offloaded or compressed value stays so.
      *
      * @param room surplus bytes for later growth
      * @return the new record
@@ -589,32 +617,37 @@ public final class Partition extends PartitionCounters {
         if (Record.isOffloaded(record)) {
             return offloaded.rewrite(db, key.hash(), record, expireAtMs, room);
         }
+        if (Record.isCompressed(record)) {
+            return compressed.rewrite(db, key.hash(), record, expireAtMs, room);
+        }
         long layout = Record.layout(record);
-        long target = allocateLike(key, record, valueLength, expireAtMs, room);
+        long target = allocateLike(record, valueLength, expireAtMs, room);
         Memory.copy(
                 Record.valueAddress(record, layout),
                 Record.valueAddress(target, Record.layout(target)),
                 Record.valueLength(layout));
-        replace(db, key, record, target);
+        replace(db, key.hash(), record, target);
         return target;
     }
 
     /** Returns a new record with the type, encoding and extension of another. The caller writes the value's bytes. */
-    long allocateLike(Key key, long record, int valueLength, long expireAtMs, int room) {
-        long extension = Record.extension(record, Record.layout(record));
-        long size = Record.sizeFor(key.length(), valueLength, expireAtMs) + Extension.length(extension);
+    long allocateLike(long record, int valueLength, long expireAtMs, int room) {
+        long old = Record.layout(record);
+        long extension = Record.extension(record, old);
+        long size = Record.sizeFor(Record.keyLength(old), valueLength, expireAtMs) + Extension.length(extension);
         long target = heap.allocate(size + room, Heap.RECORDS);
         int type = Record.type(record);
         int encoding = Record.encoding(record);
-        long layout = Record.write(target, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
+        long layout = Record.write(
+                target, type, encoding, Record.keyAddress(record, old), Record.keyLength(old), valueLength, expireAtMs);
         Record.extend(target, layout, extension);
         return target;
     }
 
     /** Replaces the key's record by another one and frees the old one. */
-    void replace(int db, Key key, long record, long by) {
+    void replace(int db, long hash, long record, long by) {
         Index index = databases.indexForWriting(db);
-        index.replaceRecord(index.locateRecord(key.hash(), record), by);
+        index.replaceRecord(index.locateRecord(hash, record), by);
         memory.publish();
     }
 
@@ -802,6 +835,9 @@ public final class Partition extends PartitionCounters {
         stats.swap(a, b);
         crawler.restart();
         deadEntries.restart();
+        if (compressionQueue != null) {
+            compressionQueue.databasesSwapped();
+        }
         reporter.replaced(a, b);
     }
 

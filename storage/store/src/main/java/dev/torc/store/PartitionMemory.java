@@ -65,6 +65,20 @@ public final class PartitionMemory {
         return heap.capacity(record) + LargeCollections.nodeBytes(record);
     }
 
+    /**
+     * Like {@link #chunkBytes(long)}, but as if a compressed string were plain. That reveals nothing about other
+     * values.
+     */
+    public long plainBytes(long record) {
+        if (!Record.isCompressed(record)) {
+            return chunkBytes(record);
+        }
+        long layout = Record.layout(record);
+        return Heap.roundUp(
+                Record.sizeFor(Record.keyLength(layout), Record.stringLength(record), Record.expireAtMs(record, layout))
+                        + Extension.length(Record.extension(record, layout)));
+    }
+
     // ---- the keyspace's total
 
     /**

@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Loans;
 import dev.torc.memory.Memory;
+import dev.torc.store.compression.StoredForm;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.values.Varints;
 import dev.torc.values.opaque.OpaqueBytes;
@@ -11,14 +12,14 @@ import dev.torc.values.opaque.OpaqueBytes;
  *
  * <pre>
  * offset 0        1 byte    bits 0-2 type (1..7), bit 3 an extension follows, bits 4-5 encoding, bits 6-7 expiry field;
- *                           bits 0-3 all 0 mark a free chunk, type 0 with bit 3 a string that is on the SSD
+ *                           bits 0-3 all 0 mark a free chunk, type 0 with bit 3 a string with a trailer
  * offset 1        1..5      key length, varint (7 bits a byte, least significant first)
  *                 1..5      value length, varint
  *                 0, 5, 8   expiry: none, milliseconds since 2020 (until 2054), Unix milliseconds, or 8 free bytes
  *                 n         key
  *                 n         value
- *                 0, 8      where the value is on the SSD: position in the log, and in its low bits {@link #OFFLOADED} and
- *                           whether an extension follows
+ *                 0, 8      trailer: the position on the SSD, or the end of a compressed {@link StoredForm}. Its low
+ *                           bits have {@link #OFFLOADED}, and whether an extension follows
  *                 0, 2..255 the entry's {@link Extension}
  * </pre>
  *
@@ -97,21 +98,20 @@ public final class Record {
     /** The first byte's encoding bits of an opaque value. */
     private static final int OPAQUE = 0x30;
 
-    /** The first byte's type and extension bits of a string that is on the SSD. */
-    private static final int ON_SSD = 8;
+    /** The first byte's type and extension bits of a string that is compressed or on the SSD. */
+    private static final int WITH_TRAILER = 8;
 
     /** Bit of the position on the SSD: the value is not in memory. */
     private static final int OFFLOADED = 1;
 
-    private static final int EXTENDED_ON_SSD = 2;
+    private static final int TRAILER_EXTENDED = 2;
 
     /** Bit of the position on the SSD: the value was read since it was written there. */
     private static final int READ_SINCE = 4;
 
-    private static final int SSD_BITS = 7;
+    private static final int TRAILER_FLAGS = 7;
 
-    /** Size in bytes of the position on the SSD. */
-    private static final int SSD_BYTES = 8;
+    private static final int TRAILER_BYTES = 8;
 
     private static final int EXPIRY_SHORT = 1;
     private static final int EXPIRY_LONG = 2;
@@ -197,10 +197,11 @@ public final class Record {
     /** Returns whether a record has an {@link Extension}. */
     public static boolean isExtended(long record) {
         int first = Memory.getByte(record);
-        return (first & EXTENDED) != 0 && ((first & TYPE) != 0 || (ssd(record, layout(record)) & EXTENDED_ON_SSD) != 0);
+        return (first & EXTENDED) != 0
+                && ((first & TYPE) != 0 || (trailer(record, layout(record)) & TRAILER_EXTENDED) != 0);
     }
 
-    /** Returns whether a record is extended or on the SSD. Most are neither. */
+    /** Returns whether a record has an extension or a trailer. Most have neither. */
     static boolean hasMore(long record) {
         return (Memory.getByte(record) & EXTENDED) != 0;
     }
@@ -214,12 +215,12 @@ public final class Record {
         if ((first & TYPE) != 0) {
             return record + size(layout);
         }
-        return (ssd(record, layout) & EXTENDED_ON_SSD) != 0 ? record + size(layout) + SSD_BYTES : 0;
+        return (trailer(record, layout) & TRAILER_EXTENDED) != 0 ? record + size(layout) + TRAILER_BYTES : 0;
     }
 
     /** Returns the size in bytes of a whole record, including its extension. */
     static long footprint(long record, long layout) {
-        return size(layout) + (isOnSsd(record) ? SSD_BYTES : 0) + Extension.length(extension(record, layout));
+        return size(layout) + (hasTrailer(record) ? TRAILER_BYTES : 0) + Extension.length(extension(record, layout));
     }
 
     /**
@@ -228,10 +229,10 @@ public final class Record {
      * @param extension address of the extension, or 0 for none
      */
     static void extend(long record, long layout, long extension) {
-        if (extension != 0 && isOnSsd(record)) {
-            long ssd = record + size(layout);
-            Memory.copy(extension, ssd + SSD_BYTES, Extension.length(extension));
-            Memory.putLong(ssd, Memory.getLong(ssd) | EXTENDED_ON_SSD);
+        if (extension != 0 && hasTrailer(record)) {
+            long trailer = record + size(layout);
+            Memory.copy(extension, trailer + TRAILER_BYTES, Extension.length(extension));
+            Memory.putLong(trailer, Memory.getLong(trailer) | TRAILER_EXTENDED);
         } else if (extension != 0) {
             Memory.copy(extension, record + size(layout), Extension.length(extension));
             Memory.putByte(record, Memory.getByte(record) | EXTENDED);
@@ -239,38 +240,74 @@ public final class Record {
     }
 
     static void removeExtension(long record) {
-        if (isOnSsd(record)) {
-            long ssd = record + size(layout(record));
-            Memory.putLong(ssd, Memory.getLong(ssd) & ~EXTENDED_ON_SSD);
+        if (hasTrailer(record)) {
+            long trailer = record + size(layout(record));
+            Memory.putLong(trailer, Memory.getLong(trailer) & ~TRAILER_EXTENDED);
         } else {
             Memory.putByte(record, Memory.getByte(record) & ~EXTENDED);
         }
+    }
+
+    // ---- compressed strings
+
+    /** Returns whether a record is compressed or on the SSD. */
+    public static boolean hasTrailer(long record) {
+        return (Memory.getByte(record) & TYPE) == 0;
+    }
+
+    static long trailer(long record) {
+        return trailer(record, layout(record));
+    }
+
+    /** Returns whether a record's value and trailer are a {@link StoredForm}. */
+    public static boolean isCompressed(long record) {
+        return hasTrailer(record) && trailer(record) < 0;
+    }
+
+    /** Returns the length of the value's bytes in the record, including the trailer if they are compressed. */
+    public static int storedLength(long record) {
+        return valueLength(layout(record)) + (isCompressed(record) ? StoredForm.TRAILER_BYTES : 0);
+    }
+
+    /** Turns a string record whose value is a {@link StoredForm} into a compressed one with this trailer. */
+    static void markCompressed(long record, long trailer) {
+        long layout = layout(record);
+        boolean isExtended = isExtended(record);
+        long end = record + footprint(record, layout);
+        long lengthAt = record + 1 + Varints.size(keyLength(layout));
+        long rest = lengthAt + Varints.size(valueLength(layout));
+        long moved = Varints.put(lengthAt, valueLength(layout) - StoredForm.TRAILER_BYTES);
+        if (moved != rest) {
+            Memory.copy(rest, moved, end - rest);
+        }
+        Memory.putByte(record, Memory.getByte(record) & ~TYPE | WITH_TRAILER);
+        Memory.putLong(record + size(layout(record)), trailer & ~TRAILER_FLAGS | (isExtended ? TRAILER_EXTENDED : 0));
     }
 
     // ---- values on the SSD
 
     /** Returns whether a record's value is on the SSD. It may be in memory, too. */
     static boolean isOnSsd(long record) {
-        return (Memory.getByte(record) & TYPE) == 0;
+        return hasTrailer(record) && trailer(record) >= 0;
     }
 
     /** Returns whether a record's value is on the SSD only. */
     public static boolean isOffloaded(long record) {
-        return isOnSsd(record) && (ssd(record, layout(record)) & OFFLOADED) != 0;
+        return hasTrailer(record) && (trailer(record, layout(record)) & OFFLOADED) != 0;
     }
 
-    private static long ssd(long record, long layout) {
+    private static long trailer(long record, long layout) {
         return Memory.getLong(record + size(layout));
     }
 
     /** Returns the position on the SSD of a value that {@link #isOnSsd}. */
     static long ssdPosition(long record) {
-        return ssd(record, layout(record)) & ~SSD_BITS;
+        return trailer(record, layout(record)) & ~TRAILER_FLAGS;
     }
 
     /** Returns whether a value that {@link #isOnSsd} was read since it was written there. */
     static boolean wasReadSince(long record) {
-        return (ssd(record, layout(record)) & READ_SINCE) != 0;
+        return (trailer(record, layout(record)) & READ_SINCE) != 0;
     }
 
     /**
@@ -278,12 +315,15 @@ public final class Record {
      */
     public static int stringLength(long record) {
         long layout = layout(record);
+        if (isCompressed(record)) {
+            return StoredForm.plainLength(trailer(record));
+        }
         return isOffloaded(record) ? Memory.getInt(record + size(layout) - Integer.BYTES) : valueLength(layout);
     }
 
     /** Returns the size in bytes that {@link #writeOnSsd} needs. */
     static long sizeOnSsd(long like, boolean isOffloaded, long expireAtMs) {
-        return sizeFor(keyLength(layout(like)), lengthInRecord(like, isOffloaded), expireAtMs) + SSD_BYTES;
+        return sizeFor(keyLength(layout(like)), lengthInRecord(like, isOffloaded), expireAtMs) + TRAILER_BYTES;
     }
 
     private static int lengthInRecord(long record, boolean isOffloaded) {
@@ -302,7 +342,7 @@ public final class Record {
         long old = layout(like);
         long layout =
                 write(record, type(like), encoding(like), keyAddress(like, old), keyLength(old), length, expireAtMs);
-        Memory.putByte(record, Memory.getByte(record) & ~TYPE | ON_SSD);
+        Memory.putByte(record, Memory.getByte(record) & ~TYPE | WITH_TRAILER);
         if (isOffloaded) {
             Memory.putInt(record + size(layout) - Integer.BYTES, stringLength(like));
         } else {
@@ -313,8 +353,8 @@ public final class Record {
 
     /** Notes a new position of a value on the SSD, which was not read since. */
     static void moveOnSsd(long record, long position) {
-        long ssd = record + size(layout(record));
-        Memory.putLong(ssd, position | Memory.getLong(ssd) & (SSD_BITS & ~READ_SINCE));
+        long trailer = record + size(layout(record));
+        Memory.putLong(trailer, position | Memory.getLong(trailer) & (TRAILER_FLAGS & ~READ_SINCE));
     }
 
     /** Notes that a value on the SSD cannot be read. No value has this position. */

@@ -125,7 +125,7 @@ final class RecordSpace extends Space {
         } else {
             long expireAtMs = Record.expireAtMs(record, Record.layout(record));
             int room = valueLength > length ? roomToGrow(valueLength) : 0;
-            fresh = partition.allocateLike(key, record, valueLength, expireAtMs, room);
+            fresh = partition.allocateLike(record, valueLength, expireAtMs, room);
         }
         return Record.valueAddress(fresh, Record.layout(fresh));
     }
@@ -141,7 +141,7 @@ final class RecordSpace extends Space {
     @Override
     protected void settle() {
         if (record != 0) {
-            partition.replace(db, key, record, fresh);
+            partition.replace(db, key.hash(), record, fresh);
         }
         record = fresh;
         owned = true;

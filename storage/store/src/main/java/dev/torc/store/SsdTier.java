@@ -89,7 +89,7 @@ public final class SsdTier {
 
     /** Returns whether a record has a string or an opaque value in memory whose length suits the SSD. */
     boolean takes(long record) {
-        int length = Record.valueLength(Record.layout(record));
+        int length = Record.stringLength(record);
         return !Record.hasCollection(record)
                 && length >= lengthMin
                 && length <= log.valueMax()

@@ -46,8 +46,9 @@ public final class StringEditor {
             partition.reportExpired(db, key);
             target = partition.place(db, key, Record.STRING, Record.RAW, offset + length, Record.NEVER, 0, nowMs);
         } else {
-            oldLength = Record.valueLength(Record.layout(record));
-            target = own(db, key, record, Math.max(oldLength, offset + length));
+            oldLength = Record.stringLength(record);
+            target =
+                    own(db, key, partition.compressed().inflate(db, key, record), Math.max(oldLength, offset + length));
             Record.setEncoding(target, Record.RAW);
         }
         long value = Record.valueAddress(target, Record.layout(target));
@@ -56,6 +57,7 @@ public final class StringEditor {
         }
         Memory.copy(bytes, value + offset, length);
         Extension.forgetUnique(Record.extension(target, Record.layout(target)));
+        partition.stringWritten(db, key, Math.max(oldLength, offset + length));
         partition.reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
         return target;
     }
@@ -99,11 +101,13 @@ public final class StringEditor {
      * Replaces a string's value and keeps its expiry time. For values computed from the old one, whose
      * {@link Partition#find} has counted the use. Works in place if the chunk allows it, and needs no second look-up.
      *
-     * @param record result of {@link Partition#find}, not 0
+     * @param found result of {@link Partition#find}, not 0
      * @param value address of the value's bytes, which must not lie in this key's own record
      * @return the record
      */
-    public long setValue(int db, Key key, long record, int encoding, long value, int valueLength) {
+    public long setValue(int db, Key key, long found, int encoding, long value, int valueLength) {
+        long record = partition.compressed().inflate(db, key, found);
+        partition.stringWritten(db, key, valueLength);
         boolean mustStay = mustStay(db, key, record);
         if (!mustStay) {
             Record.forgetSsd(record);
@@ -117,8 +121,8 @@ public final class StringEditor {
             if (mustStay
                     || Heap.roundUp(size) != partition.heap.capacity(record)
                     || !resizeInPlace(record, layout, valueLength)) {
-                target = partition.allocateLike(key, record, valueLength, expireAtMs, 0);
-                partition.replace(db, key, record, target);
+                target = partition.allocateLike(record, valueLength, expireAtMs, 0);
+                partition.replace(db, key.hash(), record, target);
             }
         }
         Record.setEncoding(target, encoding);

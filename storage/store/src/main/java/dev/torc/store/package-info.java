@@ -8,10 +8,11 @@
  *
  * <h2>Subpackages</h2>
  *
- * <p>Five lie below this package, and know neither partitions nor records: {@link dev.torc.store.hashing},
- * {@link dev.torc.store.lock}, {@link dev.torc.store.notes}, {@link dev.torc.store.eviction} and
- * {@link dev.torc.store.curve}. Two lie above it, and see only what is public: {@link dev.torc.store.types} and
- * {@link dev.torc.store.marks}. A new class belongs into one of these if it can do without a partition's internals.
+ * <p>Six lie below this package, and know neither partitions nor records: {@link dev.torc.store.hashing},
+ * {@link dev.torc.store.lock}, {@link dev.torc.store.notes}, {@link dev.torc.store.eviction},
+ * {@link dev.torc.store.compression} and {@link dev.torc.store.curve}. Two lie above it, and see only what is public:
+ * {@link dev.torc.store.types} and {@link dev.torc.store.marks}. A new class belongs into one of these if it can do
+ * without a partition's internals.
  *
  * <h2>Rooms</h2>
  *
@@ -32,13 +33,13 @@
  *   shared  Keyspace Partition Databases DiscardedDatabases PartitionStats
  *   shared  ClockSkewLimit UniqueNumbers WaitingPatterns SecondaryIndexes
  *   own     FormatLevel KeyGuard PartitionCheck PartitionCounters
- *   uses    records index editors walks expiry maxmemory ssd tags cuts changes sampling
+ *   uses    records index editors walks expiry maxmemory ssd compression tags cuts changes sampling
  *
  * editors: read values, and change them in place
  *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
- *   shared  LargeCollections LargeCollectionWriter
- *   own     PackedValue RecordSpace OpaqueView
- *   uses    records index keyspace expiry maxmemory ssd tags changes sampling
+ *   shared  LargeCollections LargeCollectionWriter PackedValue
+ *   own     RecordSpace OpaqueView
+ *   uses    records index keyspace expiry maxmemory ssd compression tags changes sampling
  *
  * walks: visit many keys, for SCAN, copies, counts and prefetching
  *   shared  KeyspaceWalks
@@ -52,12 +53,17 @@
  * maxmemory: counts memory, compacts it, and evicts what the policy chooses
  *   shared  KeyspaceMemory PartitionMemory VictimSearch AgeSweeper AccessHistory CountedHeap
  *   own     NonOffloadableMemory PartitionSizes VictimsAhead
- *   uses    records index keyspace editors ssd cuts
+ *   uses    records index keyspace editors ssd compression cuts
  *
  * ssd: offloads strings to the SSD, and fetches them back
  *   shared  SsdTier OffloadedValues
  *   own     Fetcher LoopFetcher ThreadFetcher ReadOnceValues OffloadedStringReader
- *   uses    records index keyspace maxmemory
+ *   uses    records index keyspace editors maxmemory compression
+ *
+ * compression: compresses cold strings in the background
+ *   shared  Compression CompressedValues CompressionQueue
+ *   own     CompressionStep DictionaryTraining IndexCursor
+ *   uses    records index keyspace editors maxmemory cuts changes
  *
  * tags: invalidates all entries with a tag at once, and frees them later
  *   shared  Invalidations InvalidatedTags PartitionTags DeadTags DeadEntrySweeper TagSweeps
@@ -77,7 +83,7 @@
  *
  * replay: applies reported changes, on a replica or after a restart
  *   own     ChangeReplay HashTypes
- *   uses    records keyspace editors maxmemory tags changes sampling
+ *   uses    records keyspace editors maxmemory compression tags changes sampling
  *
  * search: shows records to search indexes
  *   own     IndexedRecords

@@ -82,6 +82,20 @@ final class KeyspaceModel implements AutoCloseable {
         store.keyspace.sink(this::changed);
     }
 
+    /** Compresses all strings of both keyspaces, and lets the first one train. Returns how many it holds compressed. */
+    long compress() {
+        for (StoreFixture each : List.of(store, copy)) {
+            if (each.keyspace.compression() == null) {
+                each.keyspace.useCompression().mode(Compression.Mode.FORCED);
+            }
+        }
+        Compression compression = store.keyspace.useCompression();
+        while (compression.work(random::nextLong)) {
+            compression.dictionaries().freeUnused();
+        }
+        return compression.stats().keys();
+    }
+
     private void changed(Change change) {
         ChangeReplay.apply(copy.keyspace, change, new Key(), 0);
         switch (change.effect()) {
@@ -272,6 +286,10 @@ final class KeyspaceModel implements AutoCloseable {
             long record = store.whole(p, db, k, p.find(db, k, now, Partition.Access.READ));
             if (record == 0) {
                 return 0L;
+            }
+            if (Record.isCompressed(record)) {
+                p.compressed().setCopy(target, k, record, now);
+                return record;
             }
             long layout = Record.layout(record);
             long value = Record.valueAddress(record, layout);

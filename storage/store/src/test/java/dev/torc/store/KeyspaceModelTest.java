@@ -47,6 +47,23 @@ class KeyspaceModelTest {
         }
     }
 
+    @Large
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void behavesLikeMapsWithAllStringsCompressed(boolean hasSsd) {
+        try (KeyspaceModel model = new KeyspaceModel(new SplittableRandom(1)::nextInt, 512, hasSsd)) {
+            long most = 0;
+            for (int step = 1; step <= 40_000; step++) {
+                most = Math.max(most, model.compress());
+                model.step();
+                if (step % 10_000 == 0) {
+                    model.compare();
+                }
+            }
+            assertThat(most).isGreaterThan(50);
+        }
+    }
+
     @Test
     void scanMeetsEveryKeyThatStaysOnceHoweverTheIndexGrowsAndShrinks() {
         try (StoreFixture store = new StoreFixture(42)) {

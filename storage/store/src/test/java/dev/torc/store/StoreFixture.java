@@ -9,6 +9,7 @@ import dev.torc.tier.ReadBuffer;
 import dev.torc.tier.ValueLog;
 import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,9 @@ final class StoreFixture implements AutoCloseable {
 
     /** Returns a string's bytes, wherever they are. */
     byte[] string(int db, Key of, long record) {
+        if (Record.isCompressed(record)) {
+            return Objects.requireNonNull(PackedValue.string(keyspace.partitionOf(of), record));
+        }
         SsdTier tier = keyspace.ssd();
         if (tier == null || !Record.isOffloaded(record)) {
             return value(record);
@@ -109,7 +113,7 @@ final class StoreFixture implements AutoCloseable {
 
     byte @Nullable [] get(int db, byte[] name, long nowMs) {
         long record = locked(name, (p, k) -> whole(p, db, k, p.find(db, k, nowMs, Partition.Access.READ)));
-        return record == 0 ? null : value(record); // single-threaded: nothing moves between
+        return record == 0 ? null : string(db, key, record); // single-threaded: nothing moves between
     }
 
     boolean delete(int db, byte[] name) {

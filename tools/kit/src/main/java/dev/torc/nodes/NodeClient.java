@@ -155,13 +155,19 @@ public final class NodeClient implements AutoCloseable {
 
     /** Returns the number of keys in each database that has any. */
     public SortedMap<Integer, Long> databases() throws IOException {
-        SortedMap<Integer, Long> keys = new TreeMap<>();
         String info = call("INFO", "keyspace").text();
+        SortedMap<Integer, Long> keys = databasesIn(info);
+        return keys.isEmpty() && !info.contains("# Keyspace") ? countDatabases() : keys;
+    }
+
+    /** Returns the number of keys in each database that a reply to INFO lists. */
+    public static SortedMap<Integer, Long> databasesIn(String info) {
+        SortedMap<Integer, Long> keys = new TreeMap<>();
         Matcher databases = DATABASE.matcher(info);
         while (databases.find()) {
             keys.put(Integer.valueOf(databases.group(1)), Long.valueOf(databases.group(2)));
         }
-        return keys.isEmpty() && !info.contains("# Keyspace") ? countDatabases() : keys;
+        return keys;
     }
 
     /** Asks each database for its size, because some servers have no section "keyspace" in INFO. */

@@ -27,6 +27,7 @@ record Needs(double cores, double memoryBytes, double bitsPerSecond, double shar
                 operations * (costs.packet() / demand.pipeline() + costs.kilobyte() * demand.valueBytes() / 1_000)
                         + demand.reads() * costs.read()
                         + ssd.neededReadsPerSecond(demand) * Tiering.READ_MICROS
+                        + demand.compressionMicros()
                         + demand.writes() * costs.write()
                         + copies * (costs.send() + costs.apply());
         double entry = ssd.entryBytes(demand, costs);

@@ -1,6 +1,7 @@
 package dev.torc.plan;
 
 import dev.torc.plan.ClusterPlan.Resource;
+import dev.torc.store.compression.StoredForm;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.TerminalCommand;
@@ -73,6 +74,12 @@ public final class PlanCommand extends TerminalCommand {
             converter = Quantity.Bytes.class,
             description = "of a value, on average (default: 500)")
     private double valueBytes = 500;
+
+    @Option(
+            names = "--compression",
+            paramLabel = "RATIO",
+            description = "of the values, as 'torc compression' estimates it (default: 1, which is off)")
+    private double compression = 1;
 
     @Option(names = "--replicas", paramLabel = "N", description = "of each key (default: ${DEFAULT-VALUE})")
     private int replicas = 1;
@@ -152,6 +159,10 @@ public final class PlanCommand extends TerminalCommand {
         check("--reads plus --writes", reads + writes, 1, 1e12);
         check("--key-size", keyBytes, 1, 512 << 20);
         check("--value-size", valueBytes, 0, 512 << 20);
+        check("--compression", compression, 1, 100);
+        if (compression > 1) {
+            check("--value-size with --compression", valueBytes, StoredForm.MIN_LENGTH, StoredForm.MAX_LENGTH);
+        }
         check("--replicas", replicas, 0, 10);
         check("--pipeline", pipeline, 1, 10_000);
         check("--cores", cores, 1, 4_096);
@@ -164,7 +175,8 @@ public final class PlanCommand extends TerminalCommand {
         check("--primaries", primaries, 0, 64);
         double count = data > 0 ? data / (keyBytes + valueBytes) : keys;
         check("--keys", count, 1, 1e15);
-        Demand demand = new Demand(reads, writes, count, (int) keyBytes, (int) valueBytes, replicas, pipeline);
+        Demand demand =
+                new Demand(reads, writes, count, (int) keyBytes, (int) valueBytes, replicas, pipeline, compression);
         Machine machine = new Machine(cores, memory, network, headroom / 100.0, tiering());
         Costs costs = Costs.measured();
         ClusterPlan plan = machines > 0
@@ -218,7 +230,8 @@ public final class PlanCommand extends TerminalCommand {
                 rounded(demand.writes(), "write"),
                 rounded(demand.keys(), "key"),
                 Plural.grouped(demand.valueBytes(), "byte"),
-                bytes(demand.dataBytes()),
+                bytes(demand.dataBytes())
+                        + (demand.compression() > 1 ? ", compressed " + demand.compression() + ":1" : ""),
                 Plural.of(demand.replicas(), "replica"));
         out.printf(
                 Locale.ROOT,

@@ -42,10 +42,10 @@ record Tiering(double bytes, double readsPerSecond, double awayShare, double rea
     double entryBytes(Demand demand, Costs costs) {
         double key = demand.keyBytes() + costs.entryBytes();
         if (!isOn()) {
-            return key + demand.valueBytes();
+            return key + demand.storedValueBytes();
         }
         key += ADDRESS_BYTES;
-        return Math.max(key + (1 - awayShare) * demand.valueBytes(), key / KEY_SHARE);
+        return Math.max(key + (1 - awayShare) * demand.storedValueBytes(), key / KEY_SHARE);
     }
 
     /** Returns the memory of a node's process without data, in bytes. */

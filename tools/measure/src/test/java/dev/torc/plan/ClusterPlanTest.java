@@ -24,7 +24,7 @@ class ClusterPlanTest {
     private static final Machine MANY_CORES = new Machine(128, 100 * GB, 1e12, 0.5, Tiering.NONE);
 
     private static Demand demand(double reads, double writes, double keys, int replicas) {
-        return new Demand(reads, writes, keys, 24, 1_000, replicas, 1);
+        return new Demand(reads, writes, keys, 24, 1_000, replicas, 1, 1);
     }
 
     @Test
@@ -49,7 +49,7 @@ class ClusterPlanTest {
 
     @Test
     void theNetworkIsTheLimitOfLargeValues() {
-        Demand large = new Demand(100_000, 0, 1_000, 24, 100_000, 1, 1);
+        Demand large = new Demand(100_000, 0, 1_000, 24, 100_000, 1, 1, 1);
         ClusterPlan plan = ClusterPlan.of(large, MACHINE, COSTS, 0);
         assertThat(plan.limit()).isEqualTo(Resource.NETWORK);
         assertThat(plan.needs().bitsPerSecond()).isBetween(80e9, 90e9);
@@ -57,7 +57,7 @@ class ClusterPlanTest {
 
     @Test
     void moreCoresDoNotRaiseWhatAReplicaApplies() {
-        ClusterPlan plan = ClusterPlan.of(new Demand(0, 10_000_000, 1_000, 24, 100, 1, 100), MANY_CORES, COSTS, 2);
+        ClusterPlan plan = ClusterPlan.of(new Demand(0, 10_000_000, 1_000, 24, 100, 1, 100, 1), MANY_CORES, COSTS, 2);
         assertThat(plan.shardCeiling()).isCloseTo(1e6, within(1.0));
         assertThat(plan.limit()).isEqualTo(Resource.SERIAL_PARTS);
         assertThat(plan.shards()).isEqualTo(20); // each at half of its ceiling; the cores of one machine would do
@@ -66,7 +66,7 @@ class ClusterPlanTest {
 
     @Test
     void largeMachinesGetEnoughPrimariesToUseTheirCores() {
-        ClusterPlan plan = ClusterPlan.of(new Demand(0, 10_000_000, 1_000, 24, 100, 0, 1), MANY_CORES, COSTS, 0);
+        ClusterPlan plan = ClusterPlan.of(new Demand(0, 10_000_000, 1_000, 24, 100, 0, 1, 1), MANY_CORES, COSTS, 0);
         assertThat(plan.primaries()).isEqualTo(3); // a machine's cores take 11.6 million writes, a shard 4
         assertThat(plan.limit()).isEqualTo(Resource.PROCESSOR);
         assertThat(plan.machines()).isEqualTo(2);
@@ -136,5 +136,14 @@ class ClusterPlanTest {
                         .execute(arguments))
                 .isZero();
         return out.toString();
+    }
+
+    @Test
+    void compressionTradesCpuTimeForMemory() {
+        Needs plain = Needs.of(new Demand(5e6, 5e5, 1e10, 24, 1_000, 2, 1, 1), COSTS, Tiering.NONE);
+        Needs compressed = Needs.of(new Demand(5e6, 5e5, 1e10, 24, 1_000, 2, 1, 3), COSTS, Tiering.NONE);
+        assertThat(plain.memoryBytes() / compressed.memoryBytes()).isBetween(2.5, 2.9);
+        assertThat(compressed.cores()).isGreaterThan(plain.cores());
+        assertThat(compressed.bitsPerSecond()).isEqualTo(plain.bitsPerSecond());
     }
 }

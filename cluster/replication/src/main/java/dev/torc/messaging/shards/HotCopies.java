@@ -6,6 +6,7 @@ import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.links.Login;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Keyspace;
+import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -159,10 +161,11 @@ final class HotCopies {
                         || server.keyspace().isOutdated(0, record, nowMs)
                         || Record.type(record) != Record.STRING
                         || Record.isOffloaded(record)
-                        || Record.valueLength(layout) > VALUE_MAX) {
+                        || Record.stringLength(record) > VALUE_MAX) {
                     return new Seen(null, Record.NEVER);
                 }
-                String value = new String(Record.valueToArray(record), StandardCharsets.ISO_8859_1);
+                String value = new String(
+                        Objects.requireNonNull(PackedValue.string(partition, record)), StandardCharsets.ISO_8859_1);
                 return new Seen(value, Record.expireAtMs(record, layout));
             } finally {
                 partition.unlock();

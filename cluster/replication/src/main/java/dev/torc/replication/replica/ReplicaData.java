@@ -319,6 +319,7 @@ final class ReplicaData {
                         Plural.of(partial.target.keys(), "key"),
                         primary,
                         partial.position);
+        server.keyspace().memory().excessWarning().ifPresent(server.log()::warn);
         follow(next);
     }
 

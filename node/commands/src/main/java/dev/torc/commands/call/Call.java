@@ -16,6 +16,7 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Keyspace;
+import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
@@ -83,6 +84,7 @@ public final class Call implements Arguments {
 
     private @Nullable RdbWriter compressing;
     private @Nullable RdbWriter plain;
+    private @Nullable PackedValue decompressed;
 
     /** How many more bytes of arguments may be copied to the heap as text. */
     private long textLeft;
@@ -651,10 +653,54 @@ public final class Call implements Arguments {
         return find(of, Partition.Access.READ);
     }
 
-    /** Finds a key. If the client has set CLIENT NO-TOUCH, it does not count as a use for eviction. */
+    /**
+     * Finds a key, and makes its value plain. If the client has set CLIENT NO-TOUCH, it does not count as a use for
+     * eviction.
+     */
     public long find(Key of, Partition.Access access) {
         long record = findKey(of, access);
-        return record != 0 && Record.isOffloaded(record) ? fetch(of, record, access) : record;
+        if (record == 0 || !Record.hasTrailer(record)) {
+            return record;
+        }
+        return Record.isOffloaded(record)
+                ? fetch(of, record, access)
+                : partition(of).compressed().inflate(db(), of, record);
+    }
+
+    /** Finds a key like {@link #find}, but a cold string stays compressed. Read it with {@link #stringAddress}. */
+    public long findStored(Key of, Partition.Access access) {
+        long record = findKey(of, access);
+        if (record == 0 || !Record.hasTrailer(record)) {
+            return record;
+        }
+        if (Record.isCompressed(record)) {
+            return partition(of).compressed().forReading(db(), of, record);
+        }
+        return Record.isOffloaded(record) ? fetch(of, record, access) : record;
+    }
+
+    /** Returns the address of a string's {@link Record#stringLength} plain bytes. It is valid until the next call. */
+    public long stringAddress(long record) {
+        long stored = Record.valueAddress(record, Record.layout(record));
+        if (!Record.isCompressed(record)) {
+            return stored;
+        }
+        if (decompressed == null) {
+            decompressed = new PackedValue(keyspace.pages());
+        }
+        return decompressed
+                .decompress(keyspace, stored, Record.storedLength(record))
+                .address();
+    }
+
+    /** Replies with a string that {@link #findStored} has found. */
+    public void replyString(long record) {
+        if (Record.isCompressed(record)) {
+            reply().bulk(stringAddress(record), Record.stringLength(record));
+        } else {
+            long layout = Record.layout(record);
+            reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));
+        }
     }
 
     /**
@@ -663,7 +709,15 @@ public final class Call implements Arguments {
      * @throws CommandException if the key has another type
      */
     public long findString(Key of, Partition.Access access) {
-        long record = find(of, access);
+        return requireString(find(of, access));
+    }
+
+    /** Combines {@link #findString} and {@link #findStored}, for a read. */
+    public long findStoredString(Key of) {
+        return requireString(findStored(of, Partition.Access.READ));
+    }
+
+    private static long requireString(long record) {
         if (record != 0 && Record.type(record) != Record.STRING) {
             throw new CommandException(Errors.WRONG_TYPE);
         }

@@ -33,6 +33,7 @@ import dev.torc.commands.feature.stats.RegionWait;
 import dev.torc.heap.HeapExhaustedException;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Compression;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.SecondaryIndexes;
@@ -139,7 +140,15 @@ final class Admission {
             if (spec == clusterSlots && HandOverNotices.of(server).holdsTopology(client)) {
                 return Verdict.POSTPONED;
             }
+            Compression compression = keyspace.compression();
+            if (compression != null && isImport(spec) && compression.delaysImport(neededBytes(spec))) {
+                return awaitCompression(client);
+            }
+            boolean mayShrink = mayShrink();
             refusal = refusalNow(client, spec, hash, nowMs);
+            if (lacksMemory && mayShrink && (neededBytes(spec) > 0 || registry.isScript(spec))) {
+                return awaitCompression(client);
+            }
             if (refusal != null && isHeldForCluster(client, spec, nowMs)) {
                 return Verdict.POSTPONED; // the hold began with the refusal's reason, just after the first look
             }
@@ -321,7 +330,11 @@ final class Admission {
             }
         }
         call.request(outer);
+        boolean mayShrink = mayShrink();
         lacksMemory = refusal == null && mayEvict && !hasRoom(neededBytes, first, nowMs);
+        if (lacksMemory && mayShrink && registry.mayWrite(strictest)) {
+            return awaitCompression(client);
+        }
         if (lacksMemory && deniesOom) {
             refusal = Errors.OUT_OF_MEMORY.text();
         }
@@ -532,6 +545,27 @@ final class Admission {
         Wait<?> wait = server.waitingForRoom().add(client);
         boolean cameJustNow = log.hasRoomFor(bytes);
         return !cameJustNow || !wait.takeBack();
+    }
+
+    private static boolean isImport(CommandSpec spec) {
+        return spec.has(Trait.HAS_PAYLOAD) || spec.has(Trait.HAS_EFFECTS);
+    }
+
+    /** Whether compression may still free memory. Ask before looking for room, because it may finish in between. */
+    private boolean mayShrink() {
+        Compression compression = keyspace.compression();
+        if (compression != null && compression.isForced()) {
+            compression.drain();
+        }
+        return compression != null && compression.hasBacklog();
+    }
+
+    /** Postpones the client until compression has taken its next step. */
+    private Verdict awaitCompression(Client client) {
+        releaseRoom();
+        server.waitingForRoom().add(client);
+        Objects.requireNonNull(keyspace.compression()).hurry();
+        return Verdict.POSTPONED;
     }
 
     /** Whether a key of the call's command belongs to a search index that is far behind the writes. */

@@ -1,6 +1,7 @@
 package dev.torc.commands.execution;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
@@ -85,7 +86,10 @@ final class CheckedKeys extends KeyGuard {
         if (!readsAnyKey && Arrays.binarySearch(hashes, 0, count, key.hash()) < 0) {
             throw unchecked("rights", key);
         }
-        if (call.server().cluster() != null && !slots.get(key.slot()) && !isInWholeDatabase()) {
+        if (call.server().cluster() != null
+                && !slots.get(key.slot())
+                && !isInWholeDatabase()
+                && !isPatternInOnlyShard()) {
             throw unchecked("slot", key);
         }
     }
@@ -98,5 +102,13 @@ final class CheckedKeys extends KeyGuard {
     private AssertionError unchecked(String what, Key key) {
         String name = Memory.toLatin1(key.address(), Math.min(key.length(), 100));
         return new AssertionError(call.spec() + " uses the key '" + name + "' without a check of its " + what);
+    }
+
+    /** Whether SORT follows a pattern in a cluster whose only shard has every slot. */
+    private boolean isPatternInOnlyShard() {
+        return readsAnyKey
+                && !slots.isEmpty()
+                && call.server().cluster() instanceof Cluster cluster
+                && cluster.view().shards().size() == 1;
     }
 }

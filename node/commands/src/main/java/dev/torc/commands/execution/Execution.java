@@ -484,7 +484,7 @@ final class Execution {
                     hash,
                     call.address(i),
                     call.length(i),
-                    partition.memory().chunkBytes(record));
+                    partition.memory().plainBytes(record));
         }
     }
 

@@ -21,7 +21,7 @@ final class RawAddresses {
     /** Those who may read and write through {@code Memory}. */
     static final List<String> MEMORY_USERS = names("""
             # The store.
-            memory values values.json values.opaque values.stream store store.eviction store.hashing tier
+            memory values values.json values.opaque values.stream store store.compression store.eviction store.hashing tier
             # Search indexes, which lie beside the store.
             search.document search.index search.terms search.vector
             # A request's way from the socket to its handler and back, in a server and in the proxy.

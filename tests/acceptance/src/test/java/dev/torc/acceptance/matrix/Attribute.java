@@ -66,6 +66,11 @@ final class Attribute {
             ofKeys("producers", STREAM).twice().then(PRODUCERS),
             ofKeys("tags").twice().then(TAG).proof(INVALIDATE),
             ofKeys("soft expiry", STRING).options("FRESH", "1"),
+            ofKeys("provisional", STRING)
+                    .prefix("shielded:")
+                    .first("SHIELD ADD shielded:* WITHIN 600000")
+                    .first("SET $ old")
+                    .first("DEL $"),
             ofKeys("flags", STRING).first(FLAGS).options("KEEPFLAGS"),
             ofKeys("cas", STRING).then("MEMCACHED $ 'ms $ 0 MA E4711' ''"),
             ofKeys("database").twice().database(OTHER_DATABASE),

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** {@code -Dtorc.paths='sync|warm'} plays only the paths with these names. */
 @Large
-@Timeout(900)
+@Timeout(1500)
 class MatrixTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final String PATHS = System.getProperty("torc.paths", ".*");
@@ -34,15 +34,15 @@ class MatrixTest {
         Logging.setLevel("nothing");
         ((Logger) LoggerFactory.getLogger("dev.torc")).setLevel(Level.WARN); // servers say why they close a connection
         Story story = new Story(SEED);
-        try (Server reference = new Server(home.resolve("reference"), false)) {
+        try (Server reference = new Server(home.resolve("reference"), Form.PLAIN)) {
             story.record(reference, () -> RowChecks.assertTypes(story, reference));
         }
         RowChecks.assertAttributes(story);
         List<Future<List<String>>> plays = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
             for (DataPath path : DataPath.ALL) {
-                for (boolean hasSsd : path.name().matches(PATHS) ? List.of(false, true) : List.<Boolean>of()) {
-                    Play play = new Play(story, path, hasSsd, home.resolve("play-" + plays.size()));
+                for (Form form : path.name().matches(PATHS) ? List.of(Form.values()) : List.<Form>of()) {
+                    Play play = new Play(story, path, form, home.resolve("play-" + plays.size()));
                     plays.add(threads.submit(play::run));
                 }
             }

@@ -1,5 +1,7 @@
 package dev.torc.acceptance.matrix;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.torc.acceptance.matrix.Client.Turn;
 import dev.torc.acceptance.matrix.DataPath.Arrival;
 import dev.torc.acceptance.matrix.Exemption.Outcome;
@@ -32,7 +34,7 @@ final class Play {
     final Client client = new Client(port -> Objects.requireNonNull(this.servers.get(port)));
 
     private final DataPath path;
-    private final boolean hasSsd;
+    private final Form form;
     private final Path home;
     private final Map<Integer, Server> servers = new ConcurrentHashMap<>();
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -45,10 +47,10 @@ final class Play {
     private final Set<Server> sources = ConcurrentHashMap.newKeySet();
     private int written;
 
-    Play(Story story, DataPath path, boolean hasSsd, Path home) {
+    Play(Story story, DataPath path, Form form, Path home) {
         this.story = story;
         this.path = path;
-        this.hasSsd = hasSsd;
+        this.form = form;
         this.home = home;
     }
 
@@ -66,7 +68,7 @@ final class Play {
 
     /** Starts an empty server with these lines of redis.conf. */
     Server server(String... lines) throws IOException {
-        Server server = keep(new Server(folder("server-" + servers.size()), hasSsd, lines));
+        Server server = keep(new Server(folder("server-" + servers.size()), form, lines));
         servers.put(server.port, server);
         return server;
     }
@@ -98,8 +100,11 @@ final class Play {
     }
 
     void useSsd(Server server) {
-        if (hasSsd) {
+        if (form == Form.ON_SSD) {
             server.moveStringsToSsd();
+        } else if (form == Form.COMPRESSED) {
+            assertThat(Long.parseLong(server.info("compression", "compressed_keys")))
+                    .isPositive();
         }
     }
 
@@ -253,6 +258,6 @@ final class Play {
 
     @Override
     public String toString() {
-        return "path: " + path.name() + " | " + (hasSsd ? "with" : "without") + " SSD";
+        return "path: " + path.name() + " | " + form;
     }
 }

@@ -35,9 +35,9 @@ final class Server implements AutoCloseable {
     private RespConnection connection;
 
     /** @param lines of redis.conf */
-    Server(Path folder, boolean hasSsd, String... lines) throws IOException {
+    Server(Path folder, Form form, String... lines) throws IOException {
         this.folder = Files.createDirectories(folder);
-        this.hasSsd = hasSsd;
+        this.hasSsd = form == Form.ON_SSD;
         String ssd = "ssd-dir " + Files.createDirectories(folder.resolve("ssd")) + "\nssd-size 256mb\nssd-min-value 1";
         settings = String.join(
                 "\n",
@@ -55,6 +55,7 @@ final class Server implements AutoCloseable {
                 "maxmemory-policy allkeys-lru",
                 "maxmemory-spared-keys " + Attribute.SPARED + "*",
                 hasSsd ? ssd : "",
+                form == Form.COMPRESSED ? "compression forced" : "",
                 String.join("\n", lines));
         server = started(false);
         connection = new RespConnection(HOST, port, REPLY_MS);

@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 
 /**
@@ -22,16 +21,15 @@ final class BitRanges {
         long start = hasRange ? call.requireInteger(2) : 0;
         long end = hasRange ? call.requireInteger(3) : -1;
         int unit = unit(call, 4);
-        long record = call.findString(call.key(), Access.READ);
+        long record = call.findStoredString(call.key());
         if (record == 0 || start < 0 && start > end) {
             call.reply().integer(0);
             return;
         }
-        long layout = Record.layout(record);
-        long size = 8L * Record.valueLength(layout) / unit;
+        long size = 8L * Record.stringLength(record) / unit;
         long first = from(start, size) * unit;
         long last = to(end, size) * unit + unit - 1;
-        call.reply().integer(count(Record.valueAddress(record, layout), first, last));
+        call.reply().integer(count(call.stringAddress(record), first, last));
     }
 
     /** Returns the bits of the unit in argument {@code i}. Without that argument it is a byte. */
@@ -82,16 +80,15 @@ final class BitRanges {
         long start = call.count() > 3 ? call.requireInteger(3) : 0;
         int unit = unit(call, 5);
         long end = call.count() > 4 ? call.requireInteger(4) : -1;
-        long record = call.findString(call.key(), Access.READ);
+        long record = call.findStoredString(call.key());
         if (record == 0) {
             call.reply().integer(wanted == 0 ? 0 : -1);
             return;
         }
-        long layout = Record.layout(record);
-        long size = 8L * Record.valueLength(layout) / unit;
+        long size = 8L * Record.stringLength(record) / unit;
         long first = from(start, size) * unit;
         long last = to(end, size) * unit + unit - 1;
-        long found = find(Record.valueAddress(record, layout), (int) wanted, first, last);
+        long found = find(call.stringAddress(record), (int) wanted, first, last);
         // Behind the string's end there are zeros, unless the command names an end.
         boolean isBehind = found < 0 && wanted == 0 && call.count() < 5 && first <= last;
         call.reply().integer(isBehind ? last + 1 : found);

@@ -66,8 +66,10 @@ public final class BitmapCommands {
 
     private static void get(Call call) {
         long offset = offset(call, 2);
-        long record = call.findString(call.key(), Access.READ);
-        call.reply().integer(byteAt(record, offset >>> 3) >>> (7 - (offset & 7)) & 1);
+        long record = call.findStoredString(call.key());
+        boolean isInside = record != 0 && offset >>> 3 < Record.stringLength(record);
+        int found = isInside ? Memory.getUnsignedByte(call.stringAddress(record) + (offset >>> 3)) : 0;
+        call.reply().integer(found >>> (7 - (offset & 7)) & 1);
     }
 
     /** Returns a byte of a string, or 0 behind its end. */

@@ -44,7 +44,7 @@ final class Dumps {
     private Dumps() {}
 
     static void dump(Call call) {
-        long record = call.find(call.key(), Access.READ);
+        long record = call.findStored(call.key(), Access.READ);
         if (record == 0) {
             call.reply().nullValue();
             return;

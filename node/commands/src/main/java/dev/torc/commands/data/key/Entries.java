@@ -46,7 +46,7 @@ final class Entries {
 
     /** ENTRY GET key: replies with an array of effects. */
     static void get(Call call) {
-        long record = call.find(call.key(), Access.READ);
+        long record = call.findStored(call.key(), Access.READ);
         if (record == 0) {
             call.reply().nullValue();
             return;

@@ -23,7 +23,7 @@ final class Moves {
     static void rename(Call call, boolean onlyIfNew) {
         Key from = call.key(1, new Key());
         Key to = call.key(2, new Key());
-        long record = call.find(from, Access.WRITE);
+        long record = call.findStored(from, Access.WRITE);
         if (record == 0) {
             throw new CommandException(Errors.NO_SUCH_KEY);
         }
@@ -55,7 +55,7 @@ final class Moves {
         if (target == call.db()) {
             throw new CommandException(KeyErrors.SAME_OBJECT);
         }
-        long record = call.find(key, Access.WRITE);
+        long record = call.findStored(key, Access.WRITE);
         if (record == 0 || call.partition(key).find(target, key, call.nowMs(), Access.WRITE) != 0) {
             call.reply().integer(0);
             return;
@@ -105,7 +105,7 @@ final class Moves {
         if (same && target == call.db()) {
             throw new CommandException(KeyErrors.SAME_OBJECT);
         }
-        long record = call.find(from, Access.READ);
+        long record = call.findStored(from, Access.READ);
         if (record == 0 || call.partition(to).find(target, to, call.nowMs(), Access.WRITE) != 0 && !replace) {
             call.reply().integer(0);
             return;
@@ -134,7 +134,9 @@ final class Moves {
         long expireAtMs = Record.expireAtMs(record, layout);
         long extension = Record.extension(record, layout);
         Partition target = call.partition(to);
-        if (!Record.hasCollection(record)) {
+        if (Record.isCompressed(record)) {
+            target.compressed().setCopy(db, to, record, call.nowMs());
+        } else if (!Record.hasCollection(record)) {
             long value = Record.valueAddress(record, layout);
             int length = Record.valueLength(layout);
             target.setExtended(db, to, type, encoding, value, length, expireAtMs, extension, call.nowMs());

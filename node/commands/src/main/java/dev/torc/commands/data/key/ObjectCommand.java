@@ -34,7 +34,6 @@ public final class ObjectCommand {
         if (ValueType.ofRecord(record) instanceof CollectionType type) {
             return encodingName(call, key, type, record);
         }
-        long layout = Record.layout(record);
         int length = Record.stringLength(record);
         if (Record.encoding(record) == Record.RAW || Record.isOpaque(record)) {
             return "raw";
@@ -42,7 +41,7 @@ public final class ObjectCommand {
         boolean mayBeInteger = Record.encoding(record) != Record.EMBEDDED
                 && !Record.isOffloaded(record)
                 && length <= Numbers.MAX_LONG_LENGTH;
-        if (mayBeInteger && Numbers.isLong(Record.valueAddress(record, layout), length)) {
+        if (mayBeInteger && Numbers.isLong(call.stringAddress(record), length)) {
             return "int";
         }
         return key.length() + (long) length <= EMBEDDED_MAX ? "embstr" : "raw";
@@ -100,7 +99,7 @@ public final class ObjectCommand {
 
     /** Returns the record of the key, or 0 after a null reply. */
     private static long find(Call call) {
-        long record = call.find(call.key(), Access.INSPECT);
+        long record = call.findStored(call.key(), Access.INSPECT);
         if (record == 0) {
             call.reply().nullValue();
         }

@@ -2,6 +2,7 @@ package dev.torc.commands.data.key;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.spec.SortOptions;
 import dev.torc.commands.data.collection.Stores;
 import dev.torc.heap.SharedHeap;
@@ -105,9 +106,12 @@ final class Sort {
         }
     }
 
-    /** Whether patterns may lead to keys of other nodes: in a cluster, unless the database is whole. */
+    /** Whether patterns may lead to keys of other nodes: in a cluster, unless one shard has the whole database. */
     private boolean isInCluster() {
-        return call.server().cluster() != null && !call.keyspace().whole().has(call.db());
+        return call.server().cluster() instanceof Cluster cluster
+                && !call.keyspace().whole().has(call.db())
+                && !(call.server().settings().cluster.multiSlotCommands.isOn()
+                        && cluster.view().shards().size() == 1);
     }
 
     /** Returns where the pattern in argument {@code i} has its star, or -1. */

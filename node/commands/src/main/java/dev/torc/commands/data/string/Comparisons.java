@@ -25,9 +25,8 @@ final class Comparisons {
      * @param at the argument to compare it with
      */
     static boolean holds(Call call, long record, int condition, int at) {
-        long layout = Record.layout(record);
-        long value = Record.valueAddress(record, layout);
-        int length = Record.valueLength(layout);
+        long value = call.stringAddress(record);
+        int length = Record.stringLength(record);
         boolean same;
         if ((condition & (Options.IFEQ | Options.IFNE)) != 0) {
             same = length == call.length(at) && Memory.equal(value, call.address(at), length);
@@ -50,12 +49,11 @@ final class Comparisons {
     }
 
     static void digest(Call call) {
-        long record = call.findString(call.key(), Access.READ);
+        long record = call.findStoredString(call.key());
         if (record == 0) {
             call.reply().nullValue();
         } else {
-            long layout = Record.layout(record);
-            long hash = Xxh3.hash(Record.valueAddress(record, layout), Record.valueLength(layout));
+            long hash = Xxh3.hash(call.stringAddress(record), Record.stringLength(record));
             long text = call.scratch();
             for (int i = 0; i < DIGITS; i++) {
                 Memory.putByte(text + i, Character.forDigit((int) (hash >>> 60 - 4 * i) & 15, 16));
@@ -75,7 +73,7 @@ final class Comparisons {
     /** Runs DELEX, or Valkey's DELIFEQ, which is DELEX with IFEQ and has three words. */
     static void delete(Call call) {
         Key key = call.key();
-        long record = call.count() == 2 ? call.findKey(key, Access.PEEK) : call.find(key, Access.PEEK);
+        long record = call.count() == 2 ? call.findKey(key, Access.PEEK) : call.findStored(key, Access.PEEK);
         if (record == 0) {
             call.partition(key).outdate(call.db(), key);
             call.reply().integer(0);

@@ -5,6 +5,7 @@ import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
 import dev.torc.store.Partition;
+import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -14,12 +15,12 @@ final class GetCommands {
 
     static void get(Call call) {
         Key key = call.key();
-        StringCommands.replyValue(call, ShieldedReads.filter(call, key, call.find(key), true));
+        StringCommands.replyValue(call, ShieldedReads.filter(call, key, call.findStored(key, Access.READ), true));
     }
 
     static void getDel(Call call) {
         Key key = call.key();
-        long record = call.find(key);
+        long record = call.findStored(key, Access.READ);
         StringCommands.replyValue(call, record);
         if (record != 0) {
             call.partition(key).delete(call.db(), key);
@@ -32,7 +33,7 @@ final class GetCommands {
     static void getEx(Call call) {
         long options = Options.parse(call, 2, Options.OF_GETEX);
         Key key = call.key();
-        long record = call.find(key);
+        long record = call.findStored(key, Access.READ);
         if (record == 0) {
             if (Options.isPast(call, options)) {
                 Declaration.of(call).keyChanged();

@@ -81,9 +81,8 @@ final class Ranges {
     static void getRange(Call call) {
         long start = call.requireInteger(2);
         long end = call.requireInteger(3);
-        long record = call.findString(call.key(), Access.READ);
-        long layout = record == 0 ? 0 : Record.layout(record);
-        int length = record == 0 ? 0 : Record.valueLength(layout);
+        long record = call.findStoredString(call.key());
+        int length = record == 0 ? 0 : Record.stringLength(record);
         // Both before the first byte: Redis answers with the first byte unless they are the wrong way round.
         boolean reversed = start < 0 && end < 0 && start > end;
         long from = Math.max(0, start < 0 ? start + length : start);
@@ -91,7 +90,7 @@ final class Ranges {
         if (reversed || from > to) {
             call.reply().bulk(0, 0);
         } else {
-            call.reply().bulk(Record.valueAddress(record, layout) + from, (int) (to - from + 1));
+            call.reply().bulk(call.stringAddress(record) + from, (int) (to - from + 1));
         }
     }
 }

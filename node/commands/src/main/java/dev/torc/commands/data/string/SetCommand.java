@@ -54,7 +54,7 @@ public final class SetCommand {
             boolean onlyNew = Options.has(options, Options.NX);
             Access access = get ? Access.READ : onlyNew ? Access.WRITE : Access.PEEK;
             boolean needsValue = get || Options.has(options, Options.COMPARISONS);
-            record = needsValue ? call.find(key, access) : call.findKey(key, access);
+            record = needsValue ? call.findStored(key, access) : call.findKey(key, access);
             record = onlyNew ? ShieldedStores.filter(call, key, record) : record;
         }
         long lastInvalidation = Options.has(options, Options.TAGS) ? numberOfTags(call, key, options) : 0;
@@ -197,7 +197,7 @@ public final class SetCommand {
 
     static void getSet(Call call) {
         Key key = call.key();
-        StringCommands.replyValue(call, call.find(key));
+        StringCommands.replyValue(call, call.findStored(key, Access.READ));
         StringCommands.offer(call, key, 2, Record.NEVER);
     }
 }

@@ -17,7 +17,7 @@ final class SeveralKeys {
     static void mGet(Call call) {
         for (int i = 1; i < call.count(); i++) {
             Key key = call.key(i);
-            long record = ShieldedReads.filter(call, key, call.find(key), call.count() == 2);
+            long record = ShieldedReads.filter(call, key, call.findStored(key, Access.READ), call.count() == 2);
             if (i == 1) {
                 call.reply().array(call.count() - 1); // only now, since the shield may end the command with an error
             }

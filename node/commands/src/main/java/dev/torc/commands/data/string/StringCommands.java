@@ -50,8 +50,7 @@ public final class StringCommands {
             return;
         }
         requireString(record);
-        long layout = Record.layout(record);
-        call.reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));
+        call.replyString(record);
     }
 
     /** Checks that an existing record is a string. */

@@ -71,7 +71,7 @@ final class Fetch implements ValueLoader {
      * a value.
      */
     private static long find(Call call, Key key, Access access) {
-        long record = call.find(key, access);
+        long record = call.findStored(key, access);
         boolean vacant = record != 0
                 && Extension.freshUntil(Record.extension(record, Record.layout(record))) == Extension.VACANT;
         return vacant ? 0 : record;
@@ -116,8 +116,7 @@ final class Fetch implements ValueLoader {
         } else if (Record.isOpaque(record)) {
             OpaqueValues.of(call).replyText(record);
         } else {
-            long layout = Record.layout(record);
-            call.reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));
+            call.replyString(record);
         }
         call.reply().bulkOrNull(token == 0 ? null : Long.toString(token));
     }

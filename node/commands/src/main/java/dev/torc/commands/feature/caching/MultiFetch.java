@@ -38,7 +38,7 @@ final class MultiFetch {
             Key key = call.key(i);
             long record = call.findKey(key, Access.PEEK);
             if (record == 0 ? any : isQuick(record, room) && (any || Fetch.isFresh(call, record))) {
-                long found = call.findKey(key, Access.READ);
+                long found = call.findStored(key, Access.READ);
                 int type = found == 0 ? Record.STRING : Record.type(found);
                 room -= reply(call, any ? ShieldedReads.filter(call, key, found, type, false) : found);
             } else {
@@ -51,7 +51,7 @@ final class MultiFetch {
     private static boolean isQuick(long record, int room) {
         return (Record.type(record) == Record.STRING || OpaqueValues.isDocument(Record.type(record)))
                 && !Record.isOffloaded(record)
-                && Record.valueLength(Record.layout(record)) <= room;
+                && Record.stringLength(record) <= room;
     }
 
     /** Replies with a value and its time to live. Returns the value's length. */
@@ -63,11 +63,11 @@ final class MultiFetch {
         }
         long layout = Record.layout(record);
         long expireAtMs = Record.expireAtMs(record, layout);
-        int length = Record.valueLength(layout);
+        int length = Record.stringLength(record);
         if (Record.isOpaque(record)) {
             length = OpaqueValues.of(call).replyText(record);
         } else {
-            call.reply().bulk(Record.valueAddress(record, layout), length);
+            call.reply().bulk(call.stringAddress(record), length);
         }
         call.reply().integer(expireAtMs == Record.NEVER ? -1 : Math.max(0, expireAtMs - call.nowMs()));
         return length;

@@ -89,7 +89,7 @@ final class Exchange {
 
     /** Finds the entry. Returns false after an error reply if memcached has no such type. */
     boolean find(Access access) {
-        record = call().find(key(), access);
+        record = call().findStored(key(), access);
         if (record == 0 || Record.type(record) == Record.STRING) {
             return true;
         }
@@ -120,11 +120,11 @@ final class Exchange {
     }
 
     long value() {
-        return Record.valueAddress(record, Record.layout(record));
+        return call().stringAddress(record);
     }
 
     int valueLength() {
-        return Record.valueLength(Record.layout(record));
+        return Record.stringLength(record);
     }
 
     int clientFlags() {
@@ -302,7 +302,7 @@ final class Exchange {
     void markStale() {
         extension.read(extension()).freshUntilMs(nowMs() - 1).unique(0);
         partition().extensions().set(call().db(), key(), record, extension.write(extensionBytes.address()));
-        record = call().find(key(), Access.PEEK);
+        record = call().findStored(key(), Access.PEEK);
     }
 
     /**

@@ -324,7 +324,7 @@ final class ReplicateMode {
      */
     @Nullable StateEvent toTell(Partition partition, Key key, long nowMs, int wholeMax) {
         long record = values.find(partition, key, nowMs);
-        long bytes = record == 0 ? 0 : partition.memory().chunkBytes(record);
+        long bytes = record == 0 ? 0 : partition.memory().plainBytes(record);
         boolean hasElements = record != 0 && StampRecords.hasElements(Record.plainType(record));
         if (hasElements && bytes > wholeMax) {
             return partToTell(partition, key, record, nowMs);

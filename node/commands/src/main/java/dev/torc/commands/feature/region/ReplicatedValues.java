@@ -29,6 +29,7 @@ import dev.torc.values.opaque.OpaqueBytes;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ final class ReplicatedValues {
     /** Returns a string's bytes, or another value as DUMP has it. An opaque value that is not sound has no text. */
     @Nullable String text(Partition partition, long record) {
         if (Record.type(record) == Record.STRING) {
-            return NativeText.latin1(Record.valueToArray(record));
+            return NativeText.latin1(Objects.requireNonNull(PackedValue.string(partition, record)));
         }
         try (PackedValue value = new PackedValue(keyspace.pages());
                 NativeBuffer payload =
@@ -79,9 +80,10 @@ final class ReplicatedValues {
 
     /** Returns the number that a string is, or null. */
     @Nullable BigDecimal number(Partition partition, long record) {
-        boolean isShort =
-                Record.type(record) == Record.STRING && Record.valueLength(Record.layout(record)) <= Count.TEXT_MAX;
-        return isShort ? Count.number(NativeText.latin1(Record.valueToArray(record))) : null;
+        boolean isShort = Record.type(record) == Record.STRING && Record.stringLength(record) <= Count.TEXT_MAX;
+        return isShort
+                ? Count.number(NativeText.latin1(Objects.requireNonNull(PackedValue.string(partition, record))))
+                : null;
     }
 
     /** Returns an entry's extension without memcached's number, which differs between regions. */

@@ -203,11 +203,11 @@ final class DebugCommand {
             throw new CommandException(Errors.NO_SUCH_KEY);
         }
         long layout = Record.layout(record);
-        long free = partition.memory().chunkBytes(record) - Record.size(layout);
+        long free = partition.memory().plainBytes(record) - Record.size(layout);
         return "key_sds_len:" + Record.keyLength(layout) + ", key_sds_avail:0, key_zmalloc: "
                 + Record.keyLength(layout) + ", val_sds_len:" + Record.stringLength(record)
                 + ", val_sds_avail:" + free + ", val_zmalloc: "
-                + partition.memory().chunkBytes(record);
+                + partition.memory().plainBytes(record);
     }
 
     private static void tableStats(Call call) {

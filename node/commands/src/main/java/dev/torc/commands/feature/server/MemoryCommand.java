@@ -6,6 +6,8 @@ import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.feature.scripting.ScriptFigures;
 import dev.torc.commands.feature.server.info.InfoText;
 import dev.torc.commands.feature.server.info.MemoryFigures;
+import dev.torc.commands.feature.users.User;
+import dev.torc.commands.feature.users.Users;
 import dev.torc.memory.Heap;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -38,7 +40,13 @@ final class MemoryCommand {
             call.reply().nullValue();
             return;
         }
-        call.reply().integer(partition.memory().chunkBytes(record) + indexShare(partition, call.keyspace()));
+        // A compressed size says how much the value resembles those of other users.
+        boolean seesAll =
+                Users.of(call.server()).find(call.client().user()) instanceof User user && user.isUnrestricted();
+        long bytes = seesAll
+                ? partition.memory().chunkBytes(record)
+                : partition.memory().plainBytes(record);
+        call.reply().integer(bytes + indexShare(partition, call.keyspace()));
     }
 
     private static long indexShare(Partition partition, Keyspace keyspace) {

@@ -130,7 +130,7 @@ final class TorcCommand {
             partition.lock();
             try {
                 long record = partition.find(entry.db(), key, call.nowMs(), Access.OBSERVE);
-                return record == 0 ? 0 : partition.memory().chunkBytes(record);
+                return record == 0 ? 0 : partition.memory().plainBytes(record);
             } finally {
                 partition.unlock();
             }

@@ -84,7 +84,7 @@ public final class User {
     }
 
     /** Returns whether the user may do everything without limits, so that no check is needed. */
-    boolean isUnrestricted() {
+    public boolean isUnrestricted() {
         return unrestricted;
     }
 

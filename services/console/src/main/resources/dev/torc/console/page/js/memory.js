@@ -84,6 +84,33 @@ function causes(curve) {
   ];
 }
 
+/** The estimate reads values, so it runs only on request. */
+function compression() {
+  const result = h('div', {'aria-live': 'polite'},
+      h('p', {class: 'muted'}, 'Torc can compress cold strings. The estimate reads a sample of up to 10,000 keys.'));
+  const row = kind => [
+    kind.pattern, kind.keys.toLocaleString('en-US'), bytes(kind.plain_bytes), bytes(kind.compressed_bytes),
+    kind.ratio.toFixed(1),
+  ];
+  const button = h('button', {onclick: async () => {
+    button.disabled = true;
+    show(result, h('p', {class: 'muted'}, 'Sampling keys and training a dictionary …'));
+    try {
+      const savings = await get('v1/compression');
+      const advice = savings.enabled ? '' : ' To turn it on, send CONFIG SET compression yes to each node.';
+      show(result, h('p', {class: 'sentence'}, savings.summary), savings.kinds.length === 0 ? [] : [
+        table(['Kind of key', 'Keys', 'Values', 'Compressed', 'Ratio'], [...savings.kinds, savings.total].map(row)),
+        h('small', {}, savings.basis + advice),
+      ]);
+    } catch (error) {
+      show(result, h('div', {class: 'notice bad'}, error.message));
+    }
+    button.disabled = false;
+  }}, 'Estimate');
+  return h('section', {class: 'card', 'aria-label': 'Compression'},
+      h('header', {}, h('h2', {}, 'What would compression save?'), button), result);
+}
+
 export function memory(page) {
   let data;
   let chosen = '';
@@ -100,7 +127,7 @@ export function memory(page) {
           h('section', {class: 'card'},
               h('header', {}, h('h2', {}, 'What would more memory bring?'), subject), answer, chart.element, basis),
           why),
-      nodes);
+      nodes, compression());
 
   function drawCurve(curve) {
     const isOk = curve.status === 'ok';

@@ -1,0 +1,186 @@
+package dev.torc.store;
+
+import dev.torc.store.compression.HotStrings;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of a partition whose strings await compression. A ring holds their hashes. When it overflows, a scan of the
+ * index finds the rest, so nothing is forgotten and the memory is fixed. Guarded by the partition's lock.
+ */
+final class CompressionQueue {
+    private static final int SERVER_RING_ENTRIES = 1 << 18;
+    private static final int PROBES_PER_TICK = 4;
+    private static final int WRITES_PER_PROBE = 512;
+    private static final int SERVER_HOT_CELLS = 1 << 16;
+
+    /** Their entries fit into the smallest ring, and take about ten microseconds to visit. */
+    private static final int BUCKETS_PER_REFILL = 16;
+
+    /** Hot strings may take a partition's share of {@code maxmemory} divided by this. */
+    private static final int HOT_SHARE = 16;
+
+    private final Compression compression;
+    private final Partition partition;
+    private final HotStrings hot;
+    private final long[] ring;
+    private long head;
+    private long tail;
+
+    /** The entries before this position come from a scan, not from writes. */
+    private long scannedEnd;
+
+    private @Nullable IndexCursor scan;
+    private boolean needsScan;
+
+    /**
+     * While new data is incompressible, only the first few values of each second are tried, and a sample of the rest.
+     */
+    private long probesLeft;
+
+    /** Whether values were passed over, and need a scan once the reason is gone. */
+    private boolean hasSkipped;
+
+    private volatile boolean hasWork;
+
+    CompressionQueue(Compression compression, Partition partition) {
+        this.compression = compression;
+        this.partition = partition;
+        int partitions = partition.keyspace.partitions();
+        ring = new long[SERVER_RING_ENTRIES / partitions];
+        hot = new HotStrings(SERVER_HOT_CELLS / partitions, this::add);
+        tick(false);
+    }
+
+    // ---- on the request path
+
+    void used(long hash, long record) {
+        if (hot.samples()
+                && (Record.isCompressed(record) || !compression.feedback.isResting() && isPlainCandidate(record))) {
+            hot.count(hash, Record.stringLength(record));
+        }
+    }
+
+    void written(long hash, int length) {
+        if (!compression.takesLength(length)) {
+            return;
+        }
+        if (compression.feedback.isResting() && --probesLeft < 0 && probesLeft % WRITES_PER_PROBE != 0) {
+            hasSkipped = true;
+            return;
+        }
+        if (hot.samples()) {
+            hot.count(hash, length);
+        }
+        if (!isHot(hash)) {
+            add(hash);
+        }
+    }
+
+    boolean isHot(long hash) {
+        return hot.isHot(hash) && !compression.isForced();
+    }
+
+    private void add(long hash) {
+        if (tail - head < ring.length) {
+            ring[(int) tail++ & ring.length - 1] = hash;
+        } else {
+            needsScan = true;
+        }
+        setHasWork(true);
+    }
+
+    // ---- for the compressor
+
+    boolean isPlainCandidate(long record) {
+        return !Record.hasTrailer(record)
+                && Record.type(record) == Record.STRING
+                && compression.takesLength(Record.stringLength(record));
+    }
+
+    /** Needs no lock. */
+    boolean hasWork() {
+        return hasWork;
+    }
+
+    /** Returns whether {@link #remove} has a key. If not, it continues a scan. */
+    boolean hasNext() {
+        if (head == tail && scan == null && needsScan) {
+            needsScan = false;
+            scan = new IndexCursor(partition);
+        }
+        if (head == tail && scan != null && !refill(scan, this::isPlainCandidate)) {
+            scan = null;
+        }
+        setHasWork(head != tail || scan != null || needsScan);
+        return head != tail;
+    }
+
+    /** Adds some keys that a cursor finds. Returns false at its end. */
+    boolean refill(IndexCursor cursor, LongPredicate isWanted) {
+        boolean hasMore = cursor.advance(BUCKETS_PER_REFILL, record -> {
+            if (isWanted.test(record)) {
+                add(Record.hash(record, partition.keyspace.hasher()));
+            }
+        });
+        scannedEnd = tail;
+        return hasMore;
+    }
+
+    boolean isNextFromWrite() {
+        return head >= scannedEnd;
+    }
+
+    long remove() {
+        return ring[(int) head++ & ring.length - 1];
+    }
+
+    /** Returns the hashes of up to so many keys that are next, or that were last if too few are waiting. */
+    long[] recent(int count) {
+        long from = Math.max(0, Math.min(head, tail - Math.min(count, ring.length)));
+        return LongStream.range(from, Math.min(tail, from + count))
+                .map(at -> ring[(int) at & ring.length - 1])
+                .toArray();
+    }
+
+    void skipped() {
+        hasSkipped = true;
+    }
+
+    void requestScan() {
+        needsScan = true;
+        hasSkipped = false;
+        setHasWork(true);
+    }
+
+    void scanIfSkipped() {
+        if (hasSkipped) {
+            requestScan();
+        }
+    }
+
+    void databasesSwapped() {
+        needsScan |= scan != null;
+    }
+
+    /** Runs once per second. */
+    void tick(boolean decays) {
+        probesLeft = PROBES_PER_TICK;
+        long budget = partition.keyspace.memory().budgetFor(partition.memory().usedBytes());
+        hot.limit(budget == 0 ? Long.MAX_VALUE : budget / HOT_SHARE);
+        if (decays || hot.isCrowded()) {
+            hot.decay();
+        }
+        if (!compression.feedback.isResting() && partition.cut() == null) {
+            scanIfSkipped();
+        }
+    }
+
+    void setHasWork(boolean has) {
+        if (hasWork != has) {
+            hasWork = has;
+            compression.unfinished.addAndGet(has ? 1 : -1);
+        }
+    }
+}

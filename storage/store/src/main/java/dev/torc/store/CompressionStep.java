@@ -1,0 +1,127 @@
+package dev.torc.store;
+
+import dev.torc.store.compression.Codec;
+import dev.torc.store.compression.Dictionary;
+import dev.torc.store.compression.Feedback;
+import dev.torc.store.compression.StoredForm;
+
+/**
+ * Compresses the next few strings of a partition. The lock is held only to copy a string out and to swap it back in.
+ */
+final class CompressionStep {
+    /** A step takes about half a millisecond. */
+    private static final int MAX_BYTES = 32 << 10;
+
+    private static final int MAX_KEYS = 64;
+
+    /** Compressing a value that a snapshot has yet to save keeps both forms in memory, up to this many bytes in all. */
+    private static final long MAX_SNAPSHOT_BYTES = 16 << 20;
+
+    private final Compression compression;
+    private final Partition partition;
+    private final Dictionary dictionary;
+    private final Codec codec;
+    private final boolean isStrong;
+    private int bytes;
+
+    CompressionStep(
+            Compression compression, Partition partition, Dictionary dictionary, Codec codec, boolean isStrong) {
+        this.compression = compression;
+        this.partition = partition;
+        this.dictionary = dictionary;
+        this.codec = codec;
+        this.isStrong = isStrong;
+    }
+
+    /** Whether a record is compressed, but with an earlier dictionary or at a lower level. */
+    static boolean isImprovable(long record, Dictionary current, boolean isStrong) {
+        if (!Record.isCompressed(record)) {
+            return false;
+        }
+        long trailer = Record.trailer(record);
+        return StoredForm.dictionary(trailer) != current.id() || isStrong && !StoredForm.isStrong(trailer);
+    }
+
+    void run() {
+        partition.lock();
+        try {
+            for (int keys = 0;
+                    keys < MAX_KEYS
+                            && bytes < MAX_BYTES
+                            && partition.compressionQueue instanceof CompressionQueue queue
+                            && queue.hasNext();
+                    keys++) {
+                boolean isFromWrite = queue.isNextFromWrite();
+                long hash = queue.remove();
+                for (int db = 0; db < partition.keyspace.databases(); db++) {
+                    long record = candidate(queue, db, hash);
+                    if (record != 0) {
+                        compress(queue, db, hash, record, isFromWrite);
+                    }
+                }
+            }
+            partition.memory().publishNow();
+        } finally {
+            partition.unlock();
+        }
+    }
+
+    /** Returns a key's record if it should be compressed now, or 0. */
+    private long candidate(CompressionQueue queue, int db, long hash) {
+        Index index = partition.index(db);
+        long record = index == null ? 0 : index.recordWithHash(hash);
+        if (index == null || record == 0) {
+            return 0;
+        }
+        if (partition.memory().snapshotBytes() * partition.keyspace.partitions() > MAX_SNAPSHOT_BYTES
+                && index.isOwed(hash, record)) {
+            queue.skipped();
+            return 0;
+        }
+        boolean isWanted =
+                queue.isPlainCandidate(record) ? !queue.isHot(hash) : isImprovable(record, dictionary, isStrong);
+        return isWanted ? record : 0;
+    }
+
+    private void compress(CompressionQueue queue, int db, long hash, long record, boolean isFromWrite) {
+        CompressedValues values = partition.compressed();
+        int length = Record.stringLength(record);
+        boolean isPlain = !Record.isCompressed(record);
+        codec.setInput(values.plainAddress(record, codec), length);
+        bytes += length;
+        int stored;
+        partition.unlock();
+        try {
+            stored = isPlain ? compressNew(length, isFromWrite) : codec.compress(dictionary, isStrong);
+        } finally {
+            partition.lock();
+        }
+        if (isPlain && !compression.keeps(length, stored)) {
+            return;
+        }
+        long now = candidate(queue, db, hash);
+        if (now == 0 || !codec.hasInput(values.plainAddress(now, codec), Record.stringLength(now))) {
+            return; // whoever changed the value has queued it again
+        }
+        if (!dictionary.equals(compression.dictionaries().current())) {
+            queue.skipped(); // a flush may have withdrawn the dictionary
+        } else if (isPlain || stored < Record.storedLength(now) || compression.mayGrowToFreeDictionaries()) {
+            values.store(db, hash, now, codec.compressed(), stored);
+        }
+    }
+
+    /** Compresses the codec's input, and learns from the result. */
+    private int compressNew(int length, boolean isFromWrite) {
+        Feedback feedback = compression.feedback;
+        boolean probes = feedback.count(length) && isFromWrite;
+        int without = probes ? codec.compress(Dictionary.NONE, false) : 0;
+        int stored = codec.compress(dictionary, isStrong);
+        if (probes) {
+            feedback.probed(Feedback.isMisfit(stored, without));
+        }
+        if (isFromWrite) {
+            compression.tried(compression.keeps(length, stored));
+        }
+        return stored;
+    }
+}

@@ -1,0 +1,34 @@
+package dev.torc.store;
+
+import java.util.function.LongConsumer;
+
+/** A resumable walk over the records of a partition's visible databases. Guarded by the partition's lock. */
+final class IndexCursor {
+    private final Partition partition;
+    private int db;
+    private long hash;
+
+    IndexCursor(Partition partition) {
+        this.partition = partition;
+        this.hash = partition.firstHash();
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    /** Visits the records of the next buckets, which the visitor must not change. Returns false at the end. */
+    boolean advance(int buckets, LongConsumer visitor) {
+        LongConsumer ofSlot = slot -> visitor.accept(Index.recordAt(slot));
+        for (int i = 0; i < buckets && db < partition.keyspace.databases(); i++) {
+            Index index = partition.index(db);
+            if (index != null && index.covers(hash)) {
+                hash = index.scanBucket(hash, ofSlot);
+            } else {
+                db++;
+                hash = partition.firstHash();
+            }
+        }
+        return db < partition.keyspace.databases();
+    }
+}

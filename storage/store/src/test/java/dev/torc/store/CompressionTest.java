@@ -1,0 +1,210 @@
+package dev.torc.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.peers.CachedRecords;
+import dev.torc.store.compression.Dictionary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class CompressionTest {
+    private static final long NOW = 1_700_000_000_000L;
+    private static final int KEYS = 2_000;
+
+    @AutoClose
+    private final StoreFixture store = new StoreFixture(1);
+
+    private final Keyspace keyspace = store.keyspace;
+    private final Compression compression = keyspace.useCompression();
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    @BeforeEach
+    void turnOn() {
+        keyspace.memory().maxmemory(16 << 20);
+        compression.mode(Compression.Mode.YES);
+    }
+
+    @AfterEach
+    void checkStructure() {
+        keyspace.check();
+    }
+
+    private static byte[] key(int number) {
+        return StoreFixture.bytes("key:" + number);
+    }
+
+    private void write(int schema, int from, int to) {
+        for (int i = from; i < to; i++) {
+            store.set(0, key(i), StoreFixture.bytes(CachedRecords.json(schema, i)), Record.NEVER, NOW);
+        }
+    }
+
+    private void writeNoise(int from, int to) {
+        byte[] noise = new byte[200];
+        for (int i = from; i < to; i++) {
+            random.nextBytes(noise);
+            store.set(0, key(i), noise, Record.NEVER, NOW);
+        }
+    }
+
+    private void settle() {
+        for (int steps = 0; compression.work(random::nextLong); steps++) {
+            assertThat(steps).isLessThan(1_000_000);
+        }
+        compression.tick();
+    }
+
+    /** Reads a key as GET does, and returns whether it is compressed afterwards. */
+    private boolean read(int number) {
+        return store.locked(key(number), (partition, key) -> {
+            long record = partition.find(0, key, NOW, Partition.Access.READ);
+            return Record.isCompressed(record)
+                    && Record.isCompressed(partition.compressed().forReading(0, key, record));
+        });
+    }
+
+    @Test
+    void compressingIsNotAWrite() {
+        write(1, 0, KEYS);
+        long plain = keyspace.memory().usedBytesNow();
+        long changes = keyspace.changes();
+        List<Change.Effect> journal = new ArrayList<>();
+        keyspace.sink(change -> journal.add(change.effect()));
+        settle();
+        assertThat(keyspace.memory().usedBytesNow()).isLessThan(plain / 3);
+        assertThat(journal).isEmpty();
+        assertThat(keyspace.changes()).isEqualTo(changes);
+        assertThat(store.get(0, key(7), NOW)).asString().isEqualTo(CachedRecords.json(1, 7));
+    }
+
+    @Test
+    void repeatedReadsMakeAValuePlainUntilItCoolsButScansDoNot() {
+        write(1, 0, KEYS);
+        settle();
+        for (int i = 0; i < 2 * KEYS; i++) {
+            assertThat(read(i % KEYS)).isTrue();
+        }
+        for (int i = 0; i < 100; i++) {
+            read(7);
+        }
+        write(1, 7, 8);
+        settle();
+        assertThat(read(7)).isFalse();
+        for (int second = 0; second < 60; second++) {
+            settle();
+        }
+        assertThat(read(7)).isTrue();
+    }
+
+    @Test
+    void hotValuesTakeABoundedShareOfTheMemory() {
+        write(1, 0, 4 * KEYS);
+        settle();
+        long cold = keyspace.memory().usedBytesNow();
+        for (int i = 0; i < 200 * KEYS; i++) {
+            read(i % (4 * KEYS));
+        }
+        assertThat(keyspace.memory().usedBytesNow() - cold).isBetween(512L << 10, 1L << 20);
+    }
+
+    @Test
+    void newDataGetsANewDictionaryAndTheOldOneIsFreed() {
+        write(1, 0, KEYS);
+        settle();
+        Dictionary first = compression.dictionaries().current();
+        write(2, KEYS, 2 * KEYS);
+        settle();
+        assertThat(compression.dictionaries().current()).isNotSameAs(first);
+        assertThat(compression.dictionaries().count()).isEqualTo(1);
+        assertThat(compression.stats().keys()).isEqualTo(2 * KEYS);
+        assertThat(compression.stats().ratio()).isGreaterThan(4);
+    }
+
+    @Test
+    void incompressibleDataIsHardlyTriedUntilCompressibleDataFollows() {
+        writeNoise(0, 10_000);
+        settle();
+        long tried = compression.stats().incompressible();
+        writeNoise(10_000, 30_000);
+        settle();
+        assertThat(compression.stats().incompressible() - tried).isLessThan(200);
+        assertThat(compression.dictionaries().count()).isZero();
+        for (int i = 0; i < KEYS; i++) {
+            store.set(1, key(i), new byte[500], Record.NEVER, NOW);
+        }
+        settle();
+        assertThat(compression.stats().keys()).isEqualTo(KEYS);
+    }
+
+    @Test
+    void aScanFindsTheKeysForWhichTheQueueHadNoRoom() {
+        settle();
+        for (int i = 0; i < 20_000; i++) {
+            store.set(i % 3, StoreFixture.bytes("{one partition}" + i), new byte[128], Record.NEVER, NOW);
+        }
+        settle();
+        assertThat(compression.stats().keys()).isEqualTo(20_000);
+    }
+
+    @Test
+    void flushingEverythingFreesTheDictionaries() {
+        write(1, 0, KEYS);
+        settle();
+        assertThat(keyspace.memory().dictionaryBytes()).isPositive();
+        keyspace.lockAll();
+        keyspace.flush(0);
+        keyspace.freeDiscarded();
+        keyspace.unlockAll();
+        settle();
+        assertThat(keyspace.memory().dictionaryBytes()).isZero();
+        assertThat(compression.stats().storedBytes()).isZero();
+    }
+
+    @Test
+    void dataThatJustFailsToFitOnAReplicaIsSqueezed() {
+        for (int i = 0; i < KEYS; i++) {
+            String words = random.ints(100, 0, 500)
+                    .mapToObj(word -> Integer.toBinaryString(word * 7919))
+                    .collect(Collectors.joining(" "));
+            store.set(0, key(i), StoreFixture.bytes(words), Record.NEVER, NOW);
+        }
+        settle();
+        keyspace.hold(Keyspace.Hold.REPLICA, true);
+        keyspace.memory().maxmemory(keyspace.memory().usedBytesNow() * 99 / 100);
+        keyspace.moveSurplus();
+        settle();
+        assertThat(keyspace.memory().isShortOf(0)).isFalse();
+    }
+
+    @Test
+    void aWriteDuringCompressionIsNeverUndone() {
+        compression.mode(Compression.Mode.FORCED);
+        AtomicBoolean isDone = new AtomicBoolean();
+        CompletableFuture<Void> background = CompletableFuture.runAsync(() -> {
+            while (!isDone.get()) {
+                compression.drain();
+            }
+        });
+        try {
+            byte[] value = new byte[2_000];
+            for (int i = 0; i < 30_000; i++) {
+                value[i % value.length]++;
+                store.set(0, key(0), value, Record.NEVER, NOW);
+                byte[] found = store.locked(
+                        key(0), (partition, key) -> store.string(0, key, partition.findDeadOrAlive(0, key)));
+                assertThat(found).isEqualTo(value);
+            }
+        } finally {
+            isDone.set(true);
+            background.join();
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package dev.torc.acceptance.compression;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.acceptance.TestedTorc;
+import dev.torc.acceptance.ssd.SsdValues;
+import dev.torc.backup.BackupCommand;
+import dev.torc.backup.RestoreCommand;
+import dev.torc.peers.Large;
+import dev.torc.peers.RedisServer;
+import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
+import dev.torc.savings.CompressionCommand;
+import dev.torc.server.RunningServer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+@Large
+@Timeout(300)
+class CompressedServerTest {
+    @TempDir
+    private Path home;
+
+    private RunningServer start(String name, String... lines) throws IOException {
+        return TestedTorc.inThisJvm(
+                Files.createDirectories(home.resolve(name)),
+                "compression yes",
+                "maxmemory " + TripleData.MEMORY_BYTES,
+                "maxmemory-policy allkeys-lru",
+                "save \"\"",
+                String.join("\n", lines));
+    }
+
+    private RunningServer filled(String... lines) throws IOException {
+        RunningServer server = start("source", lines);
+        TripleData.fill(server.client());
+        return server;
+    }
+
+    private static void assertIntact(RunningServer server) {
+        assertThat(TripleData.intactKeys(server.client())).isEqualTo(TripleData.KEYS);
+    }
+
+    private static String torc(int exitCode, Object command, String... arguments) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        assertThat(new CommandLine(command).setOut(out).setErr(out).execute(arguments))
+                .as(text::toString)
+                .isEqualTo(exitCode);
+        return text.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, PING, yes", "yes, BGREWRITEAOF, yes", "no, SAVE, yes", "yes, BGREWRITEAOF, no", "no, SAVE, no"})
+    void aRestartLosesNothing(String appendOnly, String lastCommand, String compressionAfterwards) throws IOException {
+        try (RunningServer server = filled("appendonly " + appendOnly)) {
+            server.client().expect("CONFIG", "SET", "compression", compressionAfterwards);
+            assertIntact(server);
+            server.client().expect(lastCommand);
+            SsdValues.await("the rewrite", () -> SsdValues.figure(server.client(), "aof_rewrite_in_progress") == 0);
+        }
+        try (RunningServer server =
+                start("source", "appendonly " + appendOnly, "compression " + compressionAfterwards)) {
+            assertIntact(server);
+        }
+    }
+
+    @Test
+    void aFullSyncAndAFailoverLoseNothing() throws IOException {
+        try (RunningServer primary = filled();
+                RunningServer replica = start("replica", "replicaof 127.0.0.1 " + primary.port())) {
+            SsdValues.await(
+                    "the full sync",
+                    () -> replica.client().expect("INFO", "replication").text().contains("master_link_status:up"));
+            replica.client().expect("REPLICAOF", "NO", "ONE");
+            assertIntact(replica);
+        }
+    }
+
+    @Test
+    void aReplicaWithoutCompressionKeepsEverythingAndWarns() throws IOException {
+        try (RunningServer primary = filled();
+                RunningServer replica = start("replica", "compression no", "replicaof 127.0.0.1 " + primary.port())) {
+            SsdValues.await(
+                    "the full sync",
+                    () -> replica.client().expect("INFO", "replication").text().contains("master_link_status:up"));
+            assertThat(replica.server()
+                            .state()
+                            .keyspace()
+                            .memory()
+                            .excessWarning()
+                            .orElseThrow())
+                    .contains("evict keys", "compression yes");
+            replica.client().expect("CONFIG", "SET", "compression", "yes");
+            replica.client().expect("REPLICAOF", "NO", "ONE");
+            assertIntact(replica);
+        }
+    }
+
+    @Test
+    void aRestoreLosesNothingOrFails() throws IOException {
+        String backups = home.resolve("backups").toString();
+        try (RunningServer source = filled();
+                RunningServer target = start("target");
+                RunningServer small = start("small", "compression no")) {
+            torc(0, new BackupCommand(), "--from", source.address(), "--to", backups);
+            torc(0, new RestoreCommand(), "--from", backups, "--to", target.address());
+            assertIntact(target);
+            assertThat(torc(1, new RestoreCommand(), "--from", backups, "--to", small.address()))
+                    .contains("evicted");
+        }
+    }
+
+    @Test
+    void readingExpiringAndRenamingAllKeysDoesNotInflateThem() throws IOException {
+        try (RunningServer server = filled()) {
+            server.client()
+                    .expect(
+                            "CONFIG",
+                            "SET",
+                            "compression",
+                            "no",
+                            "maxmemory",
+                            Long.toString(SsdValues.figure(server.client(), "used_memory") * 27 / 25));
+            for (String command : List.of(
+                    "GETRANGE $ 0 9",
+                    "BITCOUNT $",
+                    "DUMP $",
+                    "OBJECT ENCODING $",
+                    "GETEX $ EX 900",
+                    "RENAME $ new$",
+                    "RENAME new$ $")) {
+                assertThat(TripleData.send(
+                                server.client(),
+                                i -> List.of(command.replace("$", "record:" + i).split(" "))))
+                        .noneMatch(RespReply::isError);
+            }
+            assertIntact(server);
+        }
+    }
+
+    @Test
+    void writesAreRefusedOnlyWhenEverythingIsCompressed() throws IOException {
+        try (RunningServer server = start("source", "maxmemory 2mb", "maxmemory-policy noeviction")) {
+            List<RespReply> replies = TripleData.send(
+                    server.client(),
+                    i -> List.of(
+                            "EVAL",
+                            "return redis.call('SET', KEYS[1], ARGV[1])",
+                            "1",
+                            "record:" + i,
+                            TripleData.value(i)));
+            assertThat(replies.subList(0, TripleData.KEYS / 3)).noneMatch(RespReply::isError);
+            assertThat(replies.getLast().text()).contains("OOM");
+        }
+    }
+
+    @Test
+    void theEstimateAgainstRedisPredictsWhatTorcSaves() throws IOException {
+        try (RunningServer server = filled();
+                RedisServer redis = RedisServer.start(home);
+                RespConnection client = new RespConnection("127.0.0.1", redis.port())) {
+            String address = "127.0.0.1:" + redis.port();
+            assertThat(torc(0, new CompressionCommand(), "--server", address)).contains("no keys");
+            client.expect("HSET", "hash", "field", "value");
+            client.expect("SELECT", "3");
+            TripleData.send(client, i -> List.of("SET", "record:" + i, TripleData.value(i)));
+            String json = torc(0, new CompressionCommand(), "--server", address, "--samples", "1000", "--json");
+            long saved = SsdValues.figure(server.client(), "compression_plain_bytes")
+                    - SsdValues.figure(server.client(), "compression_stored_bytes");
+            assertThat(json).contains("record:*");
+            assertThat(Long.parseLong(json.replaceFirst("(?s).*\"saved_bytes\": *(\\d+).*", "$1")))
+                    .isBetween(saved * 19 / 20, saved * 21 / 20);
+        }
+    }
+
+    @Test
+    void restrictedUsersSeeThePlainSizeAndWatchersSeeNoChange() throws IOException {
+        try (RunningServer server = start("source", "compression no", "user shop on nopass ~page +@all");
+                RespConnection shop = server.newConnection()) {
+            shop.expect("AUTH", "shop", "any");
+            shop.expect("SET", "page", "x".repeat(1_000));
+            RespReply plain = shop.expect("MEMORY", "USAGE", "page");
+            shop.expect("WATCH", "page");
+            server.client().expect("CONFIG", "SET", "compression", "yes");
+            TripleData.settle(server.client());
+            assertThat(Long.parseLong(
+                            server.client().expect("MEMORY", "USAGE", "page").text()))
+                    .isLessThan(Long.parseLong(plain.text()) - 900);
+            shop.expect("MULTI");
+            shop.expect("MEMORY", "USAGE", "page");
+            long seen = Long.parseLong(shop.expect("EXEC").items().getFirst().text());
+            assertThat(seen - Long.parseLong(plain.text()))
+                    .as("the allocator's rounding")
+                    .isBetween(-16L, 0L);
+        }
+    }
+}

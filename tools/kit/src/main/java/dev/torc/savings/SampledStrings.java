@@ -1,0 +1,98 @@
+package dev.torc.savings;
+
+import dev.torc.memory.NativeBuffer;
+import dev.torc.store.compression.Codec;
+import dev.torc.store.compression.Dictionaries;
+import dev.torc.store.compression.Dictionary;
+import dev.torc.store.compression.Samples;
+import dev.torc.store.compression.StoredForm;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Compresses a sample of strings as a server would. Half of them train a dictionary and the other half measure it, and
+ * then the reverse, because a dictionary flatters the values that it was trained on.
+ */
+final class SampledStrings implements AutoCloseable {
+    private static final int MAX_KINDS = 20;
+    private static final int HALF_BYTES = Dictionary.MAX_BYTES * Samples.BYTES_PER_DICTIONARY_BYTE;
+
+    /** Up to three leading words, each with its separator. Versions such as "v2" count as words, but IDs do not. */
+    private static final Pattern PREFIX =
+            Pattern.compile("^(:\\d:)?(\\{?(?![a-f]{8})([A-Za-z]{1,32}|v\\d{1,2})}?[:/._|#-]{1,2}){1,3}");
+
+    /** @param sample its number in its half, or -1 if a server would not compress it */
+    private record Entry(String pattern, long length, int half, int sample) {}
+
+    private final List<Samples> halves = List.of(new Samples(HALF_BYTES), new Samples(HALF_BYTES));
+    private final List<Entry> entries = new ArrayList<>();
+
+    private static boolean isCandidate(long length) {
+        return length >= StoredForm.MIN_LENGTH && length <= StoredForm.MAX_LENGTH;
+    }
+
+    static String patternOf(byte[] key) {
+        Matcher prefix = PREFIX.matcher(new String(key, 0, Math.min(key.length, 128), StandardCharsets.ISO_8859_1));
+        return prefix.find() ? prefix.group() + "*" : "(no prefix)";
+    }
+
+    boolean isFull() {
+        return halves.stream().anyMatch(Samples::isFull);
+    }
+
+    /** @param start the value's first bytes */
+    void add(byte[] key, long length, byte[] start) {
+        int half = halves.get(0).bytes() <= halves.get(1).bytes() ? 0 : 1;
+        try (NativeBuffer value = NativeBuffer.copyOf(start)) {
+            boolean isKept =
+                    isCandidate(length) && start.length > 0 && halves.get(half).add(value.address(), start.length);
+            entries.add(new Entry(
+                    patternOf(key), length, half, isKept ? halves.get(half).count() - 1 : -1));
+        }
+    }
+
+    /** @param weight how many keys each sampled one stands for */
+    List<Savings.Kind> compress(double weight) {
+        Map<String, Savings.Kind> byPattern = new TreeMap<>();
+        try (Dictionaries dictionaries = new Dictionaries(_ -> {})) {
+            List<Dictionary> trained = halves.stream()
+                    .map(half -> half.train().map(dictionaries::add).orElse(Dictionary.NONE))
+                    .toList();
+            Codec codec = dictionaries.take();
+            for (Entry entry : entries) {
+                Samples half = halves.get(entry.half);
+                double share = entry.sample < 0
+                        ? 1
+                        : (double) half.storedLength(entry.sample, codec, trained.get(1 - entry.half))
+                                / half.length(entry.sample);
+                byPattern.merge(
+                        entry.pattern,
+                        new Savings.Kind(entry.pattern, weight, weight * entry.length, weight * entry.length * share),
+                        Savings.Kind::plus);
+            }
+        }
+        List<Savings.Kind> kinds = new ArrayList<>(byPattern.values());
+        kinds.sort(Comparator.comparingDouble(Savings.Kind::savedBytes)
+                .thenComparingDouble(Savings.Kind::plainBytes)
+                .reversed());
+        if (kinds.size() <= MAX_KINDS) {
+            return kinds;
+        }
+        return Stream.concat(
+                        kinds.stream().limit(MAX_KINDS),
+                        Stream.of(Savings.Kind.sum("(others)", kinds.subList(MAX_KINDS, kinds.size()))))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        halves.forEach(Samples::close);
+    }
+}

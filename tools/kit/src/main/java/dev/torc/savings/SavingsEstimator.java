@@ -1,0 +1,141 @@
+package dev.torc.savings;
+
+import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.InfoReply;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.store.compression.Samples;
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+
+/** Draws random keys from all databases of some primaries, in proportion to their sizes. It only reads. */
+public final class SavingsEstimator {
+    public static final int DEFAULT_SAMPLES = 10_000;
+
+    private static final int KEYS_PER_ROUND = 100;
+
+    /** Sends a pipeline to a database of a node, and returns all replies, including errors. */
+    @FunctionalInterface
+    public interface Servers {
+        List<RespValue> ask(Node node, int database, List<byte[][]> commands) throws IOException;
+    }
+
+    private record Database(Node node, int number) {}
+
+    private final Servers servers;
+
+    /** Each database, by the number of keys that it and all earlier ones have. */
+    private final NavigableMap<Long, Database> byEnd = new TreeMap<>();
+
+    private final Set<List<Object>> seen = new HashSet<>();
+    private long keys;
+    private long usedBytes;
+    private long unreadableKeys;
+    private boolean isOn;
+
+    private SavingsEstimator(Servers servers) {
+        this.servers = servers;
+    }
+
+    /** @param progress receives the number of keys sampled so far */
+    public static Savings estimate(List<Node> primaries, Servers servers, int samples, IntConsumer progress)
+            throws IOException {
+        SavingsEstimator estimator = new SavingsEstimator(servers);
+        for (Node node : primaries) {
+            estimator.count(node);
+        }
+        try {
+            return estimator.sample(samples, progress);
+        } catch (UnsatisfiedLinkError | NoClassDefFoundError | ExceptionInInitializerError e) {
+            throw new IOException("cannot load zstd; the temporary directory must be writable and allow execution", e);
+        }
+    }
+
+    private void count(Node node) throws IOException {
+        String text = required(
+                        node,
+                        servers.ask(node, 0, List.<byte[][]>of(NodeClient.words("INFO")))
+                                .getFirst())
+                .text();
+        InfoReply info = InfoReply.parse(text);
+        if ("proxy".equals(info.fields().get("torc_role"))) {
+            throw new IOException(node.address() + " is a proxy; name one of the nodes behind it");
+        }
+        usedBytes += info.number("used_memory")
+                + info.number("ssd_value_bytes")
+                + info.number("compression_plain_bytes")
+                - info.number("compression_stored_bytes");
+        isOn |= info.number("compression_enabled") == 1;
+        NodeClient.databasesIn(text).forEach((number, size) -> {
+            keys += size;
+            byEnd.putIfAbsent(keys, new Database(node, number));
+        });
+    }
+
+    private Savings sample(int samples, IntConsumer progress) throws IOException {
+        Random random = new Random();
+        try (SampledStrings strings = new SampledStrings()) {
+            for (long left = Math.min(samples, 10 * keys); left > 0 && !strings.isFull(); left -= KEYS_PER_ROUND) {
+                Map<Database, Long> draws = random.longs(Math.min(left, KEYS_PER_ROUND), 0, keys)
+                        .mapToObj(at ->
+                                Objects.requireNonNull(byEnd.higherEntry(at)).getValue())
+                        .collect(Collectors.groupingBy(each -> each, Collectors.counting()));
+                for (Map.Entry<Database, Long> draw : draws.entrySet()) {
+                    read(draw.getKey(), draw.getValue().intValue(), strings);
+                }
+                progress.accept(seen.size());
+            }
+            return new Savings(
+                    keys,
+                    seen.size(),
+                    unreadableKeys,
+                    usedBytes,
+                    isOn,
+                    strings.compress((double) keys / Math.max(1, seen.size())));
+        }
+    }
+
+    private void read(Database from, int count, SampledStrings into) throws IOException {
+        List<byte[][]> reads = new ArrayList<>();
+        for (RespValue drawn :
+                servers.ask(from.node, from.number, Collections.nCopies(count, NodeClient.words("RANDOMKEY")))) {
+            if (required(from.node, drawn).bytes() instanceof byte[] key) {
+                reads.add(NodeClient.words("STRLEN", key));
+                reads.add(NodeClient.words("GETRANGE", key, 0, Samples.MAX_LENGTH - 1));
+            }
+        }
+        List<RespValue> replies = servers.ask(from.node, from.number, reads);
+        for (int i = 0; i < reads.size() && !into.isFull(); i += 2) {
+            byte[] key = reads.get(i)[1];
+            RespValue last = replies.get(i).isError() ? replies.get(i) : replies.get(i + 1);
+            if (!seen.add(List.of(from, ByteBuffer.wrap(key)))) {
+                continue;
+            }
+            if (last.isError()) {
+                unreadableKeys += last.text().startsWith("WRONGTYPE") ? 0 : 1;
+            } else if (last.bytes() instanceof byte[] start) {
+                into.add(key, replies.get(i).integer(), start);
+            }
+        }
+    }
+
+    private static RespValue required(Node node, RespValue reply) throws IOException {
+        if (reply.isError()) {
+            throw new RefusedException(node.address(), reply.text());
+        }
+        return reply;
+    }
+}
