@@ -23,6 +23,12 @@
   </properties>
 
   <profiles>
+    <!-- scripts/release names the directory with the server's jars. -->
+    <profile>
+      <id>test-server</id>
+      <activation><property><name>torc.runtime</name></property></activation>
+      <modules><module>test-server</module></modules>
+    </profile>
     <profile>
       <id>server</id>
       <activation><property><name>!torc.library</name></property></activation>

@@ -14,6 +14,7 @@
       <dependency><groupId>dev.torc</groupId><artifactId>torc-observability</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.torc</groupId><artifactId>torc-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.torc</groupId><artifactId>torc-testing</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.torc</groupId><artifactId>torc-test-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.torc</groupId><artifactId>torc-app</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

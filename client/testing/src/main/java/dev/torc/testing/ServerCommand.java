@@ -5,15 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a way to start a server, in this order: the launcher in {@code TORC_HOME} (an unpacked archive or a checkout),
- * the jar that the system property {@code torc.server.jar} names, {@code torc} on the PATH, and the artifact
- * {@code torc-app} on the tests' class path. A jar needs Java 25: this JVM, or the one in {@code TORC_JAVA_HOME}.
+ * the jar that the system property {@code torc.server.jar} names, the artifact {@code torc-test-server}, {@code torc}
+ * on the PATH, and the artifact {@code torc-app} on the tests' class path.
  */
 final class ServerCommand {
-    private static final int JAVA_MIN = 25;
 
     private ServerCommand() {}
 
@@ -22,10 +20,11 @@ final class ServerCommand {
         if (home != null) {
             return List.of(Path.of(home, "torc").toString());
         }
-        String java = java();
+
         String jar = System.getProperty("torc.server.jar");
-        if (jar != null && java != null) {
-            return command(java, "-jar", jar);
+        Path found = jar != null ? Path.of(jar) : BundledServer.jar();
+        if (found != null) {
+            return command("-jar", found.toString());
         }
         String path = System.getenv("PATH");
         for (String folder : path == null ? new String[0] : path.split(File.pathSeparator, -1)) {
@@ -33,22 +32,21 @@ final class ServerCommand {
                 return List.of(Path.of(folder, "torc").toString());
             }
         }
-        if (java == null || !isOnClassPath()) {
+        if (!isOnClassPath()) {
             throw new IllegalStateException(
-                    "There is no Torc server to start. Set TORC_HOME to an unpacked archive of Torc, or add the"
-                            + " artifact dev.torc:torc-app to the tests"
-                            + " and run them with Java " + JAVA_MIN + " (or set TORC_JAVA_HOME)");
+                    "There is no Torc server to start. Add dev.torc:torc-test-server to the test dependencies, or set TORC_HOME to an unpacked Torc archive");
         }
         return command(
-                java,
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 "dev.torc.app.Main");
     }
 
-    private static List<String> command(String java, String... program) {
+    private static List<String> command(String... program) {
         List<String> line = new ArrayList<>(List.of(
-                java,
+                JavaHomes.java(),
+                "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "-XX:-UsePerfData",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
@@ -56,16 +54,6 @@ final class ServerCommand {
                 "-Xmx256m"));
         line.addAll(List.of(program));
         return line;
-    }
-
-    private static @Nullable String java() {
-        String other = System.getenv("TORC_JAVA_HOME");
-        if (other != null) {
-            return Path.of(other, "bin", "java").toString();
-        }
-        return Runtime.version().feature() < JAVA_MIN
-                ? null
-                : Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     private static boolean isOnClassPath() {
@@ -78,5 +66,13 @@ final class ServerCommand {
         line.addAll(List.of("--dir", directory.toString(), "--maxmemory", "100mb", "--save", "", "--event-loops", "1"));
         line.addAll(List.of(settings));
         return line;
+    }
+
+    /** Returns a builder for a process that stops when this JVM is gone, and spends no CPU time on a JIT warm-up. */
+    static ProcessBuilder process(List<String> line) {
+        ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
+        builder.environment().put("TORC_SUPERVISED", "yes");
+        builder.environment().put("TORC_REHEARSAL", "no");
+        return builder;
     }
 }

@@ -42,10 +42,7 @@ public final class TestCluster implements AutoCloseable {
         line.addAll(List.of("cluster", "try", "--processes", "--port", Integer.toString(firstPort)));
         line.addAll(List.of("--shards", Integer.toString(shards), "--replicas", Integer.toString(replicas)));
         line.addAll(List.of("--dir", directory.resolve("data").toString()));
-        process = new ProcessBuilder(line)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        process = ServerCommand.process(line).redirectOutput(log.toFile()).start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
         long end = System.nanoTime() + START_SECONDS_MAX * 1_000_000_000L;
         while (!Files.readString(log).contains("Ready after")) {

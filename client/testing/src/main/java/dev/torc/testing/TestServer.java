@@ -66,9 +66,7 @@ public final class TestServer implements AutoCloseable {
     public synchronized void restart() {
         Path log = directory.resolve("log");
         try {
-            ProcessBuilder server = new ProcessBuilder(line);
-            server.environment().put("TORC_REHEARSAL", "no"); // it would take a core from the tests
-            Process started = server.redirectErrorStream(true)
+            Process started = ServerCommand.process(line)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
             process = started;
@@ -92,7 +90,8 @@ public final class TestServer implements AutoCloseable {
 
     private boolean isAnswering() {
         try {
-            return Resp.ask(port, "PING").equals("+PONG");
+            String reply = Resp.ask(port, "PING");
+            return reply.equals("+PONG") || reply.startsWith("-NOAUTH");
         } catch (IOException e) {
             return false;
         }
