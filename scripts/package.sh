@@ -62,19 +62,22 @@ bundle_with_java() {
     copy_torc "$stage/bundle"
     "$jdk/bin/jlink" --add-modules "$java_modules" --no-header-files --no-man-pages --compress zip-0 \
         --output "$stage/bundle/runtime/java"
-    unpack_netty "$stage/bundle/runtime"
+    unpack_native_libraries "$stage/bundle/runtime"
     train_copy "$stage/bundle" "$stage/bundle/runtime/java"
 }
 
-# Puts Netty's native libraries for this processor beside Java's own, in the runtime folder $1. Otherwise Netty would
-# copy them to the temporary folder at each start, and that may be read-only or forbid programs.
-unpack_netty() {
-    mkdir "$stage/netty"
+# Puts the native libraries of Netty and zstd beside Java's own, in the runtime folder $1. Otherwise they would be
+# copied to the temporary folder at each start, and that may be read-only or forbid programs.
+unpack_native_libraries() {
+    mkdir "$stage/native"
     for jar in "$1"/lib/netty-*-linux-"$(uname -m | sed s/aarch64/aarch_64/)".jar; do
         [ -f "$jar" ] || continue
-        (cd "$stage/netty" && "$jdk/bin/jar" --extract --file "$jar" META-INF/native)
-        mv "$stage"/netty/META-INF/native/*.so "$1/java/lib"
+        (cd "$stage/native" && "$jdk/bin/jar" --extract --file "$jar" META-INF/native)
+        mv "$stage"/native/META-INF/native/*.so "$1/java/lib"
     done
+    platform=linux/$(uname -m | sed s/x86_64/amd64/)
+    (cd "$stage/native" && "$jdk/bin/jar" --extract --file "$1"/lib/zstd-jni-*.jar "$platform/")
+    [ ! -d "$stage/native/$platform" ] || mv "$stage/native/$platform"/*.so "$1/java/lib/libzstd-jni.so"
 }
 
 # ---- the archive -----------------------------------------------------------------------------------------------------
@@ -94,7 +97,7 @@ lay_out_deb() {
     mkdir -p etc/torc usr/bin usr/lib/systemd/system usr/share/doc/torc
     cp -a "$stage/bundle" usr/lib/torc
     ln -s ../lib/torc/torc usr/bin/torc
-    for unit in torc.service torc-manager.service torc-follow.service; do
+    for unit in torc.service torc-manager.service torc-follow.service torc-up.service; do
         sed 's|/opt/torc/torc|/usr/bin/torc|; /^# Where Java is/d; /JAVA_HOME/d' "usr/lib/torc/$unit" \
             >"usr/lib/systemd/system/$unit"
     done
@@ -185,6 +188,7 @@ read_package_options() {
             --archive) archive=yes ;;
             --deb) deb=yes ;;
             --image) image=yes ;;
+            --to=?*) target=$(cd "${1#*=}" && pwd) || die 2 "package $1 (expected: a directory)" ;;
             --name=?*) image_name=${1#*=} ;;
             --base=?*) base=${1#*=} ;;
             --name | --base)

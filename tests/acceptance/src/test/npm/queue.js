@@ -1,4 +1,4 @@
-// BullMQ: node queue.js PORT [cluster]. Prints what its jobs did, a line for each kind.
+// BullMQ: node queue.js PORT [cluster | PASSWORD]. Prints what its jobs did, a line for each kind.
 const { FlowProducer, Queue, QueueEvents, Worker } = require('bullmq');
 const Redis = require('ioredis');
 
@@ -7,8 +7,8 @@ const inCluster = process.argv[3] === 'cluster';
 const options = { maxRetriesPerRequest: null };
 const connection = inCluster
   ? new Redis.Cluster([{ host: '127.0.0.1', port }], { redisOptions: options })
-  : new Redis({ host: '127.0.0.1', port, ...options });
-const settings = { connection, prefix: '{jobs}' };
+  : new Redis({ host: '127.0.0.1', port, password: process.argv[3], ...options });
+const settings = { connection, prefix: inCluster ? '{jobs}' : 'jobs' };
 
 const JOBS = 200;
 const DELAY_MS = 300;

@@ -1,6 +1,7 @@
 package dev.torc.app;
 
 import dev.torc.app.logging.LogProvider;
+import dev.torc.app.process.Lifeline;
 import dev.torc.server.Preload;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,7 @@ public final class Main {
 
     public static void main(String[] args) {
         LogProvider.choose();
+        Lifeline.follow();
         System.exit(run(args));
     }
 

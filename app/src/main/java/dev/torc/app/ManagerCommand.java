@@ -5,6 +5,7 @@ import dev.torc.app.warmup.Priorities;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.Managers;
 import dev.torc.coordination.TlsFiles;
+import dev.torc.coordination.ZooKeeperLogin;
 import dev.torc.manager.ManagerProcess;
 import dev.torc.manager.ManagerSettings;
 import dev.torc.nodes.NodeAccess;
@@ -15,6 +16,8 @@ import dev.torc.topology.SharedSettings;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +48,12 @@ final class ManagerCommand extends TerminalCommand {
 
     @Option(names = "--managers", paramLabel = "LIST", description = "all managers (default: ${DEFAULT-VALUE})")
     private String managers = "localhost:2181";
+
+    @Option(
+            names = "--managers-file",
+            paramLabel = "FILE",
+            description = "its first line replaces --managers. SIGHUP reads it again, after a manager has moved")
+    private @Nullable Path managersFile;
 
     @Option(names = "--dir", paramLabel = "DIR", description = "for its data (default: manager-N)")
     private @Nullable Path directory;
@@ -101,6 +110,12 @@ final class ManagerCommand extends TerminalCommand {
     private @Nullable Path passwordFile;
 
     @Option(
+            names = "--require-password",
+            description =
+                    "reject every connection without that password, including those between managers. Set it on all managers or none")
+    private boolean requiresPassword;
+
+    @Option(
             names = "--node-password-file",
             paramLabel = "FILE",
             description = "its first line is the nodes' requirepass")
@@ -122,6 +137,10 @@ final class ManagerCommand extends TerminalCommand {
         Priorities.favourDeciding();
         try (ManagerProcess manager = ManagerProcess.start(UsageException.checking("", this::settings));
                 AdminServer _ = metrics.serve(manager, LOG)) {
+            if (managersFile != null) {
+                Signals.on("HUP", () -> readdress(manager));
+                readdress(manager);
+            }
             LOG.info(
                     "Manager {} of cluster {} runs, pid {}",
                     id,
@@ -133,11 +152,27 @@ final class ManagerCommand extends TerminalCommand {
         }
     }
 
+    private Managers managers() throws IOException {
+        return Managers.parse(Objects.requireNonNullElse(NodeAccess.firstLine(managersFile), managers));
+    }
+
+    private void readdress(ManagerProcess manager) {
+        try {
+            manager.readdress(managers());
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.error("Keeping the previous list of managers: {}", e.getMessage());
+        }
+    }
+
     private ManagerSettings settings() throws IOException {
         requireAtLeast("--shards", shards, 1);
         requireAtLeast("--replicas", replicas, 0);
         TlsFiles tls = TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
-        Managers all = Managers.parse(managers);
+        if (requiresPassword) {
+            ZooKeeperLogin.require(Optional.ofNullable(NodeAccess.firstLine(passwordFile))
+                    .orElseThrow(() -> new IllegalArgumentException("--require-password needs --password-file")));
+        }
+        Managers all = managers();
         all.get(id);
         CoordinationSettings.open(zookeeper == null ? all.connectString() : zookeeper, cluster); // refuses wrong ones
         return new ManagerSettings(

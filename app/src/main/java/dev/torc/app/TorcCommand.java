@@ -11,6 +11,8 @@ import dev.torc.app.proxy.ProxyCommand;
 import dev.torc.app.regions.RegionsCommand;
 import dev.torc.app.script.ScriptCommand;
 import dev.torc.app.shield.ShieldCommand;
+import dev.torc.app.up.OptionsFile;
+import dev.torc.app.up.UpCommand;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
 import dev.torc.follow.FollowCommand;
@@ -18,6 +20,7 @@ import dev.torc.load.BenchCommand;
 import dev.torc.plan.PlanCommand;
 import dev.torc.relay.RelayCommand;
 import dev.torc.replay.ReplayCommand;
+import dev.torc.savings.CompressionCommand;
 import dev.torc.sql.SqlCommand;
 import dev.torc.sync.SyncCommand;
 import dev.torc.terminal.CommandGroup;
@@ -35,6 +38,7 @@ import picocli.CommandLine.Model.OptionSpec;
         description = "A cache server that speaks Redis's protocol and keeps its data off the heap.",
         subcommands = {
             ServerCommand.class,
+            UpCommand.class,
             ManagerCommand.class,
             ProxyCommand.class,
             BenchCommand.class,
@@ -43,6 +47,7 @@ import picocli.CommandLine.Model.OptionSpec;
             ClusterCommand.class,
             CacheCommand.class,
             ShieldCommand.class,
+            CompressionCommand.class,
             ConsoleCommand.class,
             SqlCommand.class,
             ScriptCommand.class,
@@ -96,7 +101,8 @@ final class TorcCommand extends CommandGroup {
             }
         }
         try {
-            return line.execute(Main.asMeant(ArgumentFiles.expanded(arguments)));
+            return line.execute(
+                    OptionsFile.complete(line, System.getenv(), Main.asMeant(ArgumentFiles.expanded(arguments))));
         } catch (IOException e) {
             line.getErr().println("torc: " + Problem.of(e));
             line.getErr().flush();

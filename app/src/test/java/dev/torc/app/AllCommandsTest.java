@@ -94,7 +94,7 @@ class AllCommandsTest {
             Map<String, OptionSpec> options = command.optionsMap();
             boolean logsIn =
                     options.keySet().stream().anyMatch(o -> o.contains("password") && !o.startsWith("--database-"));
-            if (options.containsKey("--managers") || !logsIn) {
+            if (options.containsKey("--managers") || options.containsKey("--peers") || !logsIn) {
                 return;
             }
             naming.add(name);

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "It waits until a replica is in sync. A node that is no primary can be stopped at once. Example:",
             "  torc cluster hand-over 10.0.0.7:6379 && systemctl stop torc"
         })
-final class HandOverCommand extends ClusterCommand.Looking {
+public final class HandOverCommand extends ClusterCommand.Looking {
     private static final long PAUSE_MS = 500;
 
     @Parameters(paramLabel = "NODE", description = "address or id of the node")
@@ -42,12 +42,19 @@ final class HandOverCommand extends ClusterCommand.Looking {
     @Override
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
         Node node = ClusterText.node(report, name);
+        handOver(observer, report, node, patience);
+        terminal.println(node.address() + " is no primary: it can be stopped");
+        return ExitCode.OK;
+    }
+
+    /** Returns as soon as a node is not a primary, or fails after so many seconds. */
+    public static void handOver(ClusterObserver observer, ClusterReport report, Node node, int patience)
+            throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(patience);
         for (ClusterReport now = report; ; now = observer.look()) {
             Shard shard = now.topology().shardOf(node.id());
             if (shard == null || !shard.primary().equals(node.id())) {
-                terminal.println(node.address() + " is no primary: it can be stopped");
-                return ExitCode.OK;
+                return;
             }
             if (System.nanoTime() - deadline >= 0) {
                 throw new IOException(node.address() + " is still primary of " + shard.id() + " after " + patience

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -135,6 +136,15 @@ final class ResizeCommands {
 
         @Option(names = "--replicas", paramLabel = "N", description = "of each (default: as many as other shards have)")
         private int replicas = -1;
+
+        @Mixin
+        private SecondShard secondShard = new SecondShard();
+
+        @Override
+        int run(ClusterObserver observer, ClusterReport report) throws IOException {
+            secondShard.announce(report, terminal, isDryRun);
+            return super.run(observer, report);
+        }
 
         @Override
         boolean isUnderWay(ClusterReport report) {

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code torc cluster resize}: checks a size, stores it for the managers, and shows how they reach it. */
@@ -65,6 +66,9 @@ final class SizeCommand extends ClusterCommand.Looking {
     @Option(names = "--dry-run", description = "only check the size, and print what would change")
     private boolean isDryRun;
 
+    @Mixin
+    private SecondShard secondShard = new SecondShard();
+
     @Option(names = "--no-wait", description = "do not wait until the cluster has the size")
     private boolean isImpatient;
 
@@ -74,6 +78,9 @@ final class SizeCommand extends ClusterCommand.Looking {
         checkVersions(observer, report, size);
         checkReplicas(report, size);
         checkRoom(report, size);
+        if (size.shards() > 1) {
+            secondShard.announce(report, terminal, isDryRun);
+        }
         PrintWriter out = terminal.out();
         out.println("The cluster is to have " + SizeText.of(size) + ".");
         if (isDryRun) {

@@ -1,5 +1,6 @@
 package dev.torc.app.cluster;
 
+import dev.torc.app.process.Supervisor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class TryCluster implements AutoCloseable {
             List<Future<TryPart>> parts = new ArrayList<>();
             for (String name : plan.parts()) {
                 parts.add(starting.submit(
-                        () -> processes ? new Supervisor(plan, name, news) : TryPart.start(plan, name)));
+                        () -> processes ? SupervisedPart.start(plan, name, news) : TryPart.start(plan, name)));
             }
             IOException failure = null;
             for (int i = 0; i < parts.size(); i++) {
@@ -67,7 +68,7 @@ public final class TryCluster implements AutoCloseable {
         if (index < 0 || index >= nodes.size()) {
             return 0;
         }
-        return nodes.get(index) instanceof Supervisor process
+        return nodes.get(index) instanceof SupervisedPart(Supervisor process)
                 ? process.pid()
                 : ProcessHandle.current().pid();
     }
@@ -75,7 +76,7 @@ public final class TryCluster implements AutoCloseable {
     /** Returns why a part cannot start, or null if all can. */
     @Nullable String failure() {
         return Stream.concat(managers.stream(), nodes.stream())
-                .map(part -> part instanceof Supervisor process ? process.failure() : null)
+                .map(part -> part instanceof SupervisedPart(Supervisor process) ? process.failure() : null)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
@@ -90,7 +91,7 @@ public final class TryCluster implements AutoCloseable {
 
     private static void close(List<TryPart> parts) {
         for (TryPart part : parts) {
-            if (part instanceof Supervisor process) {
+            if (part instanceof SupervisedPart(Supervisor process)) {
                 process.stop();
             }
         }

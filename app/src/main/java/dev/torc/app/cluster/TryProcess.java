@@ -2,14 +2,13 @@ package dev.torc.app.cluster;
 
 import dev.torc.app.logging.LogProvider;
 import dev.torc.app.logging.Logging;
+import dev.torc.app.process.Lifeline;
 import dev.torc.app.process.Signals;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import org.slf4j.LoggerFactory;
 
 /**
  * The main class of a part that runs in its own process. When the process that started it ends, the standard input
@@ -25,19 +24,8 @@ final class TryProcess {
     }
 
     private static int run(String name, TryPlan plan) throws InterruptedException {
-        // Ctrl-C reaches all processes of a terminal, and the first one stops the others in order.
-        Signals.on("INT", () -> {});
-        Signals.on("HUP", () -> {});
+        Lifeline.follow();
         CountDownLatch end = Signals.latch("TERM");
-        Thread.ofPlatform().name("parent").daemon().start(() -> {
-            try {
-                // The input has no content. Only its end matters.
-                System.in.transferTo(OutputStream.nullOutputStream());
-            } catch (IOException e) {
-                LoggerFactory.getLogger(TryProcess.class).debug("The parent is gone", e);
-            }
-            end.countDown();
-        });
         try {
             Path directory = Files.createDirectories(plan.directory(name));
             Logging.toFile(directory.resolve("torc.log"));

@@ -2,6 +2,9 @@ package dev.torc.app.process;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
@@ -10,7 +13,23 @@ import java.util.concurrent.CountDownLatch;
  * build.
  */
 public final class Signals {
+    private static final Map<String, Runnable> ACTIONS = new ConcurrentHashMap<>();
+    private static final Set<String> IGNORED = ConcurrentHashMap.newKeySet();
+
     private Signals() {}
+
+    /** Ignores a signal, even if a handler is set later. */
+    static void ignore(String name) {
+        on(name, () -> {});
+        IGNORED.add(name);
+    }
+
+    /** Acts as if the process had received a signal, even one that nohup has blocked. */
+    static void raise(String name) {
+        Thread.ofPlatform()
+                .daemon()
+                .start(ACTIONS.getOrDefault(name, () -> Runtime.getRuntime().exit(1)));
+    }
 
     /** Returns a latch that opens when the process gets one of these signals. */
     public static CountDownLatch latch(String... names) {
@@ -23,6 +42,10 @@ public final class Signals {
 
     /** Runs an action on a new thread whenever the process gets the signal, for example {@code TERM} or {@code INT}. */
     public static void on(String name, Runnable action) {
+        if (IGNORED.contains(name)) {
+            return;
+        }
+        ACTIONS.put(name, action);
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");

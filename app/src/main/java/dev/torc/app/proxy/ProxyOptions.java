@@ -225,6 +225,12 @@ final class ProxyOptions {
     private boolean splitsMulti;
 
     @Option(
+            names = "--multi-slot",
+            description =
+                    "with --cluster-managers: while there is one shard, let commands, transactions and scripts use any keys together. The nodes need cluster-multi-slot-commands")
+    private boolean allowsMultiSlot;
+
+    @Option(
             names = "--redis-version",
             paramLabel = "VERSION",
             description = "version of Redis that INFO and HELLO tell (default: " + RedisVersion.TEXT + ")")
@@ -512,7 +518,7 @@ final class ProxyOptions {
         List<Object> all = new ArrayList<>(Stream.of(nodes, managers, cluster, zone, hash, hashTag, poolProtocol)
                 .map(String::valueOf)
                 .toList());
-        all.addAll(List.of(pools, routes, failovers, warmUps, nextRegions, regionTimeoutMs));
+        all.addAll(List.of(pools, routes, failovers, warmUps, nextRegions, regionTimeoutMs, allowsMultiSlot));
         if (nodes != null || !nextRegions.isEmpty()) {
             LinkSettings links = links();
             all.add(Arrays.asList(links.user(), links.password(), isEncrypted() ? tlsToNodes() : null));
@@ -631,7 +637,7 @@ final class ProxyOptions {
                 firstLine(clusterPasswordFile),
                 TlsFiles.ofOptions("--cluster-", clusterTlsKeys, clusterTlsTrusted, tlsPolicy()),
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
-        return listener -> new WatchedManagers(settings, isEncrypted(), zone, listener);
+        return listener -> new WatchedManagers(settings, isEncrypted(), zone, allowsMultiSlot, listener);
     }
 
     /** Returns null if there are only pools. */

@@ -418,6 +418,11 @@ class ConsolePageTest {
             assertThat(texts(".cause")).contains("Evicted", "First use");
             browser.click(".list tbody tr:nth-child(2) button");
             browser.until("document.querySelector('.plot .tick.x').textContent === '256 KB'");
+
+            browser.click("[aria-label=Compression] button");
+            browser.until(
+                    "document.querySelector('[aria-label=Compression] .sentence')?.textContent.includes('would save about')");
+            assertThat(texts("[aria-label=Compression] td")).contains("all strings");
         } finally {
             for (String tag : tags) {
                 ask(tag, "CONFIG", "SET", "maxmemory", field(before, "maxmemory"));

@@ -25,10 +25,15 @@ public final class ClusterSecret {
         if (password == null || password.isEmpty()) {
             return null;
         }
+        return derive(password, "login at nodes of " + settings.cluster());
+    }
+
+    /** Returns the HMAC of a text, in hexadecimal. */
+    public static String derive(String password, String text) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(password.getBytes(StandardCharsets.UTF_8), ALGORITHM));
-            byte[] secret = mac.doFinal(("login at nodes of " + settings.cluster()).getBytes(StandardCharsets.UTF_8));
+            byte[] secret = mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(secret);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has " + ALGORITHM, e);

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Follower;
 import org.apache.zookeeper.server.quorum.Leader;
+import org.apache.zookeeper.server.quorum.MultipleAddresses;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
@@ -197,6 +199,28 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while ZooKeeper starts");
+        }
+    }
+
+    /**
+     * Takes new addresses for the other managers. ZooKeeper updates the same fields when a host name resolves
+     * differently.
+     *
+     * @throws IllegalArgumentException if the number of managers differs
+     */
+    public void readdress(Managers managers) {
+        Map<Long, QuorumPeer.QuorumServer> view = started.join().getView();
+        if (view.size() != managers.addresses().size()) {
+            throw new IllegalArgumentException("changing the number of managers requires a restart");
+        }
+        for (QuorumPeer.QuorumServer other : view.values()) {
+            Managers.Address address = managers.get((int) other.id);
+            if (other.id != id) {
+                other.hostname = address.host();
+                other.addr = new MultipleAddresses(new InetSocketAddress(address.host(), address.quorumPort()));
+                other.electionAddr =
+                        new MultipleAddresses(new InetSocketAddress(address.host(), address.electionPort()));
+            }
         }
     }
 

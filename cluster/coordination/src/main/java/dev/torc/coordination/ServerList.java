@@ -16,10 +16,12 @@ final class ServerList {
     private static final int PROBE_MILLIS = 1_000;
 
     private final List<InetSocketAddress> servers;
+    private final String text;
     private int next;
 
     /** @throws IllegalArgumentException if the text is not a list of servers */
     ServerList(String addresses) {
+        text = addresses;
         servers = parse(addresses);
         next = ThreadLocalRandom.current().nextInt(servers.size()); // a random start spreads clients over the servers
     }
@@ -67,5 +69,10 @@ final class ServerList {
     InetSocketAddress next() {
         next = (next + 1) % servers.size();
         return servers.get(next);
+    }
+
+    @Override
+    public String toString() {
+        return text;
     }
 }

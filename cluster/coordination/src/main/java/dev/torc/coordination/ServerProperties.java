@@ -71,6 +71,7 @@ final class ServerProperties {
             put(properties, "ssl." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(tls));
             put(properties, "ssl.quorum." + ZooKeeperTls.PROPERTY, ZooKeeperTls.use(tls));
         }
+        ZooKeeperLogin.configure(properties, tls != null);
         return properties;
     }
 

@@ -64,7 +64,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
 
     private final CoordinationSettings settings;
     private final String root;
-    private final ServerList servers;
+    private volatile ServerList servers;
     private final Executor owner;
     private final Semaphore kilobytesInFlight = new Semaphore(MAX_KILOBYTES_IN_FLIGHT);
     private final Map<String, List<Notice>> notices = new HashMap<>();
@@ -96,6 +96,19 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     /** Returns why there is no connection, as text for logs, or null if there is no problem. */
     public @Nullable String problem() {
         return problem;
+    }
+
+    /**
+     * Uses other addresses of the same ensemble from the next connection on. Any thread may call this.
+     *
+     * @throws IllegalArgumentException if the list is invalid, or ends in another path
+     */
+    public void readdress(String list) {
+        CoordinationSettings next = CoordinationSettings.open(list, settings.cluster());
+        if (!next.root().equals(root)) {
+            throw new IllegalArgumentException("changing the path in ZooKeeper requires a restart");
+        }
+        servers = new ServerList(next.addresses());
     }
 
     /** Returns what should be changed in the configuration of ZooKeeper's servers, or null. */
@@ -351,7 +364,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
                 continue;
             }
             if (problem == null && System.nanoTime() - lostNanos > START_NANOS) {
-                report("ZooKeeper does not answer at " + settings.addresses());
+                report("ZooKeeper does not answer at " + servers);
             }
             long pauseMillis = Math.min(MAX_PAUSE_MILLIS, (long) (FIRST_PAUSE_MILLIS * Math.pow(GROWTH, failures)));
             // An attempt that has waited for a silent server counts as the pause.

@@ -3,6 +3,7 @@ package dev.torc.manager;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.EmbeddedZooKeeper;
 import dev.torc.coordination.FailPoints;
+import dev.torc.coordination.Managers;
 import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Manager;
@@ -123,6 +124,14 @@ public final class ManagerProcess implements AutoCloseable {
             } catch (IOException e) {
                 LOG.warn("Cannot write to {}, so the next start will treat it as a copy again", directory, e);
             }
+        }
+    }
+
+    /** Takes new addresses for the other managers, unless ZooKeeper is external. */
+    public void readdress(Managers managers) {
+        if (server != null) {
+            server.readdress(managers);
+            coordination.readdress(managers.connectString());
         }
     }
 

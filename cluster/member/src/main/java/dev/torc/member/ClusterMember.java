@@ -129,6 +129,7 @@ public final class ClusterMember implements ServerCluster {
         folder = NodeFolder.take(directory);
         stored = new StoredTopology(directory, log);
         AnnouncedAddress.checkManagers(settings.managers.value());
+        settings.managers.onChange(this::readdressManagers);
         CoordinationSettings service = ManagerAccess.of(settings, server.settings().tls);
         secret = ClusterSecret.of(service);
         definitions.start(directory);
@@ -160,6 +161,7 @@ public final class ClusterMember implements ServerCluster {
         place.show(last);
         ZooKeeperCoordination service = new ZooKeeperCoordination(settings, decisions::submit);
         coordination = service;
+
         ShardReplication control = new ShardReplication(
                 replication, clocks, encrypted, this::health, torc.persistence().storedJournal());
         shard = control;
@@ -189,6 +191,18 @@ public final class ClusterMember implements ServerCluster {
         replication.onNews(() -> decisions.submit(started::replicationChanged));
         started.start();
         decisions.every(Timing.TICK_NANOS, this::tick);
+    }
+
+    private @Nullable String readdressManagers() {
+        try {
+            if (coordination instanceof ZooKeeperCoordination service) {
+                service.readdress(server.settings().cluster.managers.value());
+                return null;
+            }
+            return "this node is still starting";
+        } catch (IllegalArgumentException e) {
+            return e.getMessage();
+        }
     }
 
     /** Called when this node's topology has been compared with the managers'. */

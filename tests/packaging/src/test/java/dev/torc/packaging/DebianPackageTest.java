@@ -46,6 +46,9 @@ class DebianPackageTest {
                 .startsWith("/usr/bin/torc manager")
                 .endsWith("@/etc/torc/manager.options");
         assertThat(root.resolve("etc/torc/manager.options")).exists();
+        assertThat(unit("torc-up", "ExecStart")).startsWith("/usr/bin/torc up").endsWith("/etc/torc/up.options");
+        assertThat(Files.getAttribute(root.resolve("etc/torc/up.options"), "unix:gid"))
+                .isEqualTo(Files.getAttribute(settings, "unix:gid"));
         assertThat(unit("torc-follow", "ExecStart")).isEqualTo("/usr/bin/torc follow @/etc/torc/follow.options");
         assertThat(Files.getAttribute(root.resolve("etc/torc/follow.options"), "unix:gid"))
                 .isEqualTo(Files.getAttribute(settings, "unix:gid"));

@@ -8,7 +8,9 @@ import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,5 +104,28 @@ class ImageTest {
 
         assertThat(Commands.run("tar", "-xOf", Packages.image().toString(), "manifest.json"))
                 .contains("\"torc:" + version + "\"");
+    }
+
+    @Test
+    void upRunsAndCompressesWithoutADirectoryToUnpackZstdIn() throws Exception {
+        int port = FreePort.find(1, 2, 3, 4, 5);
+        String line =
+                "echo 0123456789abcdef >/tmp/secret && TORC_JAVA_OPTS='-DZstdTempFolder=/proc -XX:TieredStopAtLevel=1' exec torc up --secret-file /tmp/secret --node 'compression yes' --peers 127.0.0.1 --port "
+                        + port;
+        Path log = folder.resolve("up.log");
+        Process up = new ProcessBuilder(container.command("sh", "-c", line))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(3))
+                    .until(() -> !up.isAlive() || Files.readString(log).contains("Ready at"));
+            assertThat(Files.readString(log)).contains("Ready at");
+            assertThat(container.shell("torc cluster status")).contains("shard-1");
+        } finally {
+            up.descendants().forEach(ProcessHandle::destroyForcibly);
+            up.waitFor();
+        }
     }
 }

@@ -40,7 +40,7 @@ final class KeyGroups {
         }
         int group = groupOfKey(0, words, client);
         for (int i = 1; i < keys.count(); i++) {
-            if (groupOfKey(i, words, client) != group) {
+            if (!client.loop().placement().areTogether(group, groupOfKey(i, words, client))) {
                 return SEVERAL;
             }
         }

@@ -142,8 +142,8 @@ final class Transaction {
     void add(CommandSpec spec, Route route, CommandWords words, int keys) {
         notePlacement();
         boolean isKeyless = keys == ClientRequest.ANY_GROUP;
-        boolean spans =
-                hasSeveralGroups || !isKeyless && group != ClientRequest.ANY_GROUP && keys != group && !regrouped;
+        boolean spans = hasSeveralGroups
+                || !isKeyless && group != ClientRequest.ANY_GROUP && !placement.areTogether(keys, group) && !regrouped;
         String error = null;
         if (route == Route.REFUSED || route == Route.SUBSCRIBE || spec.has(CommandFlag.NO_MULTI)) {
             error = Errors.NOT_INSIDE_MULTI.text();
@@ -215,7 +215,10 @@ final class Transaction {
             discard();
             return client.refuse(Errors.execAborted("the proxy has changed to other pools or routes"));
         }
-        boolean otherGroup = own != null && group != ClientRequest.ANY_GROUP && group != watchedGroup && !regrouped;
+        boolean otherGroup = own != null
+                && group != ClientRequest.ANY_GROUP
+                && !placement.areTogether(group, watchedGroup)
+                && !regrouped;
         if (own != null && (!reachesWatchedKeys(own) || otherGroup)) {
             discard();
             // The null array says that a watched key may have changed.
@@ -264,7 +267,7 @@ final class Transaction {
             return false;
         }
         notePlacement();
-        if (keys == KeyGroups.SEVERAL || watch != null && keys != watchedGroup && !regrouped) {
+        if (keys == KeyGroups.SEVERAL || watch != null && !placement.areTogether(keys, watchedGroup) && !regrouped) {
             return client.refuse(KeyGroups.crossSlot(loop.placement()));
         }
         NodeLink link = watch;

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterPlacement implements Placement {
     private final @Nullable Shard[] bySlot;
     private final List<Shard> shards;
+    private final boolean isUndivided;
 
-    private ClusterPlacement(@Nullable Shard[] bySlot, List<Shard> shards) {
+    private ClusterPlacement(@Nullable Shard[] bySlot, List<Shard> shards, boolean isUndivided) {
+        this.isUndivided = isUndivided;
         this.bySlot = bySlot;
         this.shards = shards;
     }
@@ -41,7 +43,17 @@ public final class ClusterPlacement implements Placement {
                     range.primary, primary -> new Shard(range.first, primary, range.replicas, range.reader));
             Arrays.fill(bySlot, range.first, range.last + 1, shard);
         }
-        return new ClusterPlacement(bySlot, List.copyOf(byPrimary.values()));
+        return new ClusterPlacement(bySlot, List.copyOf(byPrimary.values()), false);
+    }
+
+    /** Returns this placement for a cluster whose only shard accepts keys of any slots together. */
+    ClusterPlacement undivided() {
+        return new ClusterPlacement(bySlot, shards, true);
+    }
+
+    @Override
+    public boolean areTogether(int group, int other) {
+        return group == other || isUndivided;
     }
 
     @Override
@@ -71,7 +83,9 @@ public final class ClusterPlacement implements Placement {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ClusterPlacement that && Arrays.equals(bySlot, that.bySlot);
+        return other instanceof ClusterPlacement that
+                && isUndivided == that.isUndivided
+                && Arrays.equals(bySlot, that.bySlot);
     }
 
     @Override

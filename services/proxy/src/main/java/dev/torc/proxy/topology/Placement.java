@@ -24,6 +24,11 @@ public interface Placement {
         return Objects.equals(this, before);
     }
 
+    /** Whether one command or transaction may use keys of both groups. */
+    default boolean areTogether(int group, int other) {
+        return group == other;
+    }
+
     /** Returns all shards. Their order changes only when a shard comes or goes. */
     List<Shard> shards();
 

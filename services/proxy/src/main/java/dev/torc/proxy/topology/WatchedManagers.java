@@ -33,6 +33,7 @@ public final class WatchedManagers implements TopologySource {
     private final ZooKeeperCoordination coordination;
     private final PatchingCoordination tree;
     private final boolean tls;
+    private final boolean allowsMultiSlot;
     private final @Nullable String zone;
     private final Consumer<Placement> listener;
     private final CountDownLatch found = new CountDownLatch(1);
@@ -47,6 +48,17 @@ public final class WatchedManagers implements TopologySource {
      */
     public WatchedManagers(
             CoordinationSettings managers, boolean tls, @Nullable String zone, Consumer<Placement> listener) {
+        this(managers, tls, zone, false, listener);
+    }
+
+    /** @param allowsMultiSlot whether commands may span slots while there is only one shard */
+    public WatchedManagers(
+            CoordinationSettings managers,
+            boolean tls,
+            @Nullable String zone,
+            boolean allowsMultiSlot,
+            Consumer<Placement> listener) {
+        this.allowsMultiSlot = allowsMultiSlot;
         this.tls = tls;
         this.zone = zone;
         this.listener = listener;
@@ -95,7 +107,9 @@ public final class WatchedManagers implements TopologySource {
                 ranges.add(new ClusterPlacement.Range(slots.first(), slots.last(), primary, replicas, reader));
             }
         }
-        return ClusterPlacement.of(ranges);
+        // A second shard counts before it owns a slot, so MGET is split again before any key moves.
+        ClusterPlacement found = ClusterPlacement.of(ranges);
+        return allowsMultiSlot && topology.shards().size() == 1 ? found.undivided() : found;
     }
 
     /** Returns the shard's first node in this proxy's zone. The primary comes first. */

@@ -259,6 +259,7 @@ class ArchitectureTest {
                         "dev.torc.copy..",
                         "dev.torc.backup..",
                         "dev.torc.objects..",
+                        "dev.torc.savings..",
                         "dev.torc.nodes..",
                         "dev.torc.terminal..")
                 .layer("cluster")
@@ -345,6 +346,7 @@ class ArchitectureTest {
                         "store.marks",
                         "store.types",
                         "store.curve",
+                        "store.compression",
                         "store.eviction",
                         "store.notes",
                         "store.lock",
@@ -361,6 +363,8 @@ class ArchitectureTest {
                 .mayNotAccessAnyLayer()
                 .whereLayer("store.notes")
                 .mayOnlyAccessLayers("store.hashing")
+                .whereLayer("store.compression")
+                .mayNotAccessAnyLayer()
                 .whereLayer("store.lock")
                 .mayNotAccessAnyLayer()
                 .whereLayer("store.hashing")
@@ -478,7 +482,18 @@ class ArchitectureTest {
     }
 
     private static LayeredArchitecture tools() {
-        return packages("replay", "load", "plan", "warm", "sync", "backup", "copy", "objects", "nodes", "terminal")
+        return packages(
+                        "replay",
+                        "load",
+                        "plan",
+                        "warm",
+                        "sync",
+                        "backup",
+                        "copy",
+                        "objects",
+                        "savings",
+                        "nodes",
+                        "terminal")
                 .whereLayer("copy")
                 .mayOnlyAccessLayers("nodes", "terminal")
                 .whereLayer("replay")
@@ -489,6 +504,8 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("terminal")
                 .whereLayer("objects")
                 .mayNotAccessAnyLayer()
+                .whereLayer("savings")
+                .mayOnlyAccessLayers("nodes", "terminal")
                 .whereLayer("nodes")
                 .mayOnlyAccessLayers("terminal")
                 .whereLayer("terminal")

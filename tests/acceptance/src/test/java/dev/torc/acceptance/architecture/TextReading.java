@@ -41,10 +41,11 @@ final class TextReading {
             entry("dev.torc.server.OomScore", KERNEL),
             entry("dev.torc.server.OpenFileLimit", KERNEL),
             entry("dev.torc.server.JvmProcess", KERNEL),
-            entry("dev.torc.app.cluster.Supervisor", LOG),
+            entry("dev.torc.app.cluster.SupervisedPart", LOG),
+            entry("dev.torc.app.up.UpDirectory", OWN),
             entry("dev.torc.relay.LocalBroker", LOG),
             entry("dev.torc.app.TrainingManager", PIPE),
-            entry("dev.torc.app.cluster.TryProcess", PIPE),
+            entry("dev.torc.app.process.Lifeline", PIPE),
             entry("dev.torc.relay.BrokerProcess", PIPE),
             entry("dev.torc.sql.process.Worker", PIPE));
 

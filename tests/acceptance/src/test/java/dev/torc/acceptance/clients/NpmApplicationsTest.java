@@ -2,6 +2,7 @@ package dev.torc.acceptance.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.acceptance.UpProcess;
 import dev.torc.acceptance.differential.ProcessServer;
 import dev.torc.peers.Large;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Applications for Redis from npm, in the versions of {@code src/test/npm}: they live on scripts and streams. Skipped
@@ -71,12 +73,15 @@ class NpmApplicationsTest {
     }
 
     @Test
-    void queuesOfBullMq() throws Exception {
+    void queuesOfBullMq(@TempDir Path home) throws Exception {
         try (ProcessServer server = ProcessServer.torc("--maxmemory-policy", "noeviction")) {
             assertWorks(run("queue.js", server.port()));
         }
         try (ThreeNodes nodes = new ThreeNodes()) {
             assertWorks(run("queue.js", nodes.port(0), "cluster"));
+        }
+        try (UpProcess up = new UpProcess(home)) {
+            assertWorks(run("queue.js", up.port, UpProcess.PASSWORD));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,31 +23,34 @@ final class JobQueue implements AutoCloseable {
     private final Process worker;
     private final Process sender;
 
-    private JobQueue(String name, Path home, int port, int database, String worker, String sender) throws IOException {
+    private JobQueue(String name, Path home, URI server, String worker, String sender) throws IOException {
         this.name = name;
         this.home = home;
-        this.url = "redis://" + TestCluster.HOST + ":" + port + "/" + database;
-        this.store = new RespConnection(TestCluster.HOST, port, 120_000);
-        store.expect("SELECT", Integer.toString(database));
+        this.url = server.toString();
+        this.store = new RespConnection(server.getHost(), server.getPort(), 120_000);
+        if (server.getUserInfo() != null) {
+            store.expect("AUTH", server.getUserInfo().substring(1));
+        }
+        store.expect("SELECT", server.getPath().substring(1));
         this.worker = start("worker", worker.replace("URL", url));
         this.sender = start("sender", sender);
     }
 
-    static JobQueue celery(Path home, int port, int database) throws IOException {
+    static JobQueue celery(Path home, URI server) throws IOException {
         Programs.require(Path.of("/usr/lib/python3/dist-packages/celery/__init__.py"), "python3-celery");
         String worker = PYTHON + " -m celery -A celery_jobs worker --pool solo --without-mingle";
-        return new JobQueue("celery", home, port, database, worker, PYTHON + " celery_jobs.py");
+        return new JobQueue("celery", home, server, worker, PYTHON + " celery_jobs.py");
     }
 
-    static JobQueue rq(Path home, int port, int database) throws IOException {
+    static JobQueue rq(Path home, URI server) throws IOException {
         Programs.require("rq", "python3-rq");
-        return new JobQueue("rq", home, port, database, "rq worker --url URL high low", PYTHON + " rq_jobs.py");
+        return new JobQueue("rq", home, server, "rq worker --url URL high low", PYTHON + " rq_jobs.py");
     }
 
-    static JobQueue sidekiq(Path home, int port, int database) throws IOException {
+    static JobQueue sidekiq(Path home, URI server) throws IOException {
         Programs.require("sidekiq", "ruby-sidekiq");
         String worker = "sidekiq -r ./sidekiq_jobs.rb -c 2 -q high -q low";
-        return new JobQueue("sidekiq", home, port, database, worker, "/usr/bin/ruby sidekiq_jobs.rb");
+        return new JobQueue("sidekiq", home, server, worker, "/usr/bin/ruby sidekiq_jobs.rb");
     }
 
     private Process start(String role, String line) throws IOException {

@@ -22,6 +22,7 @@ import dev.torc.warm.WarmCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,9 +93,9 @@ class WholeDatabasesTest {
 
     @Test
     void celeryRqSidekiqAndSpringSessionWorkOverAMoveAndAFailover() throws Exception {
-        try (JobQueue celery = JobQueue.celery(home, proxy.port(), 16);
-                JobQueue rq = JobQueue.rq(home, proxy.port(), 17);
-                JobQueue sidekiq = JobQueue.sidekiq(home, proxy.port(), 18);
+        try (JobQueue celery = JobQueue.celery(home, database(16));
+                JobQueue rq = JobQueue.rq(home, database(17));
+                JobQueue sidekiq = JobQueue.sidekiq(home, database(18));
                 SpringSessions spring = new SpringSessions(proxy.port(), 19)) {
             List<JobQueue> queues = List.of(celery, rq, sidekiq);
             for (int step = 0; step < 3; step++) {
@@ -272,5 +273,9 @@ class WholeDatabasesTest {
         StringWriter out = new StringWriter();
         CommandLine line = new CommandLine(tool).setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
         assertThat(line.execute(arguments)).as(out::toString).isZero();
+    }
+
+    private URI database(int number) {
+        return URI.create("redis://" + TestCluster.HOST + ":" + proxy.port() + "/" + number);
     }
 }

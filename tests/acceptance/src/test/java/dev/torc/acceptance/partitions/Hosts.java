@@ -82,13 +82,13 @@ final class Hosts {
                 """.formatted(device, address(host), forObservers(host));
     }
 
-    private static List<String> on(String host, List<String> command) {
+    static List<String> on(String host, List<String> command) {
         List<String> all = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + host));
         all.addAll(command);
         return all;
     }
 
-    private static void run(String input, List<String> command) throws IOException {
+    static void run(String input, List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(UTF_8));

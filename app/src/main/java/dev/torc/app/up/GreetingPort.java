@@ -1,0 +1,184 @@
+package dev.torc.app.up;
+
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exchanges {@link Greeting}s with machines that know the secret. Both sides send a nonce, then the caller sends its
+ * greeting, and the other side replies with its own. Each greeting is signed together with both nonces and its
+ * direction. A caller with a wrong signature gets an empty reply.
+ */
+final class GreetingPort implements AutoCloseable {
+    private static final String PROTOCOL = "torc-up 1 ";
+    private static final int CONNECT_MS = 1_000;
+    private static final int EXCHANGE_MS = 5_000;
+    private static final int MAX_CALLERS = 64;
+
+    /** The outcome of a call: a greeting, and this machine's address on that connection, or else a problem. */
+    record Answer(Peer peer, @Nullable Greeting greeting, String localHost, String problem) {
+        static final String UNKNOWN_NAME = "its name does not resolve";
+
+        static Answer failed(Peer peer, String problem) {
+            return new Answer(peer, null, "", problem);
+        }
+    }
+
+    private final Secret secret;
+    private final @Nullable SSLContext tls;
+    private final ServerSocket listener = new ServerSocket();
+
+    /** Oldest first. A new caller displaces the oldest, so idle connections cannot lock the peers out. */
+    private final Deque<Socket> callers = new ConcurrentLinkedDeque<>();
+
+    GreetingPort(InetSocketAddress address, Secret secret, @Nullable SSLContext tls) throws IOException {
+        this.secret = secret;
+        this.tls = tls;
+        try {
+            listener.setReuseAddress(true);
+            listener.bind(address);
+        } catch (IOException e) {
+            listener.close();
+            throw new IOException("cannot listen on port " + address.getPort() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Begins to answer callers. */
+    void serve(UnaryOperator<Greeting> replies) {
+        Thread.ofPlatform().name("greetings").daemon().start(() -> {
+            while (!listener.isClosed()) {
+                try {
+                    Socket caller = listener.accept();
+                    callers.add(caller);
+                    Thread.ofVirtual().start(() -> answer(caller, replies));
+                    if (callers.size() > MAX_CALLERS && callers.poll() instanceof Socket oldest) {
+                        oldest.close();
+                    }
+                } catch (IOException _) {
+                    LockSupport.parkNanos(100_000_000); // closed, or out of file descriptors
+                }
+            }
+        });
+    }
+
+    private void answer(Socket caller, UnaryOperator<Greeting> replies) {
+        try (caller;
+                Socket socket = tls == null ? caller : tls.getSocketFactory().createSocket(caller, null, true)) {
+            socket.setSoTimeout(EXCHANGE_MS);
+            if (socket instanceof SSLSocket encrypted) {
+                encrypted.setNeedClientAuth(true);
+            }
+            String nonces = readNonce(socket) + sendNonce(socket);
+            Greeting heard = readSigned(socket, "call " + nonces);
+            if (heard == null) {
+                send(socket, "", "");
+            } else {
+                sendSigned(socket, "reply " + nonces, replies.apply(heard));
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            // A peer reports this on its side. Anyone else has no business here.
+        } finally {
+            callers.remove(caller);
+        }
+    }
+
+    Answer call(Peer peer, Greeting own) {
+        Socket plain = new Socket();
+        try (plain) {
+            plain.connect(new InetSocketAddress(peer.host(), peer.greetingPort()), CONNECT_MS);
+            plain.setSoTimeout(EXCHANGE_MS);
+            Socket socket = secure(plain, peer);
+            String nonces = sendNonce(socket) + readNonce(socket);
+            sendSigned(socket, "call " + nonces, own);
+            Greeting heard = readSigned(socket, "reply " + nonces);
+            return new Answer(
+                    peer,
+                    heard,
+                    plain.getLocalAddress().getHostAddress(),
+                    heard == null ? "it has a different secret" : "");
+        } catch (UnknownHostException _) {
+            return Answer.failed(peer, Answer.UNKNOWN_NAME);
+        } catch (IOException | IllegalArgumentException e) {
+            String reason = Objects.requireNonNullElse(e.getMessage(), "connection closed");
+            if (!plain.isConnected()) {
+                return Answer.failed(
+                        peer,
+                        "port " + peer.greetingPort() + " is unreachable (" + reason
+                                + "). Start 'torc up' there, and check the firewall");
+            }
+            return Answer.failed(
+                    peer,
+                    "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
+                            + (tls == null
+                                    ? "Does it use TLS, unlike this machine?"
+                                    : "All machines need TLS, with certificates that name them and allow client and server authentication"));
+        }
+    }
+
+    private Socket secure(Socket plain, Peer peer) throws IOException {
+        if (tls == null) {
+            return plain;
+        }
+        SSLSocket socket =
+                (SSLSocket) tls.getSocketFactory().createSocket(plain, peer.host(), peer.greetingPort(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+
+    private static String sendNonce(Socket socket) throws IOException {
+        String nonce = PROTOCOL + UUID.randomUUID();
+        send(socket, nonce);
+        return nonce;
+    }
+
+    private static String readNonce(Socket socket) throws IOException {
+        String nonce = read(socket);
+        if (!nonce.matches(PROTOCOL + "[\\da-f-]{36}")) {
+            throw new IOException("unknown protocol");
+        }
+        return nonce;
+    }
+
+    private void sendSigned(Socket socket, String context, Greeting greeting) throws IOException {
+        send(socket, greeting.encode(), secret.sign(context + greeting.encode()));
+    }
+
+    private @Nullable Greeting readSigned(Socket socket, String context) throws IOException {
+        String text = read(socket);
+        return secret.hasSigned(context + text, read(socket)) ? Greeting.decode(text) : null;
+    }
+
+    private static String read(Socket socket) throws IOException {
+        return new DataInputStream(socket.getInputStream()).readUTF();
+    }
+
+    private static void send(Socket socket, String... texts) throws IOException {
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+        for (String text : texts) {
+            out.writeUTF(text);
+        }
+        out.flush();
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+}

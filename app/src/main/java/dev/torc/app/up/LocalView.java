@@ -1,0 +1,154 @@
+package dev.torc.app.up;
+
+import dev.torc.app.cluster.HandOverCommand;
+import dev.torc.coordination.CoordinationSettings;
+import dev.torc.coordination.TlsFiles;
+import dev.torc.manager.ClusterObserver;
+import dev.torc.manager.ClusterReport;
+import dev.torc.manager.ClusterReport.NodeState;
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.NodeClient;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.terminal.Problem;
+import dev.torc.topology.Node;
+import dev.torc.topology.operator.Draining;
+import dev.torc.topology.operator.Resizing;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the managers, and this machine's node and proxy, as {@code torc cluster} and a client would. */
+final class LocalView implements AutoCloseable {
+    private static final int HAND_OVER_S = 10;
+    private static final int ANSWER_MS = 3_000;
+
+    private final Peer self;
+    private final Secret secret;
+    private final @Nullable TlsFiles tls;
+    private final PeerList peers;
+    private @Nullable ClusterObserver observer;
+
+    LocalView(Configuration configuration, @Nullable TlsFiles tls, PeerList peers) {
+        this.self = configuration.self();
+        this.secret = configuration.secret();
+        this.tls = tls;
+        this.peers = peers;
+    }
+
+    private ClusterObserver observer() throws IOException {
+        if (observer == null) {
+            observer = new ClusterObserver(
+                    new CoordinationSettings(
+                            peers.managers(),
+                            "torc",
+                            secret.managerPassword(),
+                            tls,
+                            CoordinationSettings.DEFAULT_TIMEOUT_MILLIS),
+                    null);
+        }
+        return observer;
+    }
+
+    /** Whether an application can use every shard through this machine's proxy. */
+    boolean isServing(String password) {
+        try (NodeClient client = connect(self.port(), password)) {
+            return client.attemptAll(List.of(NodeClient.words("DBSIZE"), NodeClient.words("EXISTS", ""))).stream()
+                    .noneMatch(RespValue::isError);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns what the cluster is waiting for. */
+    String diagnose() {
+        try {
+            ClusterReport report = observer().look();
+            if (report.nodes().stream().anyMatch(node -> report.state(node) == NodeState.LOADING)) {
+                return "the nodes to load their data.";
+            }
+            if (!report.topology().isFormed()) {
+                return "the managers to form the cluster.";
+            }
+            return report.isServed()
+                    ? "this machine's proxy."
+                    : "a primary. 'torc cluster status' says what is missing.";
+        } catch (IOException e) {
+            return "the managers: " + Problem.of(e).split("\\. ", 2)[0] + ".";
+        }
+    }
+
+    /**
+     * Has a new node take the place of the dead one that this machine replaces. The managers would wait two minutes.
+     *
+     * @return false if it should be asked again
+     */
+    boolean succeedDeadNode() {
+        try {
+            ClusterReport report = observer().look();
+            Node own = ownNode(report).orElse(null);
+            if (own == null || report.state(own) == NodeState.LOADING || report.state(own) == NodeState.ISOLATED) {
+                return false;
+            }
+            Optional<Node> dead = report.nodes().stream()
+                    .filter(node -> report.state(node) == NodeState.DOWN
+                            && report.topology().shardOf(node.id()) != null)
+                    .filter(node -> peers.predecessorsOf(self).stream().anyMatch(peer -> peer.runs(node)))
+                    .findFirst();
+            if (dead.isPresent() && report.idleSpares().contains(own)) {
+                observer()
+                        .change(now -> new Resizing.Growth(
+                                Draining.replace(now.topology(), dead.get().id(), own.id())));
+            }
+            return true;
+        } catch (IOException | IllegalArgumentException _) {
+            return false; // the managers are away, or have changed the topology meanwhile
+        }
+    }
+
+    void readdressNode() throws IOException {
+        try (NodeClient node = connect(self.nodePort(), secret.adminPassword())) {
+            node.call("CONFIG", "SET", "cluster-managers", peers.managers());
+        }
+    }
+
+    /** Has a replica take over if this machine's node is a primary. */
+    void handOver(Consumer<String> log) {
+        try (NodeClient node = connect(self.nodePort(), secret.adminPassword())) {
+            if (node.info("replication").number("connected_slaves") == 0) {
+                return;
+            }
+            ClusterReport report = observer().look();
+            HandOverCommand.handOver(
+                    observer(),
+                    report,
+                    ownNode(report).orElseThrow(() -> new IOException("the managers do not know this node")),
+                    HAND_OVER_S);
+            log.accept("Handed the primary role over.");
+        } catch (IOException e) {
+            log.accept("Stopping without a handover: " + Problem.of(e));
+        }
+    }
+
+    private Optional<Node> ownNode(ClusterReport report) {
+        return report.nodes().stream()
+                .filter(node -> self.runs(node) && report.state(node) != NodeState.DOWN)
+                .findFirst();
+    }
+
+    private NodeClient connect(int port, String password) throws IOException {
+        NodeAccess access =
+                new NodeAccess(password, tls == null ? null : tls.context().getSocketFactory());
+        return access.connect(access.node(self.host(), port), ANSWER_MS);
+    }
+
+    /** Closes the connection to the managers. The next question opens a new one. */
+    @Override
+    public void close() {
+        if (observer != null) {
+            observer.close();
+            observer = null;
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.torc.app.up;
+
+import dev.torc.app.process.ArgumentFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * Completes a command line from the options file of {@code torc up}. For other commands on the same machine, that means
+ * the addresses, passwords and certificates of its cluster. A command that names a server is left alone.
+ */
+public final class OptionsFile {
+    static final String DEFAULT = "/etc/torc/up.options";
+
+    private static final String OPTION = "--config";
+    private static final String VARIABLE = "TORC_CONFIG";
+
+    /** The option by which each command names its cluster. */
+    private static final Map<String, String> TARGETS = Map.of(
+            "up",
+            "--peers",
+            "cluster",
+            "--managers",
+            "console",
+            "--server",
+            "shield",
+            "--server",
+            "compression",
+            "--server",
+            "backup",
+            "--from",
+            "restore",
+            "--to");
+
+    private OptionsFile() {}
+
+    /** @throws IOException if a file that the user has named cannot be read */
+    public static String[] complete(CommandLine root, Map<String, String> environment, String... arguments)
+            throws IOException {
+        List<String> words = new ArrayList<>(List.of(arguments));
+        String target = words.isEmpty() ? null : TARGETS.get(words.getFirst());
+        if (target == null || words.contains("--help")) {
+            return arguments;
+        }
+        String named = removeOption(words);
+        CommandLine command = root;
+        int depth = 0;
+        for (;
+                depth < words.size() && command.getSubcommands().get(words.get(depth)) instanceof CommandLine inner;
+                depth++) {
+            command = inner;
+        }
+        boolean hasTarget = has(words, target)
+                || has(words, "--nodes")
+                || target.equals("--managers") && environment.containsKey("TORC_MANAGERS");
+        CommandSpec spec = command.getCommandSpec();
+        if (spec.findOption(target) == null || named == null && hasTarget) {
+            return arguments;
+        }
+        String file = named != null ? named : environment.get(VARIABLE);
+        if (file != null && !Files.isReadable(Path.of(file))) {
+            throw new IOException("cannot read the options file " + file);
+        }
+        String path = Objects.requireNonNullElse(file, DEFAULT);
+        String[] filed = Files.isReadable(Path.of(path)) ? ArgumentFiles.expanded("@" + path) : new String[0];
+        if (command.getCommand() instanceof UpCommand) {
+            command.setOverwrittenOptionsAllowed(true);
+            words.addAll(depth, List.of(filed));
+        } else {
+            for (String option : access(target, parse(path, filed), file != null)) {
+                String name = option.split("=", 2)[0];
+                if (spec.findOption(name) != null && !has(words, name)) {
+                    words.add(depth, option);
+                }
+            }
+        }
+        return words.toArray(String[]::new);
+    }
+
+    private static @Nullable String removeOption(List<String> words) {
+        for (int i = 0; i < words.size(); i++) {
+            if (words.get(i).startsWith(OPTION + "=")) {
+                return words.remove(i).substring(OPTION.length() + 1);
+            }
+            if (words.get(i).equals(OPTION) && i + 1 < words.size()) {
+                words.remove(i);
+                return words.remove(i);
+            }
+        }
+        return null;
+    }
+
+    private static boolean has(List<String> words, String option) {
+        return words.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
+    }
+
+    private static UpOptions parse(String file, String... words) throws IOException {
+        try {
+            return CommandLine.populateCommand(new UpOptions(), words);
+        } catch (CommandLine.ParameterException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns no options on a machine that does not run {@code torc up}. */
+    private static List<String> access(String target, UpOptions options, boolean isNamed) throws IOException {
+        UpDirectory directory = new UpDirectory(options.directory);
+        if (!Files.isReadable(directory.peersFile())) {
+            if (isNamed || !options.peers.isEmpty()) {
+                throw new IOException("cannot read " + directory.peersFile()
+                        + ". Start 'torc up' first, and run this command as its user or as root");
+            }
+            return List.of();
+        }
+        PeerList peers = directory.peers().orElseThrow();
+        String prefix = target.equals("--from") || target.equals("--to") ? target + "-" : "--";
+        List<String> words = new ArrayList<>(
+                target.equals("--managers")
+                        ? List.of(
+                                "--managers=" + peers.managers(),
+                                "--password-file=" + directory.managerPassword(),
+                                "--node-password-file=" + directory.adminPassword(),
+                                "--ask")
+                        : List.of(
+                                target + "=" + peers.join(peer -> peer.at(peer.nodePort())),
+                                prefix + "password-file=" + directory.adminPassword()));
+        if (Files.exists(directory.tlsKeys())) {
+            words.addAll(List.of(
+                    prefix + "tls-keys=" + directory.tlsKeys(), prefix + "tls-trusted=" + directory.tlsTrusted()));
+        }
+        return words;
+    }
+}

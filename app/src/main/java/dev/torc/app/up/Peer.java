@@ -1,0 +1,90 @@
+package dev.torc.app.up;
+
+import dev.torc.topology.Node;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A machine's address. Its internal ports follow the one for applications.
+ *
+ * @param host a name or an IP address, without brackets
+ */
+record Peer(String host, int port) implements Comparable<Peer> {
+    static final int DEFAULT_PORT = 6379;
+    static final int INTERNAL_PORTS = 5;
+
+    private static final Pattern TEXT = Pattern.compile("(?:([\\w.-]{1,253})|\\[([\\da-f:.]{2,45})])(?::(\\d{1,5}))?");
+
+    Peer {
+        if (port < 1 || port + INTERNAL_PORTS > 65_535) {
+            throw new IllegalArgumentException("port " + port + " (expected: 1 to " + (65_535 - INTERNAL_PORTS) + ")");
+        }
+    }
+
+    static Peer parse(String text, int defaultPort) {
+        Matcher parts = TEXT.matcher(text.strip().toLowerCase(Locale.ROOT));
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "peer '" + text + "' (expected: HOST or HOST:PORT, with IPv6 addresses in brackets)");
+        }
+        return new Peer(
+                parts.group(parts.group(1) == null ? 2 : 1),
+                parts.group(3) == null ? defaultPort : Integer.parseInt(parts.group(3)));
+    }
+
+    int nodePort() {
+        return port + 1;
+    }
+
+    int greetingPort() {
+        return port + 2;
+    }
+
+    int managerPort() {
+        return port + 3;
+    }
+
+    /** Returns its entry in the managers' list. */
+    String manager() {
+        return at(managerPort()) + ":" + (port + 4) + ":" + (port + INTERNAL_PORTS);
+    }
+
+    String at(int anyPort) {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + anyPort;
+    }
+
+    boolean isLoopback() {
+        return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
+    }
+
+    boolean isThisMachine() {
+        try {
+            for (InetAddress address : InetAddress.getAllByName(host)) {
+                if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException _) {
+            return false; // the greeting reports a name that does not resolve
+        }
+    }
+
+    boolean runs(Node node) {
+        return node.host().equals(host) && Math.max(node.port(), node.tlsPort()) == nodePort();
+    }
+
+    @Override
+    public int compareTo(Peer other) {
+        return toString().compareTo(other.toString());
+    }
+
+    @Override
+    public String toString() {
+        return at(port);
+    }
+}

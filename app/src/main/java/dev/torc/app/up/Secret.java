@@ -1,0 +1,60 @@
+package dev.torc.app.up;
+
+import dev.torc.coordination.ClusterSecret;
+import dev.torc.nodes.NodeAccess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+
+/**
+ * The secret that all machines share. Each password is derived from it, and reveals neither it nor another password.
+ */
+final class Secret {
+    private static final int MIN_LENGTH = 16;
+    private static final int PASSWORD_LENGTH = 32;
+    private static final String HOW_TO = "Create it with 'openssl rand -hex 32', and copy it to every machine";
+
+    private final String key;
+
+    Secret(String key) {
+        this.key = key;
+    }
+
+    static Secret read(Path file) throws IOException {
+        if (Files.notExists(file)) {
+            throw new IOException("the secret file " + file + " does not exist. " + HOW_TO);
+        }
+        String line = String.valueOf(NodeAccess.firstLine(file)).strip();
+        if (line.length() < MIN_LENGTH) {
+            throw new IOException("the secret in " + file + " has fewer than " + MIN_LENGTH + " characters. " + HOW_TO);
+        }
+        return new Secret(line);
+    }
+
+    String sign(String text) {
+        return ClusterSecret.derive(key, text);
+    }
+
+    boolean hasSigned(String text, String signature) {
+        return MessageDigest.isEqual(
+                sign(text).getBytes(StandardCharsets.UTF_8), signature.getBytes(StandardCharsets.UTF_8));
+    }
+
+    String managerPassword() {
+        return password("managers");
+    }
+
+    String adminPassword() {
+        return password("nodes");
+    }
+
+    String applicationPassword() {
+        return password("applications");
+    }
+
+    private String password(String purpose) {
+        return sign("password for " + purpose).substring(0, PASSWORD_LENGTH);
+    }
+}

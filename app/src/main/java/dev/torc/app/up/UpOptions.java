@@ -1,0 +1,115 @@
+package dev.torc.app.up;
+
+import dev.torc.terminal.Quantity;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code torc up}. A picocli mixin. */
+final class UpOptions {
+    @Option(
+            names = "--peers",
+            paramLabel = "HOST",
+            split = ",",
+            description = "the machines that run managers, usually three; the same list on every machine")
+    List<String> peers = List.of();
+
+    @Option(
+            names = "--secret-file",
+            paramLabel = "FILE",
+            description = "a random secret that all machines share (default: ${DEFAULT-VALUE})")
+    Path secretFile = Path.of("/etc/torc/secret");
+
+    @Option(names = "--dir", paramLabel = "DIR", description = "data directory (default: ${DEFAULT-VALUE})")
+    Path directory = Path.of("/var/lib/torc");
+
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description = "port for applications; the next five are internal (default: ${DEFAULT-VALUE})")
+    int port = Peer.DEFAULT_PORT;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "the applications' password (default: derived from the secret, and written to DIR/password)")
+    @Nullable Path passwordFile;
+
+    @Option(
+            names = "--tls-cert",
+            paramLabel = "FILE",
+            description = "this machine's certificate; turns on TLS for all ports")
+    @Nullable Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "its private key")
+    @Nullable Path key;
+
+    @Option(names = "--tls-ca", paramLabel = "FILE", description = "the CA that has signed all machines' certificates")
+    @Nullable Path authority;
+
+    @Option(
+            names = "--memory",
+            paramLabel = "SIZE",
+            converter = Quantity.Bytes.class,
+            description = "memory for all processes together (default: the machine's or container's)")
+    double memoryBytes;
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST",
+            description = "how the others reach this machine (default: detected)")
+    @Nullable String address;
+
+    @Option(names = "--replace", paramLabel = "HOST", description = "take over from this dead peer")
+    @Nullable String replaced;
+
+    @Option(
+            names = "--node",
+            paramLabel = "SETTING",
+            description = "a redis.conf line for the node, such as 'compression yes'; repeatable")
+    List<String> nodeSettings = List.of();
+
+    @Option(
+            names = "--proxy",
+            paramLabel = "OPTION",
+            description = "an option of 'torc proxy', such as 'admin-port 9121'; repeatable")
+    List<String> proxyOptions = List.of();
+
+    @Option(
+            names = "--manager",
+            paramLabel = "OPTION",
+            description = "an option of 'torc manager', such as 'admin-port 9122'; repeatable")
+    List<String> managerOptions = List.of();
+
+    @Option(names = "--verbose", description = "print all log lines, not only warnings")
+    boolean isVerbose;
+
+    /** @throws IllegalArgumentException if the options are invalid */
+    PeerList check() {
+        if (peers.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--peers is missing (expected: a list such as a.example,b.example,c.example)");
+        }
+        if ((certificate == null) != (key == null) || (key == null) != (authority == null)) {
+            throw new IllegalArgumentException("--tls-cert, --tls-key and --tls-ca belong together");
+        }
+        if (address() instanceof Peer own && own.port() != port) {
+            throw new IllegalArgumentException("--address takes no port; use --port");
+        }
+        Peer _ = replaced();
+        return PeerList.of(peers.stream().map(peer -> Peer.parse(peer, port)).toList());
+    }
+
+    boolean hasTls() {
+        return certificate != null;
+    }
+
+    @Nullable Peer address() {
+        return address == null ? null : Peer.parse(address, port);
+    }
+
+    @Nullable Peer replaced() {
+        return replaced == null ? null : Peer.parse(replaced, port);
+    }
+}

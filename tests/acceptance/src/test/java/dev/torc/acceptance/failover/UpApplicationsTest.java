@@ -1,0 +1,77 @@
+package dev.torc.acceptance.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.torc.acceptance.UpProcess;
+import dev.torc.peers.Large;
+import dev.torc.peers.RedisServer;
+import dev.torc.peers.RespConnection;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Large
+@Timeout(600)
+class UpApplicationsTest {
+    @TempDir
+    private static Path home;
+
+    @AutoClose
+    private static UpProcess up;
+
+    @BeforeAll
+    static void start() throws IOException {
+        up = new UpProcess(home);
+    }
+
+    @Test
+    void jobQueuesRunInOrdinaryDatabases() throws Exception {
+        try (JobQueue celery = JobQueue.celery(home, up.database(0));
+                JobQueue sidekiq = JobQueue.sidekiq(home, up.database(1))) {
+            for (JobQueue queue : List.of(celery, sidekiq)) {
+                queue.awaitJobs();
+                queue.finish();
+            }
+        }
+    }
+
+    @Test
+    void keysOfAnySlotsWorkTogetherAsOnOneRedis() throws IOException {
+        List<List<String>> commands = Stream.of("""
+                SELECT 5; WATCH a b; WATCH c; MULTI; SET a 1; MSETNX b 2 c 3; PUBLISH news 1; DBSIZE; EXEC; RENAME c w_b;
+                RPUSH list a b; SORT list BY w_* GET *; BRPOP none list 1; EVAL return(redis.call('MGET','a','b')) 0;
+                EVAL return(redis.call('DEL',KEYS[1],KEYS[2])) 2 b w_b; MOVE a 6; SELECT 6; COPY a copy DB 5; KEYS *;
+                MULTI; FLUSHDB; SET d 1; EXEC; EVAL return(redis.call('KEYS','*')) 0""".split(";", -1))
+                .map(command -> List.of(command.strip().split(" ")))
+                .toList();
+        try (RedisServer redis = RedisServer.start(home);
+                RespConnection oracle = new RespConnection(TestCluster.HOST, redis.port(), 60_000);
+                RespConnection torc = new RespConnection(TestCluster.HOST, up.port, 60_000)) {
+            torc.expect("AUTH", UpProcess.PASSWORD);
+            assertThat(torc.callAll(commands)).isEqualTo(oracle.callAll(commands));
+        }
+    }
+
+    @Test
+    void theApplicationsPasswordOpensNoInternalPort() throws Exception {
+        try (RespConnection node = new RespConnection(TestCluster.HOST, up.port + 1, 60_000)) {
+            assertThat(node.call("AUTH", UpProcess.PASSWORD).text()).startsWith("WRONGPASS");
+        }
+        ZooKeeper stranger = new ZooKeeper(TestCluster.HOST + ":" + (up.port + 3), 30_000, _ -> {});
+        try {
+            assertThatThrownBy(() -> stranger.getChildren("/", false))
+                    .isInstanceOf(KeeperException.SessionClosedRequireAuthException.class);
+        } finally {
+            stranger.close();
+        }
+    }
+}
