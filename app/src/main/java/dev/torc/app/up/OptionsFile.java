@@ -35,9 +35,12 @@ public final class OptionsFile {
             "compression",
             "--server",
             "backup",
-            "--from",
+            "--server",
             "restore",
-            "--to");
+            "--server");
+
+    /** Older names of {@code --server}. */
+    private static final Map<String, String> ALIASES = Map.of("backup", "--from", "restore", "--to");
 
     private OptionsFile() {}
 
@@ -58,7 +61,7 @@ public final class OptionsFile {
             command = inner;
         }
         boolean hasTarget = has(words, target)
-                || has(words, "--nodes")
+                || has(words, ALIASES.getOrDefault(words.getFirst(), "--nodes"))
                 || target.equals("--managers") && environment.containsKey("TORC_MANAGERS");
         CommandSpec spec = command.getCommandSpec();
         if (spec.findOption(target) == null || named == null && hasTarget) {
@@ -120,7 +123,7 @@ public final class OptionsFile {
             return List.of();
         }
         PeerList peers = directory.peers().orElseThrow();
-        String prefix = target.equals("--from") || target.equals("--to") ? target + "-" : "--";
+
         List<String> words = new ArrayList<>(
                 target.equals("--managers")
                         ? List.of(
@@ -130,10 +133,9 @@ public final class OptionsFile {
                                 "--ask")
                         : List.of(
                                 target + "=" + peers.join(peer -> peer.at(peer.nodePort())),
-                                prefix + "password-file=" + directory.adminPassword()));
+                                "--password-file=" + directory.adminPassword()));
         if (Files.exists(directory.tlsKeys())) {
-            words.addAll(List.of(
-                    prefix + "tls-keys=" + directory.tlsKeys(), prefix + "tls-trusted=" + directory.tlsTrusted()));
+            words.addAll(List.of("--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted()));
         }
         return words;
     }

@@ -18,7 +18,9 @@ final class Service implements Supervisor.Child {
     private static final String LAUNCHER = "TORC_LAUNCHER";
 
     private static final int LINES_KEPT = 5;
-    private static final Pattern ROUTINE = Pattern.compile("^\\S+ (\\S+ )?INFO ");
+
+    /** With TLS, ZooKeeper logs each port probe as a failed handshake. */
+    private static final Pattern ROUTINE = Pattern.compile("^\\S+ (\\S+ )?INFO |handshake with session 0x0$");
 
     private final String name;
     private final List<String> arguments;
