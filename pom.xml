@@ -50,6 +50,7 @@
   </modules>
 
   <properties>
+    <torc.commit>unknown</torc.commit> <!-- ./torc passes the real one -->
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <aws.version>2.40.0</aws.version>

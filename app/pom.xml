@@ -27,6 +27,10 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource><directory>src/main/filtered</directory><filtering>true</filtering></resource>
+    </resources>
     <!-- torc-app.jar and lib/ beside it: the launcher starts the one, whose manifest names the others. -->
     <finalName>torc-app</finalName>
     <plugins>

@@ -117,7 +117,8 @@ run_maven() {
 # A build is too short to gain from the JVM's optimizing compiler.
 exec_maven() {
     export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -XX:ReservedCodeCacheSize=128m}"
-    cd "$home" && exec "$maven" -B -ntp -T1C "$@"
+    commit=$([ -e "$home/.git" ] && git -C "$home" describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null)
+    cd "$home" && exec "$maven" -B -ntp -T1C ${commit:+"-Dtorc.commit=$commit"} "$@"
 }
 
 # Builds the jars, unless another launcher did so while this one waited for the lock.

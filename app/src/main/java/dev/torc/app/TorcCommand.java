@@ -22,6 +22,7 @@ import dev.torc.relay.RelayCommand;
 import dev.torc.replay.ReplayCommand;
 import dev.torc.savings.CompressionCommand;
 import dev.torc.sql.SqlCommand;
+import dev.torc.store.FormatLevel;
 import dev.torc.sync.SyncCommand;
 import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Problem;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The root of the command line: lists the commands. */
 @Command(
         name = "torc",
-        description = "A cache server that speaks Redis's protocol and keeps its data off the heap.",
+        description = "A distributed cache that speaks the Redis protocol.",
         subcommands = {
             ServerCommand.class,
             UpCommand.class,
@@ -77,6 +78,7 @@ final class TorcCommand extends CommandGroup {
         // The trial runs a server as this module does, so the follower's module cannot name it.
         Objects.requireNonNull(line.getSubcommands().get("follow")).addSubcommand(new FollowTryCommand());
         addHelp(line);
+        CommandIndex.install(line);
         return WrongArguments.explainedBy(line)
                 .setExecutionExceptionHandler(new InternalFailure())
                 .setExpandAtFiles(false);
@@ -117,7 +119,10 @@ final class TorcCommand extends CommandGroup {
     static final class VersionLine implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"torc " + Version.current() + " (Java " + Runtime.version() + ")"};
+            return new String[] {
+                "torc %s (Java %s, commit %s, format level %s)"
+                        .formatted(Version.current(), Runtime.version(), Version.commit(), FormatLevel.CURRENT)
+            };
         }
     }
 }

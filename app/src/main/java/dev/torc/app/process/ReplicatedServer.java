@@ -26,4 +26,9 @@ public class ReplicatedServer implements TorcServer.Surroundings {
     public String version() {
         return Version.current();
     }
+
+    @Override
+    public String commit() {
+        return Version.commit();
+    }
 }

@@ -28,6 +28,11 @@ final class RunningProcess extends JvmProcess {
     }
 
     @Override
+    public String commit() {
+        return surroundings.commit();
+    }
+
+    @Override
     public boolean isWarm() {
         return surroundings.isWarm();
     }

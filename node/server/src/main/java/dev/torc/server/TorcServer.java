@@ -80,6 +80,10 @@ public final class TorcServer implements AutoCloseable {
             return "embedded";
         }
 
+        default String commit() {
+            return "unknown";
+        }
+
         /**
          * Opens a directory for snapshots or the journal.
          *
@@ -222,7 +226,7 @@ public final class TorcServer implements AutoCloseable {
                 : state.process().readUsers().lines().toList();
         if (lines.isEmpty()) {
             if (!file.isEmpty() && !state.requiresPassword()) {
-                LOG.warn("aclfile is empty, so everybody may do everything without a password");
+                LOG.warn("aclfile is empty, so anyone has full access without a password");
             }
             return;
         }
@@ -492,7 +496,7 @@ public final class TorcServer implements AutoCloseable {
             case FAILED -> {
                 LOG.warn(
                         "The last snapshot failed. {}",
-                        force ? "Stopping all the same, as asked" : "The server goes on");
+                        force ? "Stopping anyway, as requested" : "The server keeps running");
                 yield force;
             }
             case ABORTED -> {
@@ -540,8 +544,7 @@ public final class TorcServer implements AutoCloseable {
             RunningScripts.of(state).ending(true);
             // Scripts that have written get a last while.
             if (!transport.drain(DRAIN_MS) && !awaitEndOf(RunningScripts.of(state)::isRunning)) {
-                LOG.warn("A script that has written goes on without end. The process ends as in a crash, without any of"
-                        + " the script's changes");
+                LOG.warn("A script that has written data is still running. Exiting without saving any of its changes");
                 state.process().halt();
             }
 

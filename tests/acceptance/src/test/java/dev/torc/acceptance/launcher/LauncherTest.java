@@ -34,7 +34,8 @@ class LauncherTest {
         Launcher.Result result = Launcher.torc("--version");
 
         assertThat(result.exitCode()).isZero();
-        assertThat(result.output()).matches("torc \\S+ \\(Java 2\\d.*\\)\n");
+        assertThat(result.output())
+                .matches("torc \\S+ \\(Java 2\\d.*, commit (\\p{XDigit}{8,}(-dirty)?|unknown), format level \\d+\\)\n");
     }
 
     /** A server starts without it too, so nothing else would tell. */

@@ -21,6 +21,11 @@ public interface ServerProcess {
     /** Returns Torc's version. */
     String version();
 
+    /** Returns the commit that Torc was built from. */
+    default String commit() {
+        return "unknown";
+    }
+
     /** Whether the process has got its code ready for clients, as far as it means to. */
     default boolean isWarm() {
         return true;

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server.info;
 
 import dev.torc.commands.call.environment.ServerProcess;
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.store.FormatLevel;
 
 /** INFO's sections about the process and its processor time. */
 final class ProcessSections {
@@ -20,6 +21,8 @@ final class ProcessSections {
                 .field("redis_git_dirty", 0)
                 .field("redis_build_id", "0")
                 .field("torc_version", process.version())
+                .field("torc_commit", process.commit())
+                .field("torc_format_level", FormatLevel.CURRENT)
                 .field("redis_mode", now.server().mode())
                 .field("os", process.operatingSystem())
                 .field("arch_bits", 64)
