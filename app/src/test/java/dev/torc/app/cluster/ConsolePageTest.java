@@ -141,7 +141,7 @@ class ConsolePageTest {
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("1"));
             browser.press("What helps …");
-            browser.press("End the copies");
+            browser.press("Remove the copies");
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> ask("{0}", "EXISTS", "{0}hot:page:home").equals("0"));
 

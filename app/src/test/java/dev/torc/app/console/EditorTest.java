@@ -514,4 +514,19 @@ class EditorTest {
         browser.until("document.querySelector('dialog, .log .reply')");
         assertThat(ask("EXISTS", "kept")).isEqualTo("1");
     }
+
+    @Test
+    void keysAreListedInNaturalOrder() throws Exception {
+        List<String> keys = List.of("sorted:1", "sorted:2", "sorted:10", "sorted:a", "sorted:b");
+        for (String key : keys) {
+            ask("SET", key, "value");
+        }
+
+        open(console, "keys", ".found a.key");
+
+        assertThat(
+                        browser.evaluate(
+                                "[...document.querySelectorAll('.found a.key')].map(key => key.textContent).filter(key => key.startsWith('sorted:'))"))
+                .isEqualTo(keys);
+    }
 }

@@ -146,4 +146,18 @@ class ClusterStateTest {
                         .body())
                 .contains("expected: rebalance");
     }
+
+    @Test
+    void activityCountsClientsAsTheOverviewDoes() throws Exception {
+        server("");
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            Map<?, ?> activity = console.get("/v1/activity");
+            List<?> points = (List<?>) console.get("/v1/history?minutes=1").get("points");
+            assertThat(points).isNotEmpty();
+            assertThat(activity.get("primaryConnections"))
+                    .isNotEqualTo(0L)
+                    .isEqualTo(((Map<?, ?>) points.getLast()).get("clients"));
+            assertThat(activity.get("replicaConnections")).isEqualTo(0L);
+        });
+    }
 }

@@ -41,6 +41,7 @@ final class Activity {
     private final List<Map<String, Object>> slow = new ArrayList<>();
     private final List<Map<String, Object>> clients = new ArrayList<>();
     private final List<Object> problems = new ArrayList<>();
+    private long connections;
 
     private Activity(Members.Member member) {
         this.member = member;
@@ -54,6 +55,8 @@ final class Activity {
         data.put("bigKeys", first(all, of -> of.bigKeys, "bytes"));
         data.put("slow", first(all, of -> of.slow, "at"));
         data.put("clients", first(all, of -> of.clients, "tot-mem"));
+        data.put("primaryConnections", connections(all, true));
+        data.put("replicaConnections", connections(all, false));
         data.put("problems", all.stream().flatMap(of -> of.problems.stream()).toList());
         return data;
     }
@@ -69,6 +72,14 @@ final class Activity {
                 .toList();
     }
 
+    /** Counts from the same samples as the overview. The list is truncated, and includes replication links. */
+    private static long connections(List<Activity> all, boolean ofPrimaries) {
+        return all.stream()
+                .filter(of -> of.member.isPrimary() == ofPrimaries)
+                .mapToLong(of -> of.connections)
+                .sum();
+    }
+
     private static long number(Map<String, Object> entry, String field) {
         return entry.get(field) instanceof Long number ? number : 0;
     }
@@ -79,7 +90,8 @@ final class Activity {
             return this;
         }
         Figures figures = watch.newest();
-        boolean hasMany = figures != null && figures.clients() > CLIENTS_MAX;
+        connections = figures == null ? 0 : figures.clients();
+        boolean hasMany = connections > CLIENTS_MAX;
         try {
             List<RespValue> replies = commands.at(
                     member.node(),

@@ -13,7 +13,7 @@ async function act(title, label, request) {
   }
   const body = [
     h('pre', {}, preview.lines.join('\n').trim()),
-    h('p', {class: 'muted'}, 'The same in a terminal: ', h('code', {}, preview.command)),
+    h('p', {class: 'muted'}, 'Equivalent command: ', h('code', {}, preview.command)),
   ];
   const isIdle = preview.lines.at(-1) === 'No slot has to move.';
   if (await confirm(title, body, isIdle ? undefined : label)) {
@@ -62,7 +62,7 @@ export function operations(state, session) {
           ? h('button', {class: 'plain', onclick: () =>
             act('Leave all slots where they are?', 'Stop moving', {action: 'stop'})}, 'Stop moving slots …')
           : h('button', {class: 'plain', onclick: () =>
-            act('Give each shard as many slots?', 'Move slots', {action: 'rebalance'})}, 'Rebalance …'),
+            act('Spread the slots evenly?', 'Move slots', {action: 'rebalance'})}, 'Rebalance …'),
       state.spares.filter(node => node.state === 'drained').map(node => h('button', {class: 'plain', onclick: () =>
         act(`Use ${node.address} again?`, 'Use it', {action: 'use', of: node.address})}, 'Use again …', address(node))),
       state.spares.some(node => node.state === 'spare') && h('button', {class: 'plain', onclick: () =>

@@ -13,11 +13,11 @@ export function activity(page, session) {
   const problems = h('div', {class: 'news'});
   show(page, h('div', {class: 'bar'}, filter), problems, lists);
 
-  function panel(title, note, names, entries, row, isWide) {
+  function panel(title, note, names, entries, row, isWide, total) {
     const wanted = filter.value.toLowerCase();
     const matching = entries.filter(entry => !wanted || JSON.stringify(entry).toLowerCase().includes(wanted));
     return h('section', {class: isWide ? 'card wide' : 'card', 'aria-label': title},
-        h('header', {}, h('h2', {}, title), h('span', {class: 'muted'}, number(matching.length))),
+        h('header', {}, h('h2', {}, title), h('span', {class: 'muted'}, !wanted && total || number(matching.length))),
         matching.length === 0 ? h('p', {class: 'muted'}, note)
             : h('div', {class: 'scroll tall'}, h('table', {class: 'list'},
                 h('thead', {}, h('tr', {}, names.map(name => h('th', {}, name)))),
@@ -46,11 +46,12 @@ export function activity(page, session) {
               [entry.addr, entry.name ? ` ${entry.name}` : ''], entry.user, entry.cmd, duration(entry.idle), duration(entry.age),
               bytes(entry['tot-mem'] ?? 0), entry.node,
               session.may('CLIENT') && h('button', {class: 'drop', title: 'Disconnect', 'aria-label': `Disconnect ${entry.addr}`,
-                onclick: () => disconnect(entry)}, '×')], true));
+                onclick: () => disconnect(entry)}, '×')], true,
+            `${number(data.primaryConnections)} on primaries, ${number(data.replicaConnections)} on replicas`));
   }
 
   async function disconnect(client) {
-    if (await confirm('Disconnect this client?', h('p', {}, `${client.addr} at ${client.node}. Most clients connect again.`),
+    if (await confirm('Disconnect this client?', h('p', {}, `${client.addr} at ${client.node}. Most clients reconnect.`),
         'Disconnect', true)
         && await attempt(() => post('v1/command', {command: ['CLIENT', 'KILL', 'ID', client.id], node: client.node}))) {
       toast(`${client.addr} is disconnected`);

@@ -80,7 +80,7 @@ function frame() {
       session && isReader() && h('span', {class: 'badge'}, 'read only'),
       h('button', {class: 'icon', title: THEMES[theme()], 'aria-label': 'Colours', onclick: nextTheme},
           {auto: '◐', light: '☀', dark: '☾'}[theme()]),
-      session && h('button', {class: 'icon wide', title: 'Log in as somebody else', onclick: () => login()},
+      session && h('button', {class: 'icon wide', title: 'Switch user', onclick: () => login()},
           session.user));
 }
 
@@ -126,10 +126,10 @@ async function login(message) {
     }
   }},
   h('h1', {}, 'Log in'),
-  h('p', {class: 'muted'}, 'With your name and password at the servers.'),
+  h('p', {class: 'muted'}, 'Use your server credentials.'),
   h('label', {}, 'Name', h('input', {name: 'user', autocomplete: 'username', placeholder: 'default'})),
   h('label', {}, 'Password', h('input', {name: 'password', type: 'password', autocomplete: 'current-password'})),
-  h('label', {class: 'check'}, h('input', {name: 'look', type: 'checkbox'}), 'Only look, change nothing'),
+  h('label', {class: 'check'}, h('input', {name: 'look', type: 'checkbox'}), 'Read-only session'),
   error,
   h('button', {class: 'main'}, 'Log in'),
   before && h('button', {type: 'button', class: 'plain', onclick: async () => {
@@ -161,6 +161,6 @@ document.querySelector('.skip').addEventListener('click', event => {
   main.focus();
 });
 window.addEventListener('hashchange', open);
-window.addEventListener('torc-login', () => session && login('The login has ended.'));
+window.addEventListener('torc-login', () => session && login('Your session has expired.'));
 paint();
 start();

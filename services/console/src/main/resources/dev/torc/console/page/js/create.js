@@ -73,7 +73,7 @@ export function newKey(session, name = '') {
         .map(row => [...row.children].map(input => input.value))
         .filter(row => row.some(Boolean));
     if (rows.length === 0) {
-      throw new Error('Type at least one element: the servers keep no empty collection.');
+      throw new Error('Enter at least one element, because collections cannot be empty.');
     }
     return {type: type.value, value: TYPES[type.value].value(rows)};
   }

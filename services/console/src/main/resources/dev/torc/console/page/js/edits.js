@@ -112,6 +112,6 @@ export async function addNew(name, key, ...words) {
 /** @param seconds as they were typed; empty for no end */
 export async function setTtl(key, seconds) {
   const millis = Math.round(Number(seconds) * 1000);
-  expect(seconds === '' || millis > 0, `${seconds} (expected: 0.001 seconds or more, or nothing for no end)`);
+  expect(seconds === '' || millis > 0, `${seconds} (expected: 0.001 seconds or more, or empty for no expiry)`);
   await counted(...seconds === '' ? ['PERSIST', key] : ['PEXPIRE', key, millis]);
 }

@@ -13,11 +13,18 @@ function keyOf(rest) {
   return decodeURIComponent(rest);
 }
 
+const NATURAL_ORDER = new Intl.Collator('en', {numeric: true});
+
+/** Sorts table rows by key, with user:2 before user:10. SCAN returns keys in hash order. */
+function byKey(rows) {
+  return rows.sort((one, other) => NATURAL_ORDER.compare(one.cells[0].textContent, other.cells[0].textContent));
+}
+
 export function keys(page, session, rest) {
-  const tree = h('div', {class: 'tree scroll'}, h('p', {class: 'muted'}, 'Looking at a sample of the keys …'));
+  const tree = h('div', {class: 'tree scroll'}, h('p', {class: 'muted'}, 'Sampling keys …'));
   const list = h('div', {class: 'found'});
   const search = h('input', {
-    type: 'search', placeholder: 'user:* or a whole name', 'aria-label': 'Find keys', autocomplete: 'off', spellcheck: 'false'});
+    type: 'search', placeholder: 'user:* or an exact name', 'aria-label': 'Find keys', autocomplete: 'off', spellcheck: 'false'});
   const type = h('select', {'aria-label': 'Type of keys', onchange: () => find(search.value.trim())},
       h('option', {value: ''}, 'Any type'),
       Object.entries(TYPES).filter(([id]) => id !== 'json').map(([id, about]) => h('option', {value: id}, about.name)));
@@ -34,7 +41,7 @@ export function keys(page, session, rest) {
   show(page, h('div', {class: 'columns keys-columns'},
       h('section', {class: 'card'},
           h('header', {}, h('h2', {}, 'Kinds of keys'),
-              h('button', {class: 'plain', onclick: () => sample()}, 'Look again'),
+              h('button', {class: 'plain', onclick: () => sample()}, 'Refresh'),
               session.may('INVALIDATE') && h('button', {class: 'plain', onclick: () => invalidateTags()}, 'Invalidate a tag …')),
           tree),
       right));
@@ -92,8 +99,9 @@ export function keys(page, session, rest) {
         h('td', {class: 'number'}, entry.ttl === undefined ? '–' : duration(entry.ttl)),
         h('td', {class: 'number'}, entry.bytes === undefined ? '' : bytes(entry.bytes))));
     const more = found.next && h('button', {class: 'plain more', onclick: () => find(pattern, found.next)}, 'Show more');
-    if (next) {
-      list.querySelector('tbody').append(...rows);
+    if (next && list.querySelector('tbody')) {
+      const body = list.querySelector('tbody');
+      body.append(...byKey([...body.rows, ...rows]));
       list.querySelector('.more')?.replaceWith(more || h('span'));
       return;
     }
@@ -109,7 +117,7 @@ export function keys(page, session, rest) {
         rights && canCreate(rights) && h('button', {class: 'plain', onclick: () => newKey(rights, wanted)}, 'Create it …')),
         rows.length > 0 && h('div', {class: 'scroll'}, h('table', {class: 'list'},
             h('thead', {}, h('tr', {}, ['Key', 'Type', 'Expires in', 'Memory'].map((name, i) => h('th', {class: i > 1 && 'number'}, name)))),
-            h('tbody', {}, rows))),
+            h('tbody', {}, byKey(rows)))),
         more);
   }
 
@@ -119,7 +127,7 @@ export function keys(page, session, rest) {
       return;
     }
     const body = [
-      h('p', {}, what, ' will be gone: ', h('strong', {}, `${preview.exact ? '' : 'about '}${plural(preview.keys, 'key')}`), '.'),
+      h('p', {}, what, ' will be deleted: ', h('strong', {}, `${preview.exact ? '' : 'about '}${plural(preview.keys, 'key')}`), '.'),
       h('ul', {class: 'examples'}, preview.examples.map(key => h('li', {}, text(key)))),
       preview.keys > preview.examples.length && h('p', {class: 'muted'}, 'and others'),
     ];
@@ -136,7 +144,7 @@ export function keys(page, session, rest) {
 
   async function invalidateTags() {
     const input = h('input', {name: 'tag', 'aria-label': 'Tag', placeholder: 'news', autocomplete: 'off'});
-    if (await confirm('Invalidate a tag', [h('p', {}, 'All keys with this tag will miss at once.'), input], 'Look first')
+    if (await confirm('Invalidate a tag', [h('p', {}, 'All keys with this tag will be invalidated immediately.'), input], 'Preview')
         && input.value.trim()) {
       await invalidate({tags: [input.value.trim()]}, `Keys with the tag ${input.value.trim()}`);
     }
@@ -146,7 +154,7 @@ export function keys(page, session, rest) {
     sample();
   } else {
     right.previousSibling.remove();
-    search.placeholder = 'A whole name';
+    search.placeholder = 'Exact key name';
     show(list, h('p', {class: 'muted'}, 'Your user may not list keys (SCAN). Type the name of one.'));
   }
   if (rest) {

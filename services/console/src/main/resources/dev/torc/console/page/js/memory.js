@@ -18,7 +18,7 @@ const WITHOUT_CURVE = {
 
 const CAUSES = [
   ['evicted', 'Evicted', 'Memory was full. More memory helps.'],
-  ['expired', 'Expired', 'The time to live was over. A longer one helps.'],
+  ['expired', 'Expired', 'The key expired. A longer TTL helps.'],
   ['invalidated', 'Invalidated', 'The key was deleted or invalidated, or the shield dropped its value.'],
   ['first_use', 'First use', 'The key was never stored, or long ago.'],
 ];
@@ -61,7 +61,7 @@ function assumptions(curve, isSum) {
     isSum && 'Memory is that of all primaries together.',
     !curve.limited && 'There is no maxmemory, so today\'s memory is what the data takes.',
     !curve.evicts && 'The policy is noeviction: the curve assumes allkeys-tinylfu, and does not see refused writes.',
-    curve.ssd && 'The estimate is rough: it takes the values on the SSD for more memory.',
+    curve.ssd && 'The estimate is rough: it treats the SSD as extra memory.',
   ].filter(Boolean).join(' ');
 }
 
@@ -125,7 +125,7 @@ export function memory(page) {
   show(page, problems,
       h('div', {class: 'memory-columns'},
           h('section', {class: 'card'},
-              h('header', {}, h('h2', {}, 'What would more memory bring?'), subject), answer, chart.element, basis),
+              h('header', {}, h('h2', {}, 'Would more memory help?'), subject), answer, chart.element, basis),
           why),
       nodes, compression());
 

@@ -33,7 +33,7 @@ export function overview(page, session) {
       await past.update(state);
     } catch (error) {
       show(parts.news, h('div', {class: 'notice bad'}, h('div', {},
-          h('strong', {}, 'No new figures: '), `${error.message}. The page keeps trying.`)));
+          h('strong', {}, 'No new data: '), `${error.message}. The page keeps trying.`)));
       return;
     }
     if (page.contains(document.activeElement) && document.activeElement.closest('details[open]')) {
@@ -78,7 +78,7 @@ function news(state, session) {
     if (down.length) {
       notices.push(h('div', {class: 'notice bad'}, h('div', {},
           h('strong', {}, `${shard.id}: ${down.map(node => node.address).join(', ')} ${down.length === 1 ? 'does' : 'do'} not answer. `),
-          down[0].role === 'primary' ? 'A replica takes over within seconds, if there is one.' : 'The others go on.')));
+          down[0].role === 'primary' ? 'A replica takes over within seconds, if there is one.' : 'The other nodes keep serving.')));
     }
   }
   if (state.moves?.length) {

@@ -29,7 +29,7 @@ export function words(line) {
   for (WORD.lastIndex = 0; WORD.lastIndex < bytes.length;) {
     const parts = WORD.exec(bytes);
     if (!parts) {
-      throw new Error('Invalid argument(s) (expected: each quote closed, and a blank after it)');
+      throw new Error('Invalid argument(s) (expected: each quote closed, and a space after it)');
     }
     found.push(toApi(parts[1] + unescaped(parts[2] ?? '') + (parts[3] ?? '').replaceAll("\\'", "'")));
   }

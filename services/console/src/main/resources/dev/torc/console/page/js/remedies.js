@@ -22,12 +22,12 @@ const closing = action => event => {
 function remedy(name, needs, does, costs, ...controls) {
   return h('li', {},
       h('header', {}, h('h3', {}, name), h('span', {class: 'badge'}, needs)),
-      h('p', {}, does), h('p', {class: 'muted'}, 'The price: ', costs),
+      h('p', {}, does), h('p', {class: 'muted'}, 'Cost: ', costs),
       controls.some(Boolean) && h('div', {class: 'line'}, controls));
 }
 
 function neighbours({state, session, part}) {
-  return state.states && state.shards.length > 1 && remedy('Move the other busy slots away', 'applications stay as they are',
+  return state.states && state.shards.length > 1 && remedy('Move the other busy slots away', 'no application change',
       part === undefined ? 'The key stays, and its shard has less else to do. This lasts.'
           : part > BALANCED_PART ? `This helps little here: the other keys make only ${percent(1 - part)} of the shard’s load.`
               : `The key stays, and other shards take up to ${percent(1 - part)} of its shard’s load. This lasts.`,
@@ -37,14 +37,14 @@ function neighbours({state, session, part}) {
 }
 
 function proxy({node, length}) {
-  return !(length > PROXY_BYTES_MAX) && remedy('Let a proxy answer', 'applications get another address',
+  return !(length > PROXY_BYTES_MAX) && remedy('Let a proxy answer', 'a new address for applications',
       ['It answers GET of hot keys from its own memory, so the shard sees hardly any:', h('br'),
         code(`torc proxy --server ${node} --hot-keys 200`)],
-      'one more hop for other requests. A value can be up to a second old.');
+      'one more hop for other requests. A value can be stale for up to a second.');
 }
 
 function nearCache() {
-  return remedy('Keep it in the clients', 'a setting of the client',
+  return remedy('Use a near cache', 'a client setting',
       ['Reads never leave the application, and the server tells it of changes. Torc’s Java client does this; ',
         'other clients call it client-side caching (', code('CLIENT TRACKING'), ').'],
       'memory in each client. A change arrives some milliseconds late.');
@@ -52,7 +52,7 @@ function nearCache() {
 
 function replicas({shard}) {
   const count = shard?.nodes.filter(node => node.role === 'replica').length;
-  return count > 0 && remedy('Read from replicas', 'a setting of the client',
+  return count > 0 && remedy('Read from replicas', 'a client setting',
       [`Up to ${plural(count + 1, 'node')} share the reads: `, code('readFromReplicas'), ' in Torc’s Java client, ',
         code('READONLY'), ' in the protocol.'],
       'a client may not see its own last write.');
@@ -64,17 +64,17 @@ function copies({key, state, session, length, hasCopies}) {
         h('option', {value: hours * 3600, selected: hours === 24}, `for ${name}`)));
   const spread = seconds => attempt(async () => {
     const count = await command('TORC', 'SPREAD', key, 'FOR', seconds);
-    toast(count ? `${text(key)} has ${plural(count, 'copy', 'copies')} now, ${time.selectedOptions[0].text}` : 'The copies end within 2 seconds');
+    toast(count ? `${text(key)} has ${plural(count, 'copy', 'copies')} now, ${time.selectedOptions[0].text}` : 'The copies expire within 2 seconds');
   });
   const may = session.may('TORC');
-  return state.cluster && !(length > COPY_BYTES_MAX) && remedy('Make copies on all shards', 'a change of code',
+  return state.cluster && !(length > COPY_BYTES_MAX) && remedy('Make copies on all shards', 'a code change',
       [hasCopies && h('strong', {}, 'It has copies now. '), 'They help only when the application reads one of ',
         code(`{0}hot:${text(key)}`), ' to ', code(`{7}hot:${text(key)}`), ' at random, and the key itself if that is missing.'],
-      'a copy can be up to 2 seconds old.',
+      'a copy can be stale for up to 2 seconds.',
       may && h('button', {type: 'button', class: 'plain', onclick: closing(() => spread(time.value))},
           hasCopies ? 'Keep the copies' : 'Make copies'),
       may && time,
-      may && hasCopies && h('button', {type: 'button', class: 'plain', onclick: closing(() => spread(0))}, 'End the copies'));
+      may && hasCopies && h('button', {type: 'button', class: 'plain', onclick: closing(() => spread(0))}, 'Remove the copies'));
 }
 
 /**

@@ -68,7 +68,7 @@ export function shield(page) {
           ['Dropped SETs', 'Values that were not kept, because they may be older than a delete'],
           ['Provisional', 'Values stored shortly after a change, which expire when the window closes'],
           ['Slow loads', 'Loads that took longer than the window'],
-          ['Vain waits', 'Readers that waited, and had to load all the same'], '',
+          ['Wasted waits', 'Readers that waited, and still had to load'], '',
         ], data.rules.map(rule => [
           code(rule.pattern), [duration(rule.windowMs / 1000), !rule.adaptive && (rule.strict ? ', strict' : ', fixed')],
           ...[rule.loads, rule.savedLoads, rule.earlyRefreshes, rule.droppedSets, rule.provisionalSets, rule.slowLoads,

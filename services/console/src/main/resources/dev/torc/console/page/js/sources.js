@@ -24,13 +24,13 @@ export function sourceFigures(state) {
 /** A warning for each source that does not keep up. */
 export function sourceNotices(state) {
   if (state.sources.some(isRestore)) {
-    return [notice('A restore is writing old values. ', 'Until it ends, nobody knows how old a value may be.')];
+    return [notice('A restore is writing stale values. ', 'Staleness is unbounded until it finishes.')];
   }
   return state.sources.filter(source => !isWell(source)).map(source => notice(
       `${source.kind} ${source.name} ${source.behindMs < BEHIND_MS ? 'may be' : 'is'} behind. `,
       source.unknownAt.length
-          ? `There is no watermark from ${source.unknownAt.join(', ')}, so values may be old. `
-          : `Its ${changes(source)} of the last ${duration(source.behindMs / 1000)} may be missing, so values may be old. `,
+          ? `There is no watermark from ${source.unknownAt.join(', ')}, so values may be stale. `
+          : `Its ${changes(source)} of the last ${duration(source.behindMs / 1000)} may be missing, so values may be stale. `,
       REMEDIES[source.kind]));
 }
 

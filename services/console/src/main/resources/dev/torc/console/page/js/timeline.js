@@ -24,7 +24,7 @@ const KINDS = {
 
 /** The charts. The first line of each is its figure; `detail` gets the newest point. */
 const CHARTS = [
-  {name: 'Operations', unit: UNITS.rate, detail: now => plural(now.clients, 'connection'),
+  {name: 'Operations', unit: UNITS.rate, detail: now => `${plural(now.clients, 'client')} on primaries`,
     lines: [{field: 'operationsPerSecond', name: 'Operations'}], isByShard: true},
   {name: 'Hit ratio', unit: UNITS.share, detail: () => 'reads that find their key', empty: 'No reads',
     lines: [{field: 'hitRatio', name: 'Hit ratio'}]},

@@ -18,7 +18,7 @@ export async function value(parent, key) {
     [data, {may}] = await Promise.all([get(`${keyPath(key)}?count=${COUNT}`), sessionFor(key)]);
   } catch (error) {
     show(parent, h('a', {class: 'back', href: '#/keys'}, '← All keys'), h('h2', {class: 'key-name'}, text(key)),
-        h('p', {class: 'muted'}, error.status === 404 ? 'There is no such key any more.' : error.message));
+        h('p', {class: 'muted'}, error.status === 404 ? 'This key no longer exists.' : error.message));
     return;
   }
   const again = () => value(parent, key);
@@ -94,7 +94,7 @@ const VIEWS = {
 
   string(data, key, isWritable, change) {
     if (isBinary(data.value)) {
-      return [h('p', {class: 'muted'}, `${plural(data.length, 'byte that is', 'bytes that are')} no text. `,
+      return [h('p', {class: 'muted'}, `${plural(data.length, 'byte that is', 'bytes that are')} not text. `,
           h('a', {href: `${keyPath(key)}?raw`}, 'Download them')), h('pre', {class: 'hex'}, hex(data.value))];
     }
     const pretty = formattedJson(data.value);
@@ -106,13 +106,13 @@ const VIEWS = {
       if (formatted) {
         field.replace(formatted);
       } else {
-        toast('This is no JSON any more', 'failed');
+        toast('This is no longer valid JSON', 'failed');
       }
     };
     return h('form', {class: 'edit', onsubmit: event => {
       event.preventDefault();
       submit(field, data.value, now => change(setString, key, data.value, now));
-    }}, isJson(data.value) && [jsonTree(data.value), h('h3', {}, isWritable ? 'Edit the text' : 'As it is stored')],
+    }}, isJson(data.value) && [jsonTree(data.value), h('h3', {}, isWritable ? 'Edit the text' : 'Raw')],
     field.area,
     h('div', {class: 'line'},
         isWritable && !data.cut && h('button', {class: 'main'}, 'Save'),
