@@ -1,4 +1,4 @@
-/** The budget of the Java heap, which everything in a process shares. */
+/** The process-wide Java heap budget. */
 @NullMarked
 package dev.torc.heap;
 

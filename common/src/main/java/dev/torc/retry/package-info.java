@@ -1,4 +1,4 @@
-/** Delays between attempts. Nothing here sleeps or reads a clock, so simulated code can use it. */
+/** Retry backoff. Nothing here sleeps or reads a clock, so simulated code can use it. */
 @NullMarked
 package dev.torc.retry;
 

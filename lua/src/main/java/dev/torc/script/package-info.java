@@ -1,5 +1,5 @@
 /**
- * Lua 5.1 as Redis 8.8 gives it to scripts. It knows nothing of the server.
+ * Lua 5.1 as in Redis 8.8, independent of the server.
  *
  * <pre>{@code
  * LuaState lua = new LuaState(Budget.UNLIMITED);   // one for each thread that runs scripts

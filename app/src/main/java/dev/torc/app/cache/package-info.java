@@ -1,4 +1,4 @@
-/** {@code torc cache}: sets rules for a cache's values, which all services follow. */
+/** {@code torc cache}: sets a cache's policy for all Java clients. */
 @NullMarked
 package dev.torc.app.cache;
 

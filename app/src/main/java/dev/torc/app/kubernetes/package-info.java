@@ -1,4 +1,4 @@
-/** {@code torc kubernetes}: steps that the chart's pods run. Torc's image has no other program that could do them. */
+/** {@code torc kubernetes}: helper commands for the chart's pods, because the image contains no other tools. */
 @NullMarked
 package dev.torc.app.kubernetes;
 

@@ -1,6 +1,6 @@
 /**
- * Torc's log: one line for each event, to standard output or a file. The settings {@code loglevel} and {@code logfile}
- * control it. Configured in code, because reading an XML file would take a tenth of the start-up time.
+ * Logging to standard output or a file, controlled by {@code loglevel} and {@code logfile}. It is configured in code,
+ * because parsing XML would take 10% of the startup time.
  */
 @NullMarked
 package dev.torc.app.logging;

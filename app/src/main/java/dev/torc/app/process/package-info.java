@@ -1,4 +1,4 @@
-/** Parts that several of Torc's processes share: version, signals, free ports, and a replicated server. */
+/** What Torc's processes share: the version, signals, free ports, child supervision, and a replicated server. */
 @NullMarked
 package dev.torc.app.process;
 

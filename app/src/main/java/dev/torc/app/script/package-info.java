@@ -1,4 +1,4 @@
-/** {@code torc script}: runs a file of Lua on a server. */
+/** {@code torc script}: runs a Lua file on a server. */
 @NullMarked
 package dev.torc.app.script;
 

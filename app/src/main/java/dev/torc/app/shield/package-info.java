@@ -1,4 +1,4 @@
-/** {@code torc shield}: manages the rules of the shield, and says where more would help. */
+/** {@code torc shield}: manages shield rules and suggests new ones. */
 @NullMarked
 package dev.torc.app.shield;
 

@@ -1,7 +1,6 @@
 /**
- * JIT warm-up: gets a fresh JVM ready for clients. {@link dev.torc.app.warmup.WarmUp} has a second server in the
- * process answer a {@link dev.torc.app.warmup.Rehearsal} while the real one is idle, so that the JVM compiles the code
- * that both share.
+ * JIT warm-up. While the real server is idle, {@link dev.torc.app.warmup.WarmUp} runs a
+ * {@link dev.torc.app.warmup.Rehearsal} against a second in-process server, so that the JVM compiles their shared code.
  */
 @NullMarked
 package dev.torc.app.warmup;

@@ -1,5 +1,5 @@
 /**
- * A cache in one line, for Java 17 and newer.
+ * A distributed loading cache for Java 17 and newer.
  *
  * <pre>{@code
  * var torc = Torc.connect("redis://localhost:7000");
@@ -9,9 +9,9 @@
  * users.invalidateTag("team:7");
  * }</pre>
  *
- * <p>Reading order: {@link dev.torc.client.Torc} (a connection), {@link dev.torc.client.CacheBuilder} (what a cache can
- * do), {@link dev.torc.client.Cache} (its calls and their promises), {@link dev.torc.client.error} (what can go wrong).
- * The packages below this one are its parts.
+ * <p>Reading order: {@link dev.torc.client.Torc} (a connection), {@link dev.torc.client.CacheBuilder} (options),
+ * {@link dev.torc.client.Cache} (operations and guarantees), {@link dev.torc.client.error} (exceptions). The packages
+ * below this one are its parts.
  */
 @NullMarked
 package dev.torc.client;

@@ -1,5 +1,5 @@
 /**
- * Shows what the Torc client does: {@link dev.torc.observability.CacheMeters} in Micrometer,
+ * Client metrics and traces: {@link dev.torc.observability.CacheMeters} in Micrometer,
  * {@link dev.torc.observability.CallSpans} in OpenTelemetry.
  */
 @NullMarked

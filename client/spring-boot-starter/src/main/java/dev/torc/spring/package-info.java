@@ -1,10 +1,9 @@
 /**
- * Spring's caching annotations on Torc. The starter makes a {@code CacheManager}; {@code @EnableCaching} and
+ * Spring's caching annotations on Torc. The starter provides a {@code CacheManager}; {@code @EnableCaching} and
  * {@code @Cacheable} do the rest.
  *
- * <p>{@code @Cacheable(sync = true)} loads a value once over all processes. {@code @CacheEvict(allEntries = true)}
- * takes the same time for one entry and for millions. {@link dev.torc.spring.CacheTags} and
- * {@link dev.torc.spring.InvalidateTags} remove what depends on a cause.
+ * <p>{@code @Cacheable(sync = true)} loads a value once across all processes. {@code @CacheEvict(allEntries = true)}
+ * takes constant time. {@link dev.torc.spring.CacheTags} and {@link dev.torc.spring.InvalidateTags} invalidate by tag.
  */
 @NullMarked
 package dev.torc.spring;

@@ -1,6 +1,6 @@
 /**
- * A Torc server for tests: {@link dev.torc.testing.TorcExtension} for JUnit, {@link dev.torc.testing.TestServer} for
- * everything else.
+ * A Torc server for tests: {@link dev.torc.testing.TorcExtension} for JUnit, {@link dev.torc.testing.WithTorc} for
+ * Spring Boot, {@link dev.torc.testing.TestServer} for everything else.
  */
 @NullMarked
 package dev.torc.testing;

@@ -1,7 +1,7 @@
 /**
- * A server's process as a node of a cluster. {@link dev.torc.member.ClusterMember} hosts the decisions of
- * {@link dev.torc.topology.node.LocalNode}: it gives them a thread, clocks, the coordination service and, by
- * {@link dev.torc.member.ShardReplication}, the server's replication.
+ * Runs a server as a cluster node. {@link dev.torc.member.ClusterMember} supplies
+ * {@link dev.torc.topology.node.LocalNode} with a thread, clocks, the coordination service and
+ * {@link dev.torc.member.ShardReplication}.
  */
 @NullMarked
 package dev.torc.member;

@@ -1,6 +1,6 @@
 /**
- * The replication stream: these slots, from this position, with a copy first if needed. Everybody who gets a server's
- * changes reads a {@link dev.torc.feed.Feed}. The package knows no roles and no kind of link; its readers do.
+ * The replication stream for a set of slots from a position, preceded by a full sync if needed. Every consumer of a
+ * server's changes reads a {@link dev.torc.feed.Feed}. The package is independent of roles and link types.
  */
 @NullMarked
 package dev.torc.feed;

@@ -1,6 +1,6 @@
 /**
- * Connections from server to server: the login, the requests by which an ordinary connection becomes a link, and the
- * messages that follow. {@code docs/format/replication.md} has the layout. Nothing here knows what is done with it.
+ * Server-to-server connections: login, upgrading an ordinary connection to a link, and message framing. See
+ * {@code docs/format/replication.md}.
  */
 @NullMarked
 package dev.torc.links;

@@ -1,4 +1,4 @@
-/** What has changed since a position: clients that cache keys ask for it after a broken link. */
+/** Lists the keys changed since a position, so that a near cache survives a reconnect. */
 @NullMarked
 package dev.torc.nearcache;
 

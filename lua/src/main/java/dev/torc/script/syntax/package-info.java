@@ -1,4 +1,4 @@
-/** The text of a script and its tree: {@link dev.torc.script.syntax.Parser} makes the one of the other. */
+/** {@link dev.torc.script.syntax.Parser} turns source text into a syntax tree. */
 @NullMarked
 package dev.torc.script.syntax;
 

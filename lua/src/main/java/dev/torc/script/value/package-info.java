@@ -1,7 +1,4 @@
-/**
- * Lua's values in Java, and what functions of Java need to work with them. {@link dev.torc.script.value.LuaFunction}
- * says which Java class each type has.
- */
+/** Lua values in Java. {@link dev.torc.script.value.LuaFunction} lists the Java class for each Lua type. */
 @NullMarked
 package dev.torc.script.value;
 

@@ -8,8 +8,8 @@
  * call        what a handler sees: its call, its client, the command's spec, the server's surroundings
  * </pre>
  *
- * <p>All parts use {@code call}, and none uses {@code execution}. Nothing here knows a network or a thread; time and
- * random numbers are handed in.
+ * <p>All parts use {@code call}, and none uses {@code execution}. Nothing here uses the network or starts a thread;
+ * time and randomness are injected.
  */
 @NullMarked
 package dev.torc.commands;

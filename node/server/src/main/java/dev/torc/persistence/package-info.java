@@ -1,5 +1,5 @@
 /**
- * What outlives the process: snapshots in {@code dbfilename}, and the journal with the snapshots it goes on from.
+ * Persistence: snapshots in {@code dbfilename}, and the journal with its base snapshots.
  *
  * <pre>
  *   commands ──▶ DiskPersistence ──▶ Saves ──▶ SnapshotMaker, JournalBase ──▶ SnapshotJob ──▶ files  (thread torc-save)

@@ -1,6 +1,4 @@
-/**
- * The server as one piece: {@link dev.torc.server.TorcServer} puts store, commands, sessions and transports together.
- */
+/** {@link dev.torc.server.TorcServer} wires the store, commands, sessions and transports together. */
 @NullMarked
 package dev.torc.server;
 

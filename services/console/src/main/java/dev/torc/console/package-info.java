@@ -1,6 +1,6 @@
 /**
- * The console: a page that shows a server, a cluster or a proxy, and the HTTP API behind it. Both run with the rights
- * of the servers' users. {@link dev.torc.console.Console} puts the parts together.
+ * The web console and its HTTP API, which act with the logged-in user's permissions. {@link dev.torc.console.Console}
+ * wires the parts together.
  */
 @NullMarked
 package dev.torc.console;

@@ -1,7 +1,4 @@
-/**
- * The command {@code torc follow}: change data capture, by which a database's changes invalidate the cache.
- * docs/database.md is its manual.
- */
+/** {@code torc follow}: cache invalidation by change data capture. See docs/database.md. */
 @NullMarked
 package dev.torc.follow;
 

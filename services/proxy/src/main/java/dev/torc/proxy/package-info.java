@@ -1,6 +1,5 @@
 /**
- * The proxy. Any client of Redis's protocol sees it as one big server. Many clients share a few connections to each
- * node.
+ * The proxy presents a cluster as one server, and multiplexes clients over a few connections per node.
  *
  * <p>An event loop reads a client's bytes and finds the commands in them. A command's spec says where its keys are, and
  * the {@link dev.torc.proxy.topology.Placement} says which node has them. The bytes are copied to the loop's own

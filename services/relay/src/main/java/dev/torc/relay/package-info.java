@@ -1,12 +1,11 @@
 /**
- * {@code torc relay}: keeps the clusters of several regions in step through Kafka.
+ * {@code torc relay}: synchronizes regions through Kafka.
  *
- * <p>A relay has no state of its own. It asks each shard's primary for the names of changed keys ({@code TORC
- * CHANGES}), then for what other regions should get ({@code REGION CHANGED}), and writes that into its region's topic.
- * How far it is lies in a second topic. Relays of other regions read the first one and hand each event to the slot's
- * primary ({@code REGION MERGE}). Events may come twice and in any order; the nodes see to that.
+ * <p>A relay is stateless. It asks each primary for changed keys ({@code TORC CHANGES}) and their events ({@code REGION
+ * CHANGED}), publishes these to its region's topic, and records its progress in a second topic. Other regions' relays
+ * pass each event to the slot's primary ({@code REGION MERGE}), which tolerates duplicates and reordering.
  *
- * <p>Nobody waits for Kafka. While it is down, a relay stays where it is in the journals, and the lag grows.
+ * <p>Writes never wait for Kafka. While it is down, the lag grows.
  */
 @NullMarked
 package dev.torc.relay;

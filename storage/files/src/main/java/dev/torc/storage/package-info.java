@@ -1,7 +1,7 @@
 /**
- * The disk as the journal and the snapshots see it: files by name in one directory.
- * {@link dev.torc.storage.FileStorage} uses the file system. Tests use one in memory that forgets what was not synced,
- * and one that fails on command. {@link dev.torc.storage.WholeFile} writes the files that are replaced as a whole.
+ * The disk abstraction for the journal and snapshots: named files in one directory.
+ * {@link dev.torc.storage.FileStorage} is the real one; test implementations lose unsynced data or inject failures.
+ * {@link dev.torc.storage.WholeFile} replaces a file atomically.
  */
 @NullMarked
 package dev.torc.storage;

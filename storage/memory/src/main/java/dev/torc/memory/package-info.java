@@ -1,7 +1,4 @@
-/**
- * Memory outside the heap: raw access, pages from the system, size-classed allocation with exact accounting,
- * compaction. Knows nothing of keys or values.
- */
+/** Off-heap memory: raw access, system pages, size-class allocation with exact accounting, and compaction. */
 @NullMarked
 package dev.torc.memory;
 

@@ -8,11 +8,11 @@
  *
  * <h2>Subpackages</h2>
  *
- * <p>Six lie below this package, and know neither partitions nor records: {@link dev.torc.store.hashing},
+ * <p>Six are below this package, and independent of partitions and records: {@link dev.torc.store.hashing},
  * {@link dev.torc.store.lock}, {@link dev.torc.store.notes}, {@link dev.torc.store.eviction},
- * {@link dev.torc.store.compression} and {@link dev.torc.store.curve}. Two lie above it, and see only what is public:
- * {@link dev.torc.store.types} and {@link dev.torc.store.marks}. A new class belongs into one of these if it can do
- * without a partition's internals.
+ * {@link dev.torc.store.compression} and {@link dev.torc.store.curve}. Two are above it, and use only its public API:
+ * {@link dev.torc.store.types} and {@link dev.torc.store.marks}. A new class belongs in one of these unless it needs a
+ * partition's internals.
  *
  * <h2>Rooms</h2>
  *

@@ -1,7 +1,6 @@
 /**
- * Values on an SSD. {@link dev.torc.tier.ValueLog} writes them to a {@link dev.torc.tier.Drive} in the order in which
- * they come, and finds them by their position. It knows nothing of keys. The package starts no thread, and gets time
- * and drive from its caller.
+ * The SSD tier's storage. {@link dev.torc.tier.ValueLog} appends values to a {@link dev.torc.tier.Drive}, and reads
+ * them by position. The caller supplies threads, time and the drive.
  */
 @NullMarked
 package dev.torc.tier;

@@ -1,10 +1,10 @@
 /**
- * Collections as bytes: lists, sets, sorted sets, hashes and the rows of streams; small ones in one piece of memory,
- * large ones in trees of nodes. Knows no key and no command.
+ * Collection encodings: lists, sets, sorted sets, hashes and the rows of streams; small ones are packed, and large ones
+ * are trees.
  *
- * <p>Reading order: {@link dev.torc.values.Collection} (what one is made of), {@link dev.torc.values.Space} (where it
- * lies), {@link dev.torc.values.Operations} (its changes as bytes, for the journal); then {@link dev.torc.values.Nodes}
- * and {@code Tree} for large ones.
+ * <p>Reading order: {@link dev.torc.values.Collection} (structure), {@link dev.torc.values.Space} (allocation),
+ * {@link dev.torc.values.Operations} (its changes as bytes, for the journal); then {@link dev.torc.values.Nodes} and
+ * {@code Tree} for large ones.
  */
 @NullMarked
 package dev.torc.values;

@@ -1,4 +1,4 @@
-/** Named objects in a folder or in an S3 bucket. The classes of the S3 client load with the first {@code s3://}. */
+/** Named objects in a directory or S3 bucket. The S3 client is loaded only for {@code s3://}. */
 @NullMarked
 package dev.torc.objects;
 

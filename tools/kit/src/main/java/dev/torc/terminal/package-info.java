@@ -1,4 +1,4 @@
-/** Output of commands, for people and programs: aligned tables, JSON, a line of progress. */
+/** Command output: tables, JSON and progress lines. */
 @NullMarked
 package dev.torc.terminal;
 

@@ -1,7 +1,7 @@
 /**
- * {@code torc replay}: sends a workload to a server as a cache-aside client would, and reports how often the cache had
- * the value. {@code workload} and {@code trace} make the requests, {@link ReplayRun} sends them in order,
- * {@link ReplayReport} prints the result.
+ * {@code torc replay}: sends a workload to a server as a cache-aside client would, and reports the hit ratio.
+ * {@code workload} and {@code trace} make the requests, {@link ReplayRun} sends them in order, {@link ReplayReport}
+ * prints the result.
  */
 @NullMarked
 package dev.torc.replay;

@@ -1,5 +1,5 @@
 /**
- * What can go wrong, by what the caller should do about it. All are unchecked and extend
+ * Exceptions, classified by how the caller should react. All are unchecked and extend
  * {@link dev.torc.client.error.TorcException}.
  *
  * <pre>

@@ -1,10 +1,9 @@
 /**
- * Values kept in this process, and how they never get older than the bound. Knows no loader. Internal, as
- * {@link dev.torc.client.node}.
+ * Near caches with bounded staleness. Internal, like {@link dev.torc.client.node}.
  *
- * <p>Reading order: {@link dev.torc.client.near.Confirmation} (until when a value may be used),
- * {@link dev.torc.client.near.Tracker} (one primary, which tells of changes), {@link dev.torc.client.near.NearCache}
- * (the values of one cache), {@link dev.torc.client.near.NearCaches} (all of them).
+ * <p>Reading order: {@link dev.torc.client.near.Confirmation} (how long a value may be served),
+ * {@link dev.torc.client.near.Tracker} (invalidations from one primary), {@link dev.torc.client.near.NearCache},
+ * {@link dev.torc.client.near.NearCaches}.
  */
 @NullMarked
 package dev.torc.client.near;

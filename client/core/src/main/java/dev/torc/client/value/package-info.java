@@ -1,5 +1,5 @@
 /**
- * Values as bytes: codecs, and the header that tells versions, compressed values and nulls apart. Knows no server.
+ * Serialization: codecs, and the header that marks versions, compression and nulls.
  *
  * <p>Reading order: {@link dev.torc.client.value.ValueCodec}, {@link dev.torc.client.value.Envelope}.
  */

@@ -1,7 +1,4 @@
-/**
- * Messages from server to server: what is published on one reaches the subscribers of the others. A server asks those
- * whose messages it wants, by TORC MESSAGES on their ordinary ports, and is to them a subscriber like any other.
- */
+/** Pub/sub across servers. A server subscribes to its peers with TORC MESSAGES on their ordinary ports. */
 @NullMarked
 package dev.torc.messaging.channels;
 

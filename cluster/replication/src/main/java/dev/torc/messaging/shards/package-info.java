@@ -1,6 +1,6 @@
 /**
- * Commands that concern all shards of a cluster: the node that gets one passes it on to all primaries, and says who has
- * not confirmed it. A search goes the same way, and brings each primary's answer back.
+ * Scatter-gather for commands and searches that concern all shards. The receiving node forwards them to every primary,
+ * and reports any that did not confirm.
  */
 @NullMarked
 package dev.torc.messaging.shards;

@@ -1,6 +1,6 @@
 /**
- * The primary's side: a thread for each replica reads the journal and sends it. Nobody else waits for a replica, unless
- * a setting or a command asks for it.
+ * The primary's side: sends the journal to each replica. Writes wait for a replica only if a setting or command
+ * requires it.
  */
 @NullMarked
 package dev.torc.replication.primary;

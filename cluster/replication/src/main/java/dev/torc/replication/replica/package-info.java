@@ -1,7 +1,4 @@
-/**
- * The replica's side: one thread connects to the primary, copies what is missing and makes the primary's changes as
- * they come, group by group.
- */
+/** The replica's side: connects to the primary, syncs what is missing, and applies changes one group at a time. */
 @NullMarked
 package dev.torc.replication.replica;
 

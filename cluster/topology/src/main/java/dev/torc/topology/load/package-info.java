@@ -1,7 +1,4 @@
-/**
- * Which shard has more to do or to keep than the others, and which slots should move because of it. Decides by figures
- * that others measure.
- */
+/** Finds hot or full shards, and chooses slots to migrate, from measurements that the caller supplies. */
 @NullMarked
 package dev.torc.topology.load;
 

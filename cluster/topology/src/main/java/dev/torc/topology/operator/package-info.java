@@ -1,6 +1,6 @@
 /**
- * What an operator may ask for: each request is a pure step from one topology to the next. Whoever asks commits it,
- * expecting the version that the step began with; the active manager then does what it takes to get there.
+ * Operator requests, each a pure function from one topology to the next. The requester commits the result by
+ * compare-and-set, and the active manager converges on it.
  */
 @NullMarked
 package dev.torc.topology.operator;

@@ -1,6 +1,4 @@
-/**
- * What a handler sees: its call with arguments, keys and reply, the server, and the registry that it is attached to.
- */
+/** The handler API: the call with its arguments, keys and reply, the server, and the registry. */
 @NullMarked
 package dev.torc.commands.call;
 

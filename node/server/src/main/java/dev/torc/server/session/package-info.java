@@ -1,5 +1,5 @@
 /**
- * Sessions turn bytes into commands and replies into bytes, and know no transport.
+ * Sessions turn bytes into commands and replies into bytes, independently of the transport.
  * {@link dev.torc.server.session.Session} is one connection. {@link dev.torc.server.session.LoopContext} is what the
  * sessions of one event loop share. {@link dev.torc.server.session.NetworkMemory} has the budget of all their buffers.
  */

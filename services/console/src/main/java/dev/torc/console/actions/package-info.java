@@ -1,5 +1,5 @@
 /**
- * What operators do to a cluster: each action first says what it will do. The program around provides the managers, by
+ * Operator actions, each with a preview. The host program provides access to the managers through
  * {@link dev.torc.console.actions.ClusterControl}.
  */
 @NullMarked

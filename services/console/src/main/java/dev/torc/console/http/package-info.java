@@ -1,7 +1,4 @@
-/**
- * HTTP as the console needs it: requests with JSON or bytes, problems as replies, the page's files, and which requests
- * are refused because another site's page may have sent them. Knows nothing of servers and keys.
- */
+/** The console's HTTP layer: request bodies, error responses, static files and cross-site protection. */
 @NullMarked
 package dev.torc.console.http;
 

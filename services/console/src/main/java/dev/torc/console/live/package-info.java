@@ -1,7 +1,4 @@
-/**
- * How the nodes are, now and in the last minutes. One thread asks them for all pages together, and only while somebody
- * looks.
- */
+/** Current and recent node status. One thread polls the nodes for all viewers. */
 @NullMarked
 package dev.torc.console.live;
 

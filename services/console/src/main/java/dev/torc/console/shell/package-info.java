@@ -1,4 +1,4 @@
-/** Any command over HTTP, sent to the node that has its key, and what the servers say about their commands. */
+/** Runs any command over HTTP on the node that owns its key, and serves command documentation. */
 @NullMarked
 package dev.torc.console.shell;
 

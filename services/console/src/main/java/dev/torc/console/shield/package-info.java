@@ -1,4 +1,4 @@
-/** The shield's rules with their figures, and where more would help. All commands run as the user. */
+/** Shield rules, statistics and suggestions. All commands run as the user. */
 @NullMarked
 package dev.torc.console.shield;
 

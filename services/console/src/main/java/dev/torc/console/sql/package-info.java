@@ -1,4 +1,4 @@
-/** SQL over the keys, with the rights of the user who asks. */
+/** SQL queries, run with the user's permissions. */
 @NullMarked
 package dev.torc.console.sql;
 

@@ -1,7 +1,4 @@
-/**
- * Users of the servers who are logged in at the console, and the commands that they send. All commands run with the
- * rights of their user, so the servers decide what is allowed.
- */
+/** Console sessions. Every command runs as the logged-in user, so the servers enforce permissions. */
 @NullMarked
 package dev.torc.console.users;
 

@@ -1,6 +1,6 @@
 /**
- * Brings the changes of any source into a cluster. {@link dev.torc.follow.apply.DatabaseFollower} says why no old value
- * stays.
+ * Applies any source's changes to a cluster. {@link dev.torc.follow.apply.DatabaseFollower} explains why no stale value
+ * survives.
  */
 @NullMarked
 package dev.torc.follow.apply;

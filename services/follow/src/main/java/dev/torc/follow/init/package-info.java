@@ -1,4 +1,4 @@
-/** Proposes rules from PostgreSQL's catalog. What it proposes always parses, and what it leaves out has a comment. */
+/** Generates rules from a database's catalog. The output always parses, and each skipped table gets a comment. */
 @NullMarked
 package dev.torc.follow.init;
 

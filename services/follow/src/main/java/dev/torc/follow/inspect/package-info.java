@@ -1,6 +1,6 @@
 /**
- * The inspector: compares samples of the cache with the database, and counts the values that are too old. It only
- * reads. What it cannot compare is counted with a reason, and is neither right nor old.
+ * The read-only inspector, which compares sampled values with the database and counts the stale ones. Values that
+ * cannot be compared are counted separately, with a reason.
  */
 @NullMarked
 package dev.torc.follow.inspect;

@@ -1,7 +1,4 @@
-/**
- * Rules: which keys and tags a changed row ends, and what ends all values of a table. Nothing here knows a database or
- * a cache.
- */
+/** Rules that map a changed row or table to the keys and tags to invalidate. Independent of any database or cache. */
 @NullMarked
 package dev.torc.follow.rules;
 

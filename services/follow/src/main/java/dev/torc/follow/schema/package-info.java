@@ -1,4 +1,4 @@
-/** What MySQL's statements and foreign keys do to tables. The binary log's reader and Debezium's share it. */
+/** Derives the tables affected by MySQL statements and foreign keys, for both the binlog and Debezium sources. */
 @NullMarked
 package dev.torc.follow.schema;
 

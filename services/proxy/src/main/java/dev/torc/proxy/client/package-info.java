@@ -1,14 +1,13 @@
 /**
- * The clients of a proxy: parses their requests, sends them to the nodes, and returns the replies in order.
+ * Handles the proxy's clients: parses their requests, sends them to the nodes, and returns the replies in order.
  *
- * <p>Reading order is a request's way: {@link dev.torc.proxy.client.Client} finds it in the input,
+ * <p>Read it in request order: {@link dev.torc.proxy.client.Client} finds it in the input,
  * {@link dev.torc.proxy.client.Dispatcher} sends it, and {@link dev.torc.proxy.client.RequestQueue} returns its reply.
  *
  * <h2>Rooms</h2>
  *
  * <p>The classes here read and change the state of a client and of its event loop, mostly without a lock. That state is
- * not public, so they stay in one package. A new class that can do without it belongs into one of the packages beside
- * this one.
+ * not public, so they stay in one package. A new class that does not need it belongs in a sibling package.
  *
  * <p>The package is divided into rooms. A room may use the {@code shared} classes of the rooms that it names under
  * {@code uses}. No other room uses its {@code own} classes. {@code RoomsTest} compares this table with the compiled

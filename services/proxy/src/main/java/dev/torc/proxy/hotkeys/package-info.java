@@ -1,10 +1,9 @@
 /**
- * Answers GETs of the most read keys without asking a node. Each event loop has its own
- * {@link dev.torc.proxy.hotkeys.HotKeys}, which says how old a value may be.
+ * Caches hot keys in the proxy. Each event loop has its own {@link dev.torc.proxy.hotkeys.HotKeys}, which documents the
+ * staleness bound.
  *
- * <p>The package knows no client, so its caller has two duties. It reports each write to
- * {@link dev.torc.proxy.hotkeys.WrittenKeys} before the client gets the reply. And it reports REGION FRESH and REGION
- * WAIT to the client's {@link dev.torc.proxy.hotkeys.Freshness}.
+ * <p>The caller must report each write to {@link dev.torc.proxy.hotkeys.WrittenKeys} before the client gets the reply,
+ * and REGION FRESH and REGION WAIT to the client's {@link dev.torc.proxy.hotkeys.Freshness}.
  */
 @NullMarked
 package dev.torc.proxy.hotkeys;

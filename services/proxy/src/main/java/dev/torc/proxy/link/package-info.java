@@ -1,7 +1,6 @@
 /**
- * Connections to nodes, shared by the clients of an event loop. Each connection sends requests in the order in which
- * they were handed in, and replies arrive in that order. A request's bytes are kept until it is answered, so that it
- * can be sent again.
+ * Node connections, shared by an event loop's clients. Requests and replies are FIFO, and a request is retained until
+ * it is answered so that it can be retried.
  */
 @NullMarked
 package dev.torc.proxy.link;

@@ -1,7 +1,7 @@
 /**
- * Makes one reply from the replies of several nodes. Whoever sends a command in parts takes a
- * {@link dev.torc.proxy.merge.Merge} from {@link dev.torc.proxy.merge.Merges}, and adds each part's reply in the order
- * of sending. A merge sees only bytes: it knows no client and no node. It belongs to one event loop.
+ * Combines several nodes' replies into one. The sender takes a {@link dev.torc.proxy.merge.Merge} from
+ * {@link dev.torc.proxy.merge.Merges}, and adds the replies in the order of the requests. A merge is confined to one
+ * event loop.
  */
 @NullMarked
 package dev.torc.proxy.merge;

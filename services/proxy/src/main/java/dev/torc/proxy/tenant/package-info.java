@@ -1,8 +1,7 @@
 /**
- * Who may log in, and the limits that clients of one name share. A {@link dev.torc.proxy.tenant.Tenant} is one of the
- * proxy's own {@link dev.torc.proxy.tenant.Tenants}, or one of the {@link dev.torc.proxy.tenant.NodeUsers}. Only these
- * two change its password and limits. It stays the same object then, so its clients stay connected. The package counts
- * clients, but knows none. Any thread may read.
+ * Proxy authentication and per-user limits. A {@link dev.torc.proxy.tenant.Tenant} comes from
+ * {@link dev.torc.proxy.tenant.Tenants} or {@link dev.torc.proxy.tenant.NodeUsers}, which update it in place so that
+ * its clients stay connected. Any thread may read.
  */
 @NullMarked
 package dev.torc.proxy.tenant;

@@ -1,4 +1,4 @@
-/** Keeps indexes in step with the store, and finds the live entries that match a query. */
+/** Keeps indexes in sync with the store, and finds the live entries that match a query. */
 @NullMarked
 package dev.torc.search.index;
 

@@ -1,7 +1,7 @@
 /**
  * What FT.CREATE defines, and what all parts of search share: its errors and its time limit.
  *
- * <p>In all of search, a {@code String} has one character for each byte (Latin-1). So keys and values keep any bytes,
+ * <p>In all of search, a {@code String} has one character for each byte (Latin-1), so keys and values are binary-safe,
  * and compare as Redis compares them.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-/** Finds documents by tags, numbers, places and words: an inverted index outside the Java heap. */
+/** An off-heap inverted index of tags, numbers, locations and words. */
 @NullMarked
 package dev.torc.search.terms;
 

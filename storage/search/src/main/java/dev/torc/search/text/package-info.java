@@ -1,4 +1,4 @@
-/** Splits texts into words, and finds their stems. */
+/** Tokenizing and stemming. */
 @NullMarked
 package dev.torc.search.text;
 

@@ -1,4 +1,4 @@
-/** Finds the vectors that are nearest to another one. */
+/** Nearest-neighbor vector search. */
 @NullMarked
 package dev.torc.search.vector;
 

@@ -1,7 +1,7 @@
 /**
  * Decides which entry is evicted when memory is full. Each entry has ten bits of state in its index slot, and the
- * victim is chosen among the entries of a few buckets. This package knows neither the index nor records: the store
- * passes in hashes, states and sizes, and also the time and random numbers.
+ * victim is chosen among the entries of a few buckets. The store passes in hashes, states, sizes, the time and
+ * randomness.
  */
 @NullMarked
 package dev.torc.store.eviction;

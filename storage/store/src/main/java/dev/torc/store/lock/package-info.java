@@ -1,6 +1,6 @@
 /**
- * The lock of a partition, and who is told when a thread waits long for it. This package knows nothing else of the
- * store. A partition extends {@link dev.torc.store.lock.PartitionLock}, so taking the lock follows no pointer.
+ * The partition lock, and notification of long waits for it. A partition extends
+ * {@link dev.torc.store.lock.PartitionLock}, which saves a pointer dereference.
  */
 @NullMarked
 package dev.torc.store.lock;

@@ -1,4 +1,4 @@
-/** Bloom filters that grow, as opaque values. docs/format/bloom.md has their layout. */
+/** Scalable Bloom filters, as opaque values. docs/format/bloom.md has their layout. */
 @NullMarked
 package dev.torc.values.bloom;
 

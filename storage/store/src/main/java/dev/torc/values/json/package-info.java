@@ -1,4 +1,4 @@
-/** JSON documents as opaque values: their format, their text, and changes of their parts. */
+/** JSON documents as opaque values: encoding, parsing, printing and partial updates. */
 @NullMarked
 package dev.torc.values.json;
 

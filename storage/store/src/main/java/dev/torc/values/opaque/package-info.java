@@ -1,9 +1,9 @@
 /**
  * Opaque values: bytes that only their own type understands, such as JSON documents and Bloom filters. Redis calls them
- * module values. The store keeps them like strings, and a change of a part is a {@link dev.torc.values.opaque.Patch} of
- * byte ranges. So journal, replicas, slot moves and the SSD carry them without knowing them.
+ * module values. The store keeps them like strings, and a partial update is a {@link dev.torc.values.opaque.Patch} of
+ * byte ranges, so persistence, replication and the SSD need no type-specific code.
  *
- * <p>A client can send patches too. So a type trusts no byte: it reads through
+ * <p>Because clients can send patches, a type trusts no byte: it reads through
  * {@link dev.torc.values.opaque.OpaqueBytes}, which checks each access, and it bounds its loops and its depth.
  */
 @NullMarked

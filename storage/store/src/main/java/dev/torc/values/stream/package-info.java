@@ -1,9 +1,8 @@
 /**
  * Streams: entries ordered by their ids, consumer groups, and the entries that consumers have not acknowledged yet.
  *
- * <p>A stream is a {@link dev.torc.values.Collection} of rows, which are ordered by name. So every change of a stream
- * is a change of some rows. The journal, replicas and snapshots need no special code for it. The first byte of a row's
- * name tells its kind:
+ * <p>A stream is a {@link dev.torc.values.Collection} of rows, which are ordered by name, so the journal, replicas and
+ * snapshots need no special code for it. The first byte of a row's name gives its kind:
  *
  * <pre>
  *   name                        value

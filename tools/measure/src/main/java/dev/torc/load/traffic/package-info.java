@@ -1,6 +1,6 @@
 /**
- * Makes the requests of a load generator: chooses keys, sizes of values and commands, and writes the bytes. The caller
- * provides the random generator, so a seed repeats a run. Knows nothing of connections.
+ * Generates requests for load tests: keys, value sizes and commands. The caller supplies the random generator, so runs
+ * are reproducible.
  */
 @NullMarked
 package dev.torc.load.traffic;

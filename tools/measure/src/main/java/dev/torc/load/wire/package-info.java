@@ -1,6 +1,6 @@
 /**
- * Connections of programs that measure servers: addresses, login, and scanners that count replies. They parse as little
- * as a measurement needs, so that the client is never slower than the server.
+ * Connections for load generators. Reply scanners parse as little as possible, so that the client is not the
+ * bottleneck.
  */
 @NullMarked
 package dev.torc.load.wire;

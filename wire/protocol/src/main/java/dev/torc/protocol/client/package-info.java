@@ -1,7 +1,6 @@
 /**
- * The client's side of RESP2 and RESP3. {@link dev.torc.protocol.client.RespClient} sends commands over streams that it
- * is handed, and waits for the replies ({@link dev.torc.protocol.client.RespValue}). Opens no socket and knows no
- * command but AUTH and HELLO.
+ * A blocking RESP2 and RESP3 client. {@link dev.torc.protocol.client.RespClient} uses streams that the caller supplies,
+ * and returns {@link dev.torc.protocol.client.RespValue}s. The only commands built in are AUTH and HELLO.
  */
 @NullMarked
 package dev.torc.protocol.client;

@@ -1,7 +1,6 @@
 /**
- * Kinds of keys, as {@code SHIELD SUGGEST KINDS} tells them, and the rules of the shield that they call for. A server
- * judges its own kinds. A tool judges those of a whole cluster in the same way, since a lock at one node speaks against
- * a pattern that another would propose.
+ * Derives shield suggestions from the kinds of keys in {@code SHIELD SUGGEST KINDS}. Tools apply the same logic to a
+ * whole cluster, because a lock on one node rules out a pattern that another would suggest.
  */
 @NullMarked
 package dev.torc.protocol.kinds;

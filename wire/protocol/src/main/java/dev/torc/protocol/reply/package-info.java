@@ -1,8 +1,7 @@
 /**
  * Replies: the bytes waiting to be sent to one connection ({@link dev.torc.protocol.reply.Output}), the typed
  * RESP2/RESP3 writer on top of it ({@link dev.torc.protocol.reply.Reply}) and the error texts that all commands share
- * ({@link dev.torc.protocol.reply.Errors}). Knows no socket and no command; owns no thread: an output belongs to one
- * event loop.
+ * ({@link dev.torc.protocol.reply.Errors}). An output is confined to one event loop.
  */
 @NullMarked
 package dev.torc.protocol.reply;

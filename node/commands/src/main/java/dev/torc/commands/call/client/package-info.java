@@ -1,6 +1,4 @@
-/**
- * The connected clients: what commands know of them, what they have queued, and messages from other threads to them.
- */
+/** Per-client state: options, queued commands, and messages from other threads. */
 @NullMarked
 package dev.torc.commands.call.client;
 

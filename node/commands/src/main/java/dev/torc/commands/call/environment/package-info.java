@@ -1,4 +1,4 @@
-/** What commands need of disk, replicas, cluster and process. Other modules implement these interfaces. */
+/** The interfaces through which commands use the disk, replication, the cluster and the process. */
 @NullMarked
 package dev.torc.commands.call.environment;
 

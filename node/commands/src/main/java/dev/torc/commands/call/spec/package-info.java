@@ -1,14 +1,13 @@
 /**
- * What the server knows about each command, as data: arity, flags, where its keys stand, ACL categories, tips,
- * documentation. A command's handler is attached to its spec in a {@link dev.torc.commands.call.spec.CommandTable}; a
- * spec without a handler is an unknown command. So a new command needs no more than a handler, and {@code CONFIG HELP}
- * and its like follow from the specs.
+ * Command specs: arity, flags, key positions, ACL categories, tips, documentation. A command's handler is attached to
+ * its spec in a {@link dev.torc.commands.call.spec.CommandTable}; a spec without a handler is an unknown command. Help
+ * such as {@code CONFIG HELP} is generated from the specs.
  *
- * <p>There is one file a group beside these classes' resources ({@code string.specs}, {@code generic.specs} …).
- * {@code scripts/command-specs} takes the facts in it from a redis-server. The words are ours, and the tool leaves them
- * alone: {@code traits}, {@code databases}, {@code event}, {@code summary}, {@code complexity}, {@code history}, and
- * what replaces a deprecated command. A file opens with {@code group NAME}. Then each command is a block of lines,
- * indented by two spaces a level and closed by an empty line:
+ * <p>There is one resource file per group ({@code string.specs}, {@code generic.specs} …).
+ * {@code scripts/command-specs} takes the facts in it from a redis-server. It preserves the fields that we write:
+ * {@code traits}, {@code databases}, {@code event}, {@code summary}, {@code complexity}, {@code history}, and what
+ * replaces a deprecated command. A file opens with {@code group NAME}. Then each command is a block of lines, indented
+ * by two spaces per level and closed by an empty line:
  *
  * <pre>
  * command set                        full name; a subcommand is "config|get" and follows its container

@@ -1,6 +1,4 @@
-/**
- * States that features keep for a server, a client or an event loop. So these classes need no field for each feature.
- */
+/** Typed per-server, per-client and per-loop state, so that those classes need no field for each feature. */
 @NullMarked
 package dev.torc.commands.call.state;
 

@@ -1,7 +1,4 @@
-/**
- * What the commands on lists, sets, sorted sets and hashes share: scans, random members, waiting for the first filled
- * key.
- */
+/** What the collection commands share: scans, random members, and blocking on the first non-empty key. */
 @NullMarked
 package dev.torc.commands.data.collection;
 

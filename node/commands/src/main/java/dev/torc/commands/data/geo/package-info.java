@@ -1,6 +1,6 @@
 /**
- * Commands on places on the earth. Places are members of sorted sets whose scores are geohashes of 52 bits. Neighbours
- * mostly have similar scores, so an area is a few ranges of scores.
+ * Geospatial commands. A location is a sorted set member scored by its 52-bit geohash, so an area maps to a few score
+ * ranges.
  */
 @NullMarked
 package dev.torc.commands.data.geo;

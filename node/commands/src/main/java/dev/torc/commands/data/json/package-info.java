@@ -1,6 +1,6 @@
 /**
- * The commands on JSON documents. A handler finds places by a path, gathers its edits and its reply, and changes the
- * key last. So a command that fails has changed nothing, and its reply is replaced by the error.
+ * The commands on JSON documents. A handler evaluates a path, gathers its edits and its reply, and changes the key
+ * last, so a failed command changes nothing.
  *
  * <p>A path with {@code $} gets an array with an answer for each match. A legacy path gets one answer, or an error.
  */

@@ -1,6 +1,6 @@
 /**
- * The commands on streams: {@link dev.torc.commands.data.stream.StreamCommands}. What a stream is, and how groups and
- * pending entries lie in it, is in {@link dev.torc.values.stream}.
+ * Stream commands: {@link dev.torc.commands.data.stream.StreamCommands}. The storage layout is in
+ * {@link dev.torc.values.stream}.
  */
 @NullMarked
 package dev.torc.commands.data.stream;

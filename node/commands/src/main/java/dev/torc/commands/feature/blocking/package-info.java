@@ -1,4 +1,4 @@
-/** Interest of clients in single keys: keys that they watch (WATCH), wait for (BLPOP) or load (FETCH). */
+/** Tracks the keys that clients watch (WATCH), block on (BLPOP) or load (FETCH). */
 @NullMarked
 package dev.torc.commands.feature.blocking;
 

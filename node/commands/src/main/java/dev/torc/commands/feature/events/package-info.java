@@ -1,7 +1,4 @@
-/**
- * What happens to keys, and who is told: key-space events ({@code notify-keyspace-events}) and clients with near
- * caches. {@code EventNames} publishes the events of each command.
- */
+/** Keyspace notifications and near-cache invalidations. {@code EventNames} publishes each command's events. */
 @NullMarked
 package dev.torc.commands.feature.events;
 

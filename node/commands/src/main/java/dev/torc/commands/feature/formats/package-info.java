@@ -1,7 +1,6 @@
 /**
- * Servers of older versions beside this one. Replication and the cluster note their format levels in
- * {@link dev.torc.commands.feature.formats.OlderServers}, and commands that would store more than they can hold are
- * refused.
+ * Mixed-version support. {@link dev.torc.commands.feature.formats.OlderServers} records the peers' format levels, and
+ * commands that would create data they cannot store are refused.
  */
 @NullMarked
 package dev.torc.commands.feature.formats;

@@ -1,6 +1,6 @@
 /**
- * Notices of maintenance: clients that ask for them hear when their commands are about to wait for a failover or a move
- * of slots, and when that is over. They relax their time-outs meanwhile, and learn where to go on.
+ * Maintenance notifications. Clients that opt in are told when a failover or slot migration begins and ends, so that
+ * they can relax their timeouts and reconnect to the right node.
  */
 @NullMarked
 package dev.torc.commands.feature.maintenance;

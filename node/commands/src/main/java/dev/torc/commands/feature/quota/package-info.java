@@ -1,7 +1,6 @@
 /**
- * Budgets that all clients share. When one is full, the client that takes the most gives way:
- * {@link dev.torc.commands.feature.quota.QuotaUsage} finds it, and {@link dev.torc.commands.call.client.Shortages}
- * counts it. Each feature decides how it gives way without breaking a promise.
+ * Budgets that all clients share. When one is full, {@link dev.torc.commands.feature.quota.QuotaUsage} finds the
+ * largest holder, the feature reclaims from it safely, and {@link dev.torc.commands.call.client.Shortages} counts it.
  */
 @NullMarked
 package dev.torc.commands.feature.quota;

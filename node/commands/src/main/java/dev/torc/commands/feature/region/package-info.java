@@ -1,6 +1,6 @@
 /**
- * The data of several regions. Each region has a cluster of its own, and relays carry events between them. This package
- * makes the events and merges those of others. A relay never looks into an event.
+ * Multi-region data. Each region has its own cluster, and relays carry events between them. This package creates events
+ * and merges those of others. Events are opaque to relays.
  *
  * <p><b>Commands.</b> They concern database 0. Like any command with keys, REGION CHANGED and MERGE take keys of one
  * hash slot in a cluster.
@@ -26,27 +26,27 @@
  * REGION INFO                              a map: region, number, clock, counters
  * </pre>
  *
- * <p><b>Events</b> describe the key's present state, not a change. So a relay may drop all but the last event of a key,
+ * <p><b>Events</b> describe the key's current state, not a change, so a relay may drop all but the last event of a key,
  * send it twice, or late. It asks for events when it sends them.
  *
  * <p><b>What is sent.</b> Relays find the keys in the journal. A write without an effect gets there by
  * {@link dev.torc.commands.feature.region.DeclaredChanges}.
  *
  * <p><b>Invalidate mode</b> is the default. An event says that the key has a value with this digest, or none. Another
- * region forgets its own value unless that has the same digest. It does so like an eviction, and tells nobody.
+ * region drops its value unless the digest matches. Like an eviction, that produces no event.
  *
  * <p><b>Replicate mode</b> is for keys that match {@code region-replicate}. An event has the whole state, with the
- * {@code Stamp}s of its parts. The states are CRDTs. The merge of two is their least upper bound: in any order, and
- * however often, all regions come to the same state. Eviction and expiry stay local.
+ * {@code Stamp}s of its parts. The states are CRDTs. The merge of two is their least upper bound: regions converge
+ * regardless of order and duplicates. Eviction and expiry stay local.
  *
  * <p><b>How writes get stamps.</b> {@link dev.torc.commands.feature.region.WriteStamps} runs each command that writes.
- * Meanwhile {@code OwnWrites} notes which replicated keys change. Behind the command, under the same locks, their
- * stamps are written to the hidden database ({@code StampRecords}). {@code StampTidying} forgets them again.
+ * Meanwhile {@code OwnWrites} notes which replicated keys change. After the command, under the same locks, their stamps
+ * are written to the hidden database ({@code StampRecords}). {@code StampTidying} removes them later.
  *
  * <p><b>Lost journal.</b> If a relay cannot know which keys have changed, anti-entropy repair runs both ways: other
  * regions forget the slots (REGION FORGET SLOTS), and slots with another REGION DIGEST get all REGION EVENTS. A
  * replicated value is not forgotten for that, because it may be the last copy. Lost invalidations are sent again
- * (REGION HISTORY). Where these are not known any more, the tagged values stay that have outlived them (REGION RETAIN).
+ * (REGION HISTORY). If those are no longer known, only the tagged values that survived them are kept (REGION RETAIN).
  */
 @NullMarked
 package dev.torc.commands.feature.region;

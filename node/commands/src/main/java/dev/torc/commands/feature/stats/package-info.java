@@ -1,6 +1,6 @@
 /**
- * Statistics about the running server. Each event loop mostly has counters of its own and writes them without a lock;
- * readers add the loops up and get slightly old values. Nothing here reads a clock or allocates once it is running.
+ * Server statistics. Most counters are per event loop and unsynchronized, so readers sum them and may see slightly
+ * stale values. Nothing here reads a clock, or allocates after startup.
  */
 @NullMarked
 package dev.torc.commands.feature.stats;

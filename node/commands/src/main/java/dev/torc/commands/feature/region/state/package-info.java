@@ -1,9 +1,8 @@
 /**
- * What regions know of a key in replicate mode, as plain objects:
- * {@link dev.torc.commands.feature.region.state.KeyState} has what commands do to it,
- * {@link dev.torc.commands.feature.region.state.Merge} joins what two regions know, and
- * {@link dev.torc.commands.feature.region.state.StateFormat} writes it as bytes. Nothing here knows a store, a clock or
- * a network, so that a test can play thousands of lives.
+ * The CRDT for replicated keys. {@link dev.torc.commands.feature.region.state.KeyState} applies local commands,
+ * {@link dev.torc.commands.feature.region.state.Merge} joins two regions' states, and
+ * {@link dev.torc.commands.feature.region.state.StateFormat} serializes them. It depends on no store, clock or network,
+ * so tests can run thousands of histories.
  */
 @NullMarked
 package dev.torc.commands.feature.region.state;
