@@ -1,4 +1,4 @@
-"""Processor time of a server, and the share of the JVM's compilers. Code is warm if that share is next to none."""
+"""CPU time of a server, and the share of the JVM's compilers. Code is warm if that share is next to none."""
 
 import time
 from contextlib import suppress
@@ -11,7 +11,7 @@ PAUSE_S_MAX = 3
 
 
 class Stopwatch:
-    """Counts the processor time of all threads of a server from now on, in the scheduler's nanoseconds."""
+    """Counts the CPU time of all threads of a server from now on, in the scheduler's nanoseconds."""
 
     def __init__(self, server):
         self.threads = Path(f"/proc/{server.process.pid}/task")

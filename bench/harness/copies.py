@@ -1,4 +1,4 @@
-"""Full copies and snapshots of incompressible values: GB a processor second, and what the busiest serial thread allows."""
+"""Full copies and snapshots of incompressible values: GB per CPU second, and what the busiest serial thread allows."""
 
 import os
 import statistics
@@ -17,7 +17,7 @@ ROUNDS = 3  # a primary of Torc makes a replica wait for its fourth copy
 POLL_S = 0.05
 COMPILER = "CompilerThre"  # its time does not grow with the data
 WORKERS = ("torc-copy-", "torc-lane-")  # a larger machine has more of them
-HEADS = ["s", "GB a processor second", "without compilers", "busiest serial thread", "its seconds", "its ceiling, GB/s"]
+HEADS = ["s", "GB per CPU second", "without compilers", "busiest serial thread", "its seconds", "its ceiling, GB/s"]
 
 
 def fill(server, megabytes):
@@ -36,7 +36,7 @@ def fill(server, megabytes):
 
 
 class Meter:
-    """Processor time of a server's threads and children from now on. One that ends counts until the last look."""
+    """CPU time of a server's threads and children from now on. One that ends counts until the last look."""
 
     def __init__(self, server):
         self.server = server

@@ -2,7 +2,7 @@
 
 A script prints one line of JSON for each figure, and bench/report reads them:
 
-    Figure: {"name": "GET, P=16, processor µs", "better": "less", "torc": [0.97, 0.99], "release": [0.83, 0.82]}
+    Figure: {"name": "GET, P=16, CPU µs", "better": "less", "torc": [0.97, 0.99], "release": [0.83, 0.82]}
 
 The lists have one value for each turn, so values at the same place were measured under like conditions.
 """

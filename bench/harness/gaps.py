@@ -19,7 +19,7 @@ GAP_S = 0.0002
 
 
 class Gaps:
-    """Finds times in which none of some clocks of processor time went on."""
+    """Finds times in which none of some clocks of CPU time went on."""
 
     def __init__(self, *clocks):
         self.clocks = clocks

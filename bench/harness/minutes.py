@@ -178,7 +178,7 @@ def _prepare(server, state, load, client_core):
 
 
 def summary(results):
-    heads = ["p99 in ms", "median phase", "worst phase", "met no gap", "their median phase", "their worst", "processor time"]
+    heads = ["p99 in ms", "median phase", "worst phase", "met no gap", "their median phase", "their worst", "CPU time"]
     rows = []
     for r in results:
         share = sum(map(len, r.latencies(with_gaps=False))) / sum(map(len, r.phases))
@@ -214,7 +214,7 @@ def full_load(kinds, chosen):
         rates = [[seen.per_second for second, seen in rounds if second < at + 1][-2:] for at in FULL_LOAD_S]
         longest = max(seen.longest for _, seen in rounds)
         rows.append([kind.name, *(f"{statistics.mean(rate) / 1e3:,.0f}" for rate in rates), f"{longest:.0f} ms"])
-    return table(["thousand requests a second", *(f"after {at} s" for at in FULL_LOAD_S), "longest wait"], rows)
+    return table(["thousand requests per second", *(f"after {at} s" for at in FULL_LOAD_S), "longest wait"], rows)
 
 
 def by_phase(results):

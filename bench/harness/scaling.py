@@ -1,4 +1,4 @@
-"""The parts `curve` and `hot` of bench/cores: requests a second with 1, 2, 4 … event loops."""
+"""The parts `curve` and `hot` of bench/cores: requests per second with 1, 2, 4 … event loops."""
 
 import statistics
 import sys
@@ -23,7 +23,7 @@ SHARED_LEGEND = "Where CPUs are SHARED, the generators take much of the server's
 
 
 def rate(measured, split):
-    """Million requests a second as a cell, with a mark if the generators were the limit."""
+    """Million requests per second as a cell, with a mark if the generators were the limit."""
     is_held_back = not split.is_shared and measured.generators_busy >= SATURATED
     return f"{'≥ ' if is_held_back else ''}{measured.per_second / 1e6:.2f}"
 
@@ -58,7 +58,7 @@ def curve(measured, cores, chosen):
                 cells = [f"{rate(result, split)} ({result.cpu_us:.2f})" for result in results]
                 rows[name].append([f"{name}, {counted(split.loops, 'loop')}", split.describe(), *cells])
     print(
-        f"Million requests a second, and in brackets processor µs of each. {human(chosen.keys)} keys, "
+        f"Million requests per second, and in brackets CPU µs of each. {human(chosen.keys)} keys, "
         f"P={chosen.pipeline}, {medians(chosen.rounds)}.\nThe peers have as many `io-threads` as Torc has loops.\n"
     )
     print(table(["", "CPUs", *(kind.name for kind in measured)], [row for each in rows.values() for row in each]))
@@ -87,9 +87,9 @@ def hot(torc, cores, chosen):
             held, handover = held_ns(one), handover_ns(split.server)
             ceiling = (
                 f"By the waits of two loops, a GET holds the lock for {held:.0f} ns. Handing it to another core takes "
-                f"{handover:.0f} ns.\nSo the computed ceiling of one key is {1e3 / (held + handover):.1f} million GETs a second.\n"
+                f"{handover:.0f} ns.\nSo the computed ceiling of one key is {1e3 / (held + handover):.1f} million GETs per second.\n"
             )
-    print(f"Million GETs a second, with one connection for each loop and long pipelines; {medians(chosen.rounds)}.\n")
+    print(f"Million GETs per second, with one connection for each loop and long pipelines; {medians(chosen.rounds)}.\n")
     print(table(["", "CPUs", "a key for each", "% that wait", "one key for all", "% that wait"], rows))
     print(f"\n{CPUS_LEGEND}\nThese generators need little time, so sharing costs little.\n\n{ceiling}")
 

@@ -112,7 +112,7 @@ def serial_times(threads):
 
 
 def ceiling(parts_ns):
-    """The most requests a second with any number of loops, from each serial part's time for a request.
+    """The most requests per second with any number of loops, from each serial part's time for a request.
 
     The parts work at the same time, so the slowest sets the pace. A pause stops them all, and is added.
     """
@@ -144,8 +144,8 @@ def serial(torc, cores, chosen):
     handover = statistics.median(handovers)
     rows = [_row(load, all_ns, parts | {IN_TURN: load.turns * handover}) for load, all_ns, parts in results]
     print(
-        f"Processor ns of a request, P={PIPELINE}: of the whole server, and of each serial part with its share of that.\n"
-        "The ceiling is computed from them, in million requests a second.\n"
+        f"CPU ns of a request, P={PIPELINE}: of the whole server, and of each serial part with its share of that.\n"
+        "The ceiling is computed from them, in million requests per second.\n"
     )
     print(table(["", "all", *PARTS, "ceiling"], rows))
     spread = f"from {min(handovers):.0f} to {max(handovers):.0f}"
@@ -197,7 +197,7 @@ class _Node:
         return requests
 
     def measure(self, load, seconds):
-        """Returns the server's processor ns for a request, and those of each serial part."""
+        """Returns the server's CPU ns for a request, and those of each serial part."""
         cpu_s, threads_ns, paused_ns = self.server.cpu_s(), self._threads_ns(), self._paused_ns()
         requests = self.play(load, seconds)
         parts = serial_times([(name, ns) for (_, name), ns in (self._threads_ns() - threads_ns).items()])
@@ -205,7 +205,7 @@ class _Node:
         return (self.server.cpu_s() - cpu_s) * 1e9 / requests, {part: ns / requests for part, ns in parts.items()}
 
     def _threads_ns(self):
-        """Processor time of all threads until now, by their id and name."""
+        """CPU time of all threads until now, by their id and name."""
         found = Counter()
         for server in filter(None, (self.server, self.replica)):
             for task in Path(f"/proc/{server.process.pid}/task").iterdir():

@@ -117,7 +117,7 @@ def die_with_parent():
 
 
 def cpu_s(pid):
-    """Processor time that a process has used until now: all its threads, user and system."""
+    """CPU time that a process has used until now: all its threads, user and system."""
     clock = ctypes.c_int()
     if ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)) != 0:
         raise RuntimeError(f"process {pid} is gone")
@@ -216,7 +216,7 @@ class Server:
             self.process.send_signal(signal.SIGCONT)
 
     def cpu_s(self):
-        """Processor time used until now by all its threads, user and system."""
+        """CPU time used until now by all its threads, user and system."""
         return cpu_s(self.process.pid)
 
     def fill(self, keys, value_bytes, ttl_s=None):

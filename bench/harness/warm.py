@@ -1,7 +1,7 @@
 """Memory that the machine has at hand.
 
 The first touch of memory that a virtual machine's host has yet to give, or took back because it was free for two seconds (free page
-reporting), can cost 3 s of processor time a gigabyte, whoever touches it. That is a property of the machine and differs from run to run.
+reporting), can cost 3 s of CPU time a gigabyte, whoever touches it. That is a property of the machine and differs from run to run.
 So a process that is to be measured without it is given memory that was touched before: it is held here, and let go as the process grows.
 """
 

@@ -21,8 +21,6 @@ class BenchReportTest {
     /** A row whose last cell is a command without its {@code bench/}. */
     private static final Pattern FURTHER_FIGURE = Pattern.compile("(?m)\\| `(bench/[a-z-]+(?: [^`]+)?)` \\|$");
 
-    private static final String LOSSES = "<!-- bench/report's losses -->\nthe old list\n<!-- end -->\n";
-
     @TempDir
     Path folder;
 
@@ -66,12 +64,12 @@ class BenchReportTest {
                 "mixed",
                 figures + figure("noise", "less", "2", "1") + figure("late noise", "less", "1", "1"),
                 figures + figure("noise", "less", "1", "1") + figure("late noise", "less", "2", "1"));
-        Path page = Files.writeString(folder.resolve("page.md"), block(command, "old") + LOSSES);
+        Path page = Files.writeString(folder.resolve("page.md"), block(command, "old"));
 
         String said = Commands.run(Map.of(), report(page));
 
         String list = """
-                Compared with the last release: 1 of 1 table. A tenth worse:
+                Compared with the last release: 1 of 1 table. At least 10% worse:
 
                 - slower: 1.11 against 1, then 1.11 against 1.
                 - less throughput: 1,780 against 2,000, then 1,780 against 2,000.
@@ -79,30 +77,29 @@ class BenchReportTest {
                 """;
         assertThat(said).endsWith(list);
         assertThat(Files.readString(page))
-                .endsWith(list + "<!-- end -->\n")
-                .contains("| first run |", "12 figures, 3 a tenth worse")
-                .doesNotContain("Figure:", "second run", "the old list");
+                .contains("| first run |")
+                .doesNotContain("Figure:", "second run", "last release");
         assertThat(folder.resolve("mixed.calls")).hasContent("--release\n--release --servers torc");
     }
 
     @Test
     void measuresOnlyOnceIfNothingSeemsWorse() throws Exception {
         String command = comparing("same", figure("time", "less", "1", "1"), "");
-        Path page = Files.writeString(folder.resolve("page.md"), block(command, "old") + LOSSES);
+        Path page = Files.writeString(folder.resolve("page.md"), block(command, "old"));
 
-        assertThat(Commands.run(Map.of(), report(page))).endsWith("None of their figures is a tenth worse.\n");
+        assertThat(Commands.run(Map.of(), report(page))).endsWith("No result is 10% worse.\n");
         assertThat(folder.resolve("same.calls")).hasContent("--release");
     }
 
     @Test
-    void aRunOfSomeCommandsKeepsTheLossesOfTheOthers() throws Exception {
-        String worse = figure("time", "less", "2", "1");
-        String blocks = block(comparing("worse", worse, worse), "old")
-                + block(comparing("same", figure("size", "less", "1", "1"), ""), "old");
-        Path page = Files.writeString(folder.resolve("page.md"), blocks + LOSSES);
+    void theChartShowsTheResultsOfThePage() throws Exception {
+        Path page = Files.copy(Commands.ROOT.resolve("docs/benchmarks.md"), folder.resolve("page.md"));
 
-        assertThat(Commands.run(Map.of(), report(page, "/worse "))).contains("1 of 2 tables", "- time: 2 against 1");
-        assertThat(Commands.run(Map.of(), report(page, "/same "))).contains("2 of 2 tables", "- time: 2 against 1");
+        Commands.run(Map.of(), report(page, "--chart"));
+
+        assertThat(folder.resolve("page.svg"))
+                .as("run bench/report --chart")
+                .hasSameBinaryContentAs(Commands.ROOT.resolve("docs/benchmarks.svg"));
     }
 
     @Test
@@ -110,7 +107,7 @@ class BenchReportTest {
         String blocks = block(comparing("none", "", ""), "old")
                 + block(comparing("vague", figure("time", "other", "1", "1"), ""), "old")
                 + block(comparing("once", figure("time", "less", "2", "1"), ""), "old");
-        Path page = Files.writeString(folder.resolve("page.md"), blocks + LOSSES);
+        Path page = Files.writeString(folder.resolve("page.md"), blocks);
 
         assertThat(Commands.fail(report(page)))
                 .contains(
