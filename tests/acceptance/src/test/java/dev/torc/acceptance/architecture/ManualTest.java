@@ -3,6 +3,8 @@ package dev.torc.acceptance.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
+import dev.torc.peers.Large;
+import dev.torc.peers.Programs;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -14,6 +16,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Facts that have one page of the manual as their home. */
 class ManualTest {
@@ -76,5 +79,20 @@ class ManualTest {
 
     private static List<String> found(Pattern pattern, String text) {
         return pattern.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    @Large
+    @Test
+    void theSiteBuildsAndListsEveryPage(@TempDir Path site) throws Exception {
+        Programs.require("mkdocs", "mkdocs-material");
+        Process build = new ProcessBuilder("mkdocs", "build", "--strict", "--site-dir", site.toString())
+                .directory(Project.ROOT.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = build.inputReader().readAllAsString();
+
+        assertThat(build.waitFor()).as(output).isZero();
+        assertThat(output).doesNotContain("not included in the");
+        assertThat(site.resolve("search/search_index.json")).content().contains("stampede");
     }
 }

@@ -30,7 +30,7 @@ class ReadmeTest {
     private static final Pattern REMARK = Pattern.compile("(?<=\\S) {3,}.*");
 
     @ParameterizedTest
-    @CsvSource({"README.md, SHIELD", "docs/semantic-cache.md, FT.SEARCH"})
+    @CsvSource({"README.md, GET", "docs/semantic-cache.md, FT.SEARCH"})
     void theServerRepliesAsThePageShows(String page, String oneOfItsCommands, @TempDir Path folder) throws Exception {
         Programs.require("redis-cli", "redis-tools");
         List<String> lines = SESSION.matcher(Files.readString(Project.ROOT.resolve(page)))

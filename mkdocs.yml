@@ -1,0 +1,85 @@
+# The manual as a searchable site: `mkdocs build --strict`, or `mkdocs serve`. Needs mkdocs-material.
+site_name: Torc
+site_dir: target/site
+hooks: [scripts/site_hooks.py]
+theme:
+  name: material
+  font: false # no requests to other hosts
+  features: [navigation.tabs, navigation.sections, search.highlight]
+markdown_extensions:
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}} # the same anchors as on GitHub
+nav:
+  - Home: index.md
+  - Guides:
+      - Get started:
+          - Tutorial: tutorial.md
+          - Installation: install.md
+          - Migrating from Redis: migration.md
+      - Keep it fresh:
+          - The shield: shield.md
+          - Tags and leases: caching.md
+          - PostgreSQL: database.md
+          - MySQL and MariaDB: database-mysql.md
+          - Debezium: database-debezium.md
+      - Connect:
+          - Cluster clients: cluster-clients.md
+          - The proxy: proxy.md
+          - memcached: memcached.md
+          - Java: java-client.md
+          - Spring and JCache: java-frameworks.md
+      - Work with data:
+          - JSON: json.md
+          - Semantic caching: semantic-cache.md
+          - Lua scripts: scripts.md
+          - Replicated keys: replicated-keys.md
+          - SQL: sql.md
+  - Operations:
+      - Deploy:
+          - Clusters: operations.md
+          - Kubernetes: kubernetes.md
+          - Standalone replicas: replication.md
+          - Regions: regions.md
+          - Security: security.md
+      - Store:
+          - Persistence: persistence.md
+          - Backups: backups.md
+          - Compression: compression.md
+          - SSD tier: ssd.md
+          - Capacity planning: scale.md
+      - Observe:
+          - Monitoring: monitoring.md
+          - Console: console.md
+          - Hit curve: hit-curve.md
+          - Troubleshooting: troubleshooting.md
+  - Reference:
+      - Look up:
+          - Commands: commands.md
+          - Settings: settings.md
+          - Search: search.md
+          - Invalidation rules: database-rules.md
+          - Addresses: addresses.md
+          - Glossary: glossary.md
+      - Evaluate:
+          - Differences from Redis: differences.md
+          - Limits: limits.md
+          - Benchmarks: benchmarks.md
+          - Reliability: reliability/REPORT.md
+      - Formats:
+          - format/versions.md
+          - format/backup.md
+          - format/bloom.md
+          - format/collections.md
+          - format/entries.md
+          - format/hyperloglog.md
+          - format/journal.md
+          - format/json.md
+          - format/marks.md
+          - format/rdb.md
+          - format/region.md
+          - format/relay.md
+          - format/replication.md
+          - format/ssd.md
+          - format/topology.md
