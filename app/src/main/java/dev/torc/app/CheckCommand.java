@@ -22,40 +22,43 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "check",
-        description =
-                "Inspect snapshot and journal (AOF) of a server that is not running, and say what a start would do.",
+        description = "Verify a stopped server's snapshot and journal (AOF).",
         exitCodeOnInvalidInput = CheckCommand.NOT_CHECKED,
         exitCodeOnExecutionException = CheckCommand.NOT_CHECKED,
         footer = {
             "",
-            "Loads the files as a start would, and changes nothing. It needs memory for all keys and collections, but",
-            "not for the values of strings.",
+            "Loads the files as at startup, without changing them. It needs memory for all keys and"
+                    + " collections, but",
+            "not for string values.",
             "",
-            "Exit code, for the worse of the two starts:",
-            "  0  it would load everything",
-            "  1  the journal's end is torn, as a crash leaves it, and would be cut off",
-            "  2  something is damaged or not for this version, and the start would be refused",
-            "  3  nothing was checked: a wrong option, a file that cannot be read, or a directory in use by a server"
+            "Exit code, for the worse result with and without appendonly:",
+            "  0  everything would load",
+            "  1  the journal has a torn tail, as after a crash, which would be truncated",
+            "  2  a file is corrupt or from a newer version, and the server would not start",
+            "  3  nothing was checked: an invalid option, an unreadable file, or a directory in use"
         })
 final class CheckCommand extends TerminalCommand {
     static final int NOT_CHECKED = 3;
 
-    @Parameters(paramLabel = "DIR", description = "the server's setting dir")
+    @Parameters(paramLabel = "DIR", description = "the server's data directory")
     private Path directory = Path.of("");
 
     @Option(
             names = "--dbfilename",
             paramLabel = "NAME",
-            description = "the server's setting (default: ${DEFAULT-VALUE})")
+            description = "as in the server's configuration (default: ${DEFAULT-VALUE})")
     private String snapshotName = "dump.rdb";
 
     @Option(
             names = "--appenddirname",
             paramLabel = "NAME",
-            description = "the server's setting (default: ${DEFAULT-VALUE})")
+            description = "as in the server's configuration (default: ${DEFAULT-VALUE})")
     private String journalDirectory = "appendonlydir";
 
-    @Option(names = "--databases", paramLabel = "N", description = "the server's setting (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--databases",
+            paramLabel = "N",
+            description = "as in the server's configuration (default: ${DEFAULT-VALUE})")
     private int databases = 16;
 
     @Override

@@ -15,8 +15,8 @@ final class InternalFailure implements IExecutionExceptionHandler {
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
         PrintWriter err = command.getErr();
-        err.println(command.getCommandSpec().qualifiedName()
-                + ": Torc has failed. Please report this, with the lines below:");
+        err.println(
+                command.getCommandSpec().qualifiedName() + ": internal error. Please report it with the lines below:");
         trace.toString()
                 .replace("\t", "    ")
                 .lines()

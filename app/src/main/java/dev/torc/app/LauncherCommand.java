@@ -24,18 +24,16 @@ abstract sealed class LauncherCommand implements Callable<Integer> {
 
     @Command(
             name = "test",
-            description = "In Torc's sources: run the tests: the quick ones, all, or one.",
+            description = "Run the tests (in a source tree).",
             customSynopsis = "torc test [--quick | --large | --all] [OPTION...] [MODULE...] [NAME...]")
     static final class Test extends LauncherCommand {}
 
-    @Command(name = "lint", description = "In Torc's sources: run the static checks, or format the code.")
+    @Command(name = "lint", description = "Run the static checks or the formatter (in a source tree).")
     static final class Lint extends LauncherCommand {}
 
-    @Command(name = "package", description = "In Torc's sources: write an archive, a Debian package or an image.")
+    @Command(name = "package", description = "Build an archive, Debian package or image (in a source tree).")
     static final class Package extends LauncherCommand {}
 
-    @Command(
-            name = "train",
-            description = "Make the start-up cache for the Java found. Torc's sources do it by themselves.")
+    @Command(name = "train", description = "Build the JVM's startup cache.")
     static final class Train extends LauncherCommand {}
 }

@@ -30,20 +30,24 @@ import picocli.CommandLine.Option;
 /** {@code torc manager}: runs one of a cluster's managers until it is told to stop. */
 @Command(
         name = "manager",
-        description = "Run a manager of a cluster. Three of them, on three machines, go on when one is lost.",
+        description = "Run a cluster manager. Use three to survive the loss of one.",
         footer = {
             "",
-            "All managers get the same list, in the same order; --id is a manager's place in it. Between managers two more",
-            "ports are used, 1000 and 2000 above the one that is named, or host:port:port:port names all three. Example:",
+            "Give all managers the same list in the same order; --id is this manager's position in"
+                    + " it. Managers also use the",
+            "ports 1000 and 2000 above the given one, unless you write host:port:port:port. Example:",
             "  torc manager --id 1 --managers host1:2181,host2:2181,host3:2181 --dir /var/lib/torc-manager",
             "",
             "Without a password file anyone who reaches these ports can change the cluster.",
-            "Exit code: 0 after SIGTERM or SIGINT; 1 if it cannot start; 2 for a wrong option."
+            "Exit code: 0 after SIGTERM or SIGINT; 1 if it cannot start; 2 for an invalid option."
         })
 final class ManagerCommand extends TerminalCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ManagerCommand.class);
 
-    @Option(names = "--id", paramLabel = "N", description = "place in the list of managers (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--id",
+            paramLabel = "N",
+            description = "position in the list of managers (default: ${DEFAULT-VALUE})")
     private int id = 1;
 
     @Option(names = "--managers", paramLabel = "LIST", description = "all managers (default: ${DEFAULT-VALUE})")
@@ -52,16 +56,16 @@ final class ManagerCommand extends TerminalCommand {
     @Option(
             names = "--managers-file",
             paramLabel = "FILE",
-            description = "its first line replaces --managers. SIGHUP reads it again, after a manager has moved")
+            description = "read --managers from this file, and again on SIGHUP")
     private @Nullable Path managersFile;
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "for its data (default: manager-N)")
+    @Option(names = "--dir", paramLabel = "DIR", description = "data directory (default: manager-N)")
     private @Nullable Path directory;
 
     @Option(
             names = "--zookeeper",
             paramLabel = "SERVERS",
-            description = "ZooKeeper servers to use instead of those inside the managers, host1:2181,host2:2181")
+            description = "use an external ZooKeeper ensemble: host1:2181,host2:2181")
     private @Nullable String zookeeper;
 
     @Option(names = "--cluster-name", paramLabel = "NAME", description = "(default: ${DEFAULT-VALUE})")
@@ -70,43 +74,42 @@ final class ManagerCommand extends TerminalCommand {
     @Option(
             names = "--shards",
             paramLabel = "N",
-            description = "to form the cluster with; later: torc cluster resize (default: ${DEFAULT-VALUE})")
+            description = "initial number of shards; change it with torc cluster resize (default: ${DEFAULT-VALUE})")
     private int shards = 3;
 
     @Option(
             names = "--replicas",
             paramLabel = "N",
-            description = "of each shard, until torc cluster resize sets another number (default: ${DEFAULT-VALUE})")
+            description = "initial replicas per shard; change it with torc cluster resize (default: ${DEFAULT-VALUE})")
     private int replicas = 1;
 
     @Option(
             names = "--node-timeout",
             paramLabel = "MS",
-            description =
-                    "how long a node may be silent, to form the cluster with; later: torc cluster node-timeout (default: ${DEFAULT-VALUE})")
+            description = "initial node timeout; change it with torc cluster node-timeout (default: ${DEFAULT-VALUE})")
     private long nodeTimeout = SharedSettings.DEFAULT_TIMEOUT_MILLIS;
 
     @Option(
             names = "--lost-data",
             paramLabel = "WHAT",
             description = {
-                "if no node is left that has a shard's newest data:",
+                "what to do if no node has a shard's latest data:",
                 "review (wait for one, or for torc cluster continue),",
-                "continue (with the newest that is there),",
-                "empty (without data). Default: review. All managers need the same"
+                "continue (use the latest available data),",
+                "empty (start without data). Default: review. Must match on all managers"
             })
     private String lostData = "review";
 
     @Option(
             names = "--distrust-refusals",
-            description =
-                    "a refused connection does not prove that a node's process has ended: for networks that answer in a host's name. Failovers then wait for the primary lease")
+            description = "do not treat a refused connection as proof that a node is dead, because a firewall may"
+                    + " answer for it. Failovers then wait for the primary lease")
     private boolean distrustsRefusals;
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "its first line protects the cluster's data in ZooKeeper")
+            description = "file with the password that protects the cluster's state in ZooKeeper")
     private @Nullable Path passwordFile;
 
     @Option(
@@ -115,10 +118,7 @@ final class ManagerCommand extends TerminalCommand {
                     "reject every connection without that password, including those between managers. Set it on all managers or none")
     private boolean requiresPassword;
 
-    @Option(
-            names = "--node-password-file",
-            paramLabel = "FILE",
-            description = "its first line is the nodes' requirepass")
+    @Option(names = "--node-password-file", paramLabel = "FILE", description = "file with the nodes' requirepass")
     private @Nullable Path nodePasswordFile;
 
     @Option(names = "--tls-keys", paramLabel = "FILE", description = "PEM file with this manager's certificate and key")

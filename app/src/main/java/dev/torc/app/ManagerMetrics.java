@@ -13,10 +13,13 @@ final class ManagerMetrics {
     @Option(
             names = "--admin-port",
             paramLabel = "N",
-            description = "for /metrics, /health/live and /health/ready (default: none)")
+            description = "port for /metrics, /health/live and /health/ready (default: none)")
     private int port;
 
-    @Option(names = "--admin-bind", paramLabel = "ADDRESS", description = "of that port (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--admin-bind",
+            paramLabel = "ADDRESS",
+            description = "address for the admin port (default: ${DEFAULT-VALUE})")
     private String bind = "127.0.0.1";
 
     /** Opens the port. Returns null if none is wanted. */
@@ -28,7 +31,7 @@ final class ManagerMetrics {
 
     private static String text(ManagerProcess manager) {
         return new Exposition()
-                .gauge("torc_manager_active", "1 for the manager that decides", manager.isActive() ? 1 : 0)
+                .gauge("torc_manager_active", "1 on the active manager", manager.isActive() ? 1 : 0)
                 .gauge(
                         "torc_manager_cut_off",
                         "1 if ZooKeeper refuses this manager, or has not answered for seconds",

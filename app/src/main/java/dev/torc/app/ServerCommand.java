@@ -37,23 +37,23 @@ import picocli.CommandLine.ExitCode;
 /** {@code torc server}: reads settings as redis-server does, and runs the server until it is told to stop. */
 @Command(
         name = ServerCommand.NAME,
-        description = "Run the server.",
+        description = "Run a server.",
         customSynopsis = "torc server [FILE] [--SETTING VALUE...]...",
         footer = {
             "",
-            "FILE is a redis.conf. Settings have redis.conf's names, and win over the file.",
-            "With a memcached.conf, or memcached's options first, it takes memcached's place.",
+            "FILE is a redis.conf. Options use the same names, and override the file.",
+            "Given a memcached.conf or memcached's options, it is a drop-in for memcached.",
             "Examples:",
             "  torc server",
             "  torc server my.conf --port 7000 --maxmemory 2gb",
             "  torc server --save \"\" --appendonly no",
             "  torc server -m 1024 -p 11211",
             "",
-            "Without settings it listens on port 6379. Data takes up to three quarters of the",
-            "memory; then the keys used least are evicted (--maxmemory 0: no limit).",
+            "By default it listens on port 6379, uses up to 75%% of the memory for data, and",
+            "then evicts the least used keys (--maxmemory 0 removes the limit).",
             "docs/settings.md lists all settings.",
             "",
-            "Exit code: 0 after SHUTDOWN, SIGTERM or SIGINT; 1 for a wrong setting, if the",
+            "Exit code: 0 after SHUTDOWN, SIGTERM or SIGINT; 1 for an invalid setting, if the",
             "server cannot listen, or after a second SIGINT; 3 if the Java heap is exhausted."
         })
 final class ServerCommand implements Callable<Integer> {
@@ -125,7 +125,7 @@ final class ServerCommand implements Callable<Integer> {
             return ExitCode.SOFTWARE;
         }
         LOG.info(
-                "Torc {} starts, pid {}",
+                "Torc {} is starting, pid {}",
                 Version.current(),
                 ProcessHandle.current().pid());
         configuration.warnings().forEach(warning -> LOG.warn(text(warning)));
@@ -225,7 +225,7 @@ final class ServerCommand implements Callable<Integer> {
         Signals.on(name, () -> {
             if (!stopping.compareAndSet(false, true)) {
                 if (name.equals("INT")) {
-                    LOG.warn("Received SIGINT again, stopping at once");
+                    LOG.warn("Received SIGINT again, stopping immediately");
                     try {
                         server.abandon();
                     } finally {

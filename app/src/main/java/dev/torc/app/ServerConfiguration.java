@@ -33,7 +33,7 @@ record ServerConfiguration(String text, String options, String file, List<String
                     + " beside a redis.conf (expected: --SETTING VALUE, such as --port 7000)");
         }
         MemcachedOptions memcached = new MemcachedOptions(text, commandLine.memcached());
-        String warning = "The options are memcached's, so Redis's clients are served only with --port";
+        String warning = "These are memcached options, so Redis clients are served only with --port";
         if (!memcached.withoutEffect().isEmpty()) {
             warning += ". Without effect: " + String.join(", ", memcached.withoutEffect());
         }

@@ -39,7 +39,7 @@ record StartReport(Settings settings, Logger log) {
                 persistence.appendOnly.isOn() || !persistence.save.value().isEmpty();
         if (writes && Files.isDirectory(directory) && !Files.isWritable(directory)) {
             log.warn(
-                    "The folder {} cannot be written, so nothing will be saved. Change its owner, or set dir",
+                    "The directory {} cannot be written, so nothing will be saved. Change its owner, or set dir",
                     directory);
         }
     }
@@ -48,7 +48,7 @@ record StartReport(Settings settings, Logger log) {
         MemorySettings memory = settings.memory;
         long limit = memory.maxMemory.longValue();
         if (limit == 0) {
-            return "Data may take all memory (maxmemory 0)";
+            return "Data may use all memory (maxmemory 0)";
         }
         String policy = memory.maxMemoryPolicy.choice();
         String then = policy.equals("noeviction")
@@ -65,7 +65,7 @@ record StartReport(Settings settings, Logger log) {
     String tooLittleMemory(long machineBytes) {
         long limit = settings.memory.maxMemory.longValue();
         if (limit > 0 && limit < SMALL_BYTES) {
-            return "maxmemory " + limit + " is so many bytes (for megabytes: " + limit + "mb)";
+            return "maxmemory " + limit + " is in bytes (for megabytes: " + limit + "mb)";
         }
         long needed = MemoryNeed.ofThisProcess(settings).usualBytes();
         return machineBytes == 0 || needed <= machineBytes
@@ -85,7 +85,7 @@ record StartReport(Settings settings, Logger log) {
                 ? "each change to " + directory.resolve(FileNames.path(persistence.journalDirectory.value()))
                 : "";
         if (snapshots.isEmpty() && journal.isEmpty()) {
-            return "Data is in memory only and ends with the server (save \"\", appendonly no)";
+            return "Data is in memory only, and is lost when the server stops (save \"\", appendonly no)";
         }
         return "Data is saved: " + journal + (journal.isEmpty() || snapshots.isEmpty() ? "" : "; ") + snapshots;
     }

@@ -19,12 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * The training run for the start-up cache. Starts the real server in this process, as {@code torc server} does, and
- * lets it do a server's work: answer, evict, write its journal and read it, save during requests, load. Other servers
- * play {@link TrainingFailovers}. The JVM records the classes that it loads and links. At the end of the process it
- * writes them to the file that {@code -XX:AOTCacheOutput} names. A server with this cache starts sooner.
+ * The training run for the JVM's startup cache. It starts a real server in this process, and exercises requests,
+ * eviction, the journal, saving and loading, plus {@link TrainingFailovers}. On exit the JVM writes the loaded classes
+ * to {@code -XX:AOTCacheOutput}.
  *
- * <p>Exits with 0 only if the server answered everything and stopped. Otherwise the cache would record a failure.
+ * <p>Exits with 0 only if everything succeeded, so that the cache never records a failure.
  */
 public final class TrainingRun {
     /** Time limit in seconds. Training takes about a quarter of a minute, but much longer on a busy machine. */

@@ -182,4 +182,21 @@ class AllCommandsTest {
     void aWrongOptionOfCheckDoesNotLookLikeDamagedFiles() {
         assertThat(run(LINE, "check", "--unknown").exitCode()).isEqualTo(CheckCommand.NOT_CHECKED);
     }
+
+    @Test
+    void theMainHelpHasOneShortLineForEachCommand() {
+        CommandLine root = TorcCommand.line();
+        List<String> lines =
+                root.getUsageMessage(CommandLine.Help.Ansi.OFF).lines().toList();
+
+        assertThat(lines).allMatch(line -> line.length() <= 80);
+        root.getSubcommands().forEach((name, command) -> {
+            if (!command.getCommandSpec().usageMessage().hidden() && !name.equals("help")) {
+                assertThat(lines)
+                        .as(name)
+                        .filteredOn(line -> line.startsWith("  " + name + " "))
+                        .hasSize(1);
+            }
+        });
+    }
 }

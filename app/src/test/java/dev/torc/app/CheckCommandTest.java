@@ -267,7 +267,7 @@ class CheckCommandTest {
         assertThat(run.exitCode()).isEqualTo(REFUSES);
         assertThat(run.out())
                 .containsPattern("  appendonly.aof +15 bytes  Redis's append-only file")
-                .contains("yes, a start refuses the folder", "may be the only copy");
+                .contains("yes, a start refuses the directory", "may be the only copy");
         assertThatThrownBy(() -> start(true)).hasMessageContaining("appendonly.aof");
     }
 

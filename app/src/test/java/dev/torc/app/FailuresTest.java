@@ -44,7 +44,7 @@ class FailuresTest {
 
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
-                .startsWith("torc broken: Torc has failed")
+                .startsWith("torc broken: internal error")
                 .contains("IllegalArgumentException: no way to redis://***@host", "Broken.work", "a bug")
                 .doesNotContain("Usage", "--help", "secret");
     }

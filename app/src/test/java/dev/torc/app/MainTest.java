@@ -14,11 +14,11 @@ class MainTest {
     void helpNamesEveryCommandAndWhatItIsFor() {
         StringWriter out = new StringWriter();
 
-        int exitCode =
-                new CommandLine(new TorcCommand()).setOut(new PrintWriter(out)).execute("--help");
+        int exitCode = TorcCommand.line().setOut(new PrintWriter(out)).execute("--help");
 
         assertThat(exitCode).isZero();
-        assertThat(out.toString()).contains("server", "Run the server.", "test", "run the tests");
+        assertThat(out.toString())
+                .containsSubsequence("Run a cache:", "server", "Run a server.", "Build Torc:", "test", "Run the tests");
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code torc cache}: shows and sets the policies of caches. */
 @Command(
         name = "cache",
-        description = "Set once for all services how long the values of a cache live.",
+        description = "Set a cache's TTLs for all Java clients.",
         subcommands = {CacheCommand.OfOne.class, CacheCommand.OfAll.class})
 public final class CacheCommand extends CommandGroup {
     /** A command that talks to a server and prints policies. */
@@ -53,7 +53,7 @@ public final class CacheCommand extends CommandGroup {
 
         private static String text(Map<String, Policy> policies) {
             if (policies.isEmpty()) {
-                return "No cache has a policy: each service does what its code says.";
+                return "No cache has a policy, so each service uses its own settings.";
             }
             TextTable table = TextTable.ofWords().row("cache", "ttl", "fresh", "near");
             policies.forEach((cache, policy) ->
@@ -69,34 +69,35 @@ public final class CacheCommand extends CommandGroup {
     /** {@code torc cache policy}: shows or changes one cache's policy. */
     @Command(
             name = "policy",
-            description = "Show what holds for the values of a cache in all services, or change it.",
+            description = "Show or change a cache's policy for all services.",
             footer = {
                 "",
-                "The Java client follows within seconds, whatever the code of a service says. What was never set is as",
-                "the code says. Examples:",
+                "Java clients apply it within seconds, overriding their code. Options that were never"
+                        + " set keep the value from",
+                "the code. Examples:",
                 "  torc cache policy prices --ttl 10m --fresh 8m --near 10000",
-                "  torc cache policy prices --near 0                   no values in the memory of processes any more",
-                "  torc cache policy prices --clear                    each service does what its code says"
+                "  torc cache policy prices --near 0                   turn off the near caches",
+                "  torc cache policy prices --clear                    remove the policy"
             })
     static final class OfOne extends Showing {
         private static final Pattern NAME = Pattern.compile("[^\\s:*?\\[\\]{}\\\\]{1,200}");
 
-        @Parameters(paramLabel = "NAME", description = "of the cache, as the services' code has it")
+        @Parameters(paramLabel = "NAME", description = "the cache's name")
         private String cache = "";
 
-        @Option(names = "--ttl", paramLabel = "TIME", description = "how long a value lives: 500ms, 30s, 10m, 8h or 7d")
+        @Option(names = "--ttl", paramLabel = "TIME", description = "time to live: 500ms, 30s, 10m, 8h or 7d")
         private @Nullable String ttl;
 
         @Option(
                 names = "--fresh",
                 paramLabel = "TIME",
-                description = "after this time it is loaded again in the background, while all use the old one")
+                description = "reload in the background after this time, and serve the stale value meanwhile")
         private @Nullable String fresh;
 
-        @Option(names = "--near", paramLabel = "N", description = "how many values each process keeps in its memory")
+        @Option(names = "--near", paramLabel = "N", description = "near cache size per process")
         private @Nullable Integer near;
 
-        @Option(names = "--clear", description = "first forget what was set before")
+        @Option(names = "--clear", description = "remove the existing policy first")
         private boolean clear;
 
         @Override
@@ -126,7 +127,7 @@ public final class CacheCommand extends CommandGroup {
     @Command(
             name = "list",
             description = "List the caches that have a policy.",
-            footer = {"", "It looks at the names of all keys, which takes some seconds where there are millions."})
+            footer = {"", "This scans all keys, which takes a few seconds for millions."})
     static final class OfAll extends Showing {
         @Override
         Map<String, Policy> run(StoredPolicies policies) throws IOException {

@@ -65,7 +65,7 @@ record Policy(
     static long millis(String time) {
         Matcher parts = TIME.matcher(time);
         if (!parts.matches() || Long.parseLong(parts.group(1)) == 0) {
-            throw new UsageException("'" + time + "' is no time (expected: 500ms, 30s, 10m, 8h or 7d)");
+            throw new UsageException("'" + time + "' is not a duration (expected: 500ms, 30s, 10m, 8h or 7d)");
         }
         try {
             return Math.multiplyExact(Long.parseLong(parts.group(1)), MILLIS.getOrDefault(parts.group(2), 1L));

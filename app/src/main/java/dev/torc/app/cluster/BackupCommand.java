@@ -18,11 +18,11 @@ import picocli.CommandLine.Parameters;
 /** {@code torc cluster backup}: writes a file for each shard into a directory. */
 @Command(
         name = "backup",
-        description = "Save all keys of a cluster to a new directory, while it serves.",
+        description = "Back up a running cluster to a new directory.",
         footer = {
             "",
-            "Each shard's file has its keys as they were at one moment, when its copy ended.",
-            "torc cluster restore brings them back, also into a cluster of another size. Example:",
+            "Each shard's file is a consistent snapshot as of the end of its copy.",
+            "Use torc cluster restore to load it into a cluster of any size. Example:",
             "  torc cluster backup /backups/monday"
         })
 final class BackupCommand extends ClusterCommand.Looking {
@@ -47,7 +47,7 @@ final class BackupCommand extends ClusterCommand.Looking {
             throw new IOException("the cluster has no shards yet");
         }
         if (!topology.moves().isEmpty()) {
-            throw new IOException("slots move to other shards now: wait until torc cluster status shows no move");
+            throw new IOException("slots are migrating: wait until torc cluster status shows no migration");
         }
         return topology.shards().stream()
                 .map(shard -> new Sources.Source(

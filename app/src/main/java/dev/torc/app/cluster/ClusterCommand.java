@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code torc cluster}: shows a cluster's state, and asks its managers to change it. */
 @Command(
         name = "cluster",
-        description = "Try a cluster, look at one, or ask its managers for something.",
+        description = "Try, inspect, resize or maintain a cluster.",
         subcommands = {
             TryCommand.class,
             ClusterCommand.Status.class,
@@ -77,8 +77,7 @@ public final class ClusterCommand extends CommandGroup {
 
         int carryOut(ClusterObserver observer, String shard, Request request) throws IOException {
             if (!observer.carryOut(shard, request)) {
-                terminal.fail(
-                        "the managers have the request, and have not carried it out yet. See torc cluster status");
+                terminal.fail("the request is still pending at the managers. See torc cluster status");
                 return ExitCode.SOFTWARE;
             }
             Topology topology = observer.look().topology();
@@ -107,7 +106,7 @@ public final class ClusterCommand extends CommandGroup {
 
     @Command(
             name = "status",
-            description = "Say whether all is well, which shard has more load than others, and what to do.",
+            description = "Show the cluster's health and load, with advice for any problems.",
             footer = {"", "Exit code: 0 if every shard has a primary, 1 otherwise."})
     static final class Status extends Showing {
         @Override
@@ -123,7 +122,7 @@ public final class ClusterCommand extends CommandGroup {
 
     @Command(
             name = "nodes",
-            description = "List the nodes: their shard, state, address, zone, position in the journal and machine.")
+            description = "List the nodes with their shard, state, address, zone, journal position and machine.")
     static final class Nodes extends Showing {
         @Override
         List<String> lines(ClusterReport report) {
@@ -150,7 +149,7 @@ public final class ClusterCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "slots", description = "List which shard has which of the 16384 hash slots.")
+    @Command(name = "slots", description = "List the owners of the 16384 hash slots.")
     static final class Slots extends Showing {
         @Override
         List<String> lines(ClusterReport report) {
@@ -170,7 +169,7 @@ public final class ClusterCommand extends CommandGroup {
 
     @Command(
             name = "failover",
-            description = "Make another node of a shard primary. No write is lost, and clients see no error.",
+            description = "Promote a replica, without lost writes or client errors.",
             footer = {
                 "",
                 "Examples:",
@@ -178,7 +177,7 @@ public final class ClusterCommand extends CommandGroup {
                 "  torc cluster failover shard-1 --to 10.0.0.2:6379"
             })
     static final class FailOver extends Looking {
-        @Parameters(paramLabel = "SHARD", description = "as torc cluster status names it")
+        @Parameters(paramLabel = "SHARD", description = "the shard's name in torc cluster status")
         private String shard = "";
 
         @Option(
@@ -196,11 +195,12 @@ public final class ClusterCommand extends CommandGroup {
 
     @Command(
             name = "node-timeout",
-            description = "Show for how long a node may be silent before it is replaced, or change it.",
+            description = "Show or change how long a node may be unresponsive before a failover.",
             footer = {
                 "",
-                "It takes effect at once, on all managers and nodes. Shorter: failovers come sooner, also after a short",
-                "disturbance. Example:",
+                "Takes effect immediately on all managers and nodes. A shorter timeout fails over"
+                        + " sooner, even after a brief",
+                "hiccup. Example:",
                 "  torc cluster node-timeout 5000"
             })
     static final class NodeTimeout extends Looking {
@@ -219,13 +219,12 @@ public final class ClusterCommand extends CommandGroup {
 
     @Command(
             name = "continue",
-            description =
-                    "Have a shard go on whose newest data is gone. torc cluster status says when, and what is lost.")
+            description = "Resume a shard that has lost its latest data. torc cluster status shows what was lost.")
     static final class Continue extends Looking {
-        @Parameters(paramLabel = "SHARD", description = "as torc cluster status names it")
+        @Parameters(paramLabel = "SHARD", description = "the shard's name in torc cluster status")
         private String shard = "";
 
-        @Option(names = "--empty", description = "go on without any data, instead of with the newest that is there")
+        @Option(names = "--empty", description = "start empty instead of using the latest available data")
         private boolean empty;
 
         @Option(
@@ -241,7 +240,7 @@ public final class ClusterCommand extends CommandGroup {
                     && report.members(asked).stream()
                             .anyMatch(node -> report.state(node) == ClusterReport.NodeState.LOADING);
             if (report.state(asked) != ShardState.REVIEW && !waits) {
-                throw new IOException(shard + " goes on by itself: nothing has to be decided");
+                throw new IOException(shard + " will recover by itself: no decision is needed");
             }
             return carryOut(
                     observer,

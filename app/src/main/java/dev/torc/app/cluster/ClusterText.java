@@ -52,8 +52,8 @@ final class ClusterText {
                 .filter(node ->
                         name == null || node.id().equals(name) || node.address().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () -> new IOException(name + " is no replica in sync (expected: one of " + addresses + ")"));
+                .orElseThrow(() ->
+                        new IOException(name + " is not an in-sync replica (expected: one of " + addresses + ")"));
     }
 
     static SlotSet slots(Topology topology, String shard) {

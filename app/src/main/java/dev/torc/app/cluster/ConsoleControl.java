@@ -100,7 +100,7 @@ public final class ConsoleControl implements ClusterControl {
                 yield List.of(
                         next.address() + " becomes primary of " + shard.id() + ".",
                         report.members(shard).getFirst().address() + " becomes its replica.",
-                        "Clients wait for some milliseconds. No write is lost.");
+                        "Clients pause for a few milliseconds. No write is lost.");
             }
             case DRAIN -> {
                 Node node = ClusterText.node(report, action.of());
@@ -110,7 +110,7 @@ public final class ConsoleControl implements ClusterControl {
             case USE -> {
                 Node node = ClusterText.node(report, action.of());
                 Draining.use(report.topology(), node.id());
-                yield List.of(node.address() + " is used again, where a node is missing.");
+                yield List.of(node.address() + " returns to service wherever a node is missing.");
             }
             default -> moves(report, wanted(action, report).topology());
         };
@@ -129,7 +129,7 @@ public final class ConsoleControl implements ClusterControl {
                             ? "A spare takes its place in " + shard.id() + "."
                             : shard.id() + " has one node fewer then, as there is no spare.");
         }
-        lines.add("Its process goes on, and can be stopped when it is in no shard any more.");
+        lines.add("Its process keeps running, and can be stopped once it has left its shard.");
         return lines;
     }
 
@@ -154,7 +154,7 @@ public final class ConsoleControl implements ClusterControl {
                 yield List.of(
                         isDone
                                 ? next.address() + " is primary of " + shard.id() + " now."
-                                : "The managers have the request, and have not carried it out yet.");
+                                : "The request is still pending at the managers.");
             }
             case DRAIN -> {
                 Node node = ClusterText.node(report, action.of());

@@ -16,10 +16,10 @@ import picocli.CommandLine.Parameters;
 /** {@code torc cluster hand-over}: has another node take over from a primary that is about to be stopped. */
 @Command(
         name = "hand-over",
-        description = "Before a node is stopped: if it is a primary, a replica takes over first. No write is lost.",
+        description = "Hand the primary role to a replica before stopping a node. No write is lost.",
         footer = {
             "",
-            "It waits until a replica is in sync. A node that is no primary can be stopped at once. Example:",
+            "Waits until a replica is in sync. Returns immediately if the node is not a primary. Example:",
             "  torc cluster hand-over 10.0.0.7:6379 && systemctl stop torc"
         })
 public final class HandOverCommand extends ClusterCommand.Looking {
@@ -43,7 +43,7 @@ public final class HandOverCommand extends ClusterCommand.Looking {
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
         Node node = ClusterText.node(report, name);
         handOver(observer, report, node, patience);
-        terminal.println(node.address() + " is no primary: it can be stopped");
+        terminal.println(node.address() + " is not a primary: it can be stopped");
         return ExitCode.OK;
     }
 

@@ -84,16 +84,16 @@ final class LoadBalance {
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        TextTable table = TextTable.ofWords().row("shard", "operations a second", "after the moves");
+        TextTable table = TextTable.ofWords().row("shard", "operations per second", "after the moves");
         for (int i = 0; i < sources.size(); i++) {
             table.row(id(i), rounded(result.before()[i]), rounded(result.after()[i]));
         }
         lines.add("Measured for " + Plural.grouped(seconds, "second") + ":");
         lines.addAll(table.lines());
         if (isQuiet()) {
-            lines.add("That is too little to say which shard has too much to do.");
+            lines.add("That is too little traffic to tell which shard is overloaded.");
         } else if (result.moved() == 0 && result.stuck().isEmpty()) {
-            lines.add("No shard has a fifth more than its share: nothing has to move.");
+            lines.add("No shard is 20% above its share: nothing has to move.");
         }
         for (Stuck stuck : result.stuck()) {
             lines.addAll(explain(stuck, keys.get(stuck)));
@@ -122,7 +122,7 @@ final class LoadBalance {
                 key == null
                         ? "  Many keys of the slot are used. If they share a hash tag, such as {shop}, give them several."
                         : "  Its busiest key is '" + key.name() + "', with about "
-                                + Plural.grouped(key.perSecond(), "use") + " a second.");
+                                + Plural.grouped(key.perSecond(), "use") + " per second.");
         lines.add("  What helps: a near cache in the clients (CLIENT TRACKING), or reads from replicas (READONLY).");
         return lines;
     }

@@ -27,50 +27,49 @@ final class ManagerAccess {
             order = ORDER,
             paramLabel = "LIST",
             defaultValue = "${env:TORC_MANAGERS:-" + OF_TRY + "}",
-            description =
-                    "of the cluster, host1:2181,host2:2181; also from TORC_MANAGERS (default: those of torc cluster try)")
+            description = "the managers: host1:2181,host2:2181 (default: TORC_MANAGERS, or those of torc cluster try)")
     private String managers = OF_TRY;
 
     @Option(
             names = "--cluster-name",
             order = ORDER,
             paramLabel = "NAME",
-            description = "of the cluster (default: ${DEFAULT-VALUE})")
+            description = "cluster name (default: ${DEFAULT-VALUE})")
     private String cluster = DEFAULT_NAME;
 
     @Option(
             names = "--password-file",
             order = ORDER,
             paramLabel = "FILE",
-            description = "its first line is the nodes' setting cluster-password")
+            description = "file with the nodes' cluster-password")
     private @Nullable Path passwordFile;
 
     @Option(
             names = "--node-user",
             order = ORDER,
             paramLabel = "NAME",
-            description = "who logs in at the nodes, for their keys and figures (default: the default user)")
+            description = "user for reading the nodes' keys and statistics (default: the default user)")
     private @Nullable String nodeUser;
 
     @Option(
             names = "--node-password-file",
             order = ORDER,
             paramLabel = "FILE",
-            description = "its first line is the nodes' setting requirepass, or the password of --node-user")
+            description = "file with the nodes' requirepass, or the password of --node-user")
     private @Nullable Path nodePasswordFile;
 
     @Option(
             names = "--tls-keys",
             order = ORDER,
             paramLabel = "FILE",
-            description = "PEM file with a certificate and its key, where the managers want one")
+            description = "PEM file with a client certificate and key, if the managers require one")
     private @Nullable Path tlsKeys;
 
     @Option(
             names = "--tls-trusted",
             order = ORDER,
             paramLabel = "FILE",
-            description = "PEM file with the certificates to know managers and nodes by")
+            description = "PEM file with the CA certificates for managers and nodes")
     private @Nullable Path tlsTrusted;
 
     /** Returns an observer of the cluster that {@code torc cluster try} has started. */

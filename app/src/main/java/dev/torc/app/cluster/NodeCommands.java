@@ -29,9 +29,9 @@ final class NodeCommands {
     /** Waits until a node is in no shard, and returns a sentence that says so. */
     static String awaitDrained(ClusterObserver observer, Terminal terminal, Node node) throws IOException {
         String address = node.address();
-        new Waiting(observer, terminal, "torc cluster drain --undo " + address + " ends it.")
+        new Waiting(observer, terminal, "torc cluster drain --undo " + address + " cancels it.")
                 .until(report -> report.topology().shardOf(node.id()) == null, report -> state(report, node));
-        return address + " is in no shard any more: its process can be stopped.";
+        return address + " has left its shard: its process can be stopped.";
     }
 
     private static String state(ClusterReport report, Node node) {
@@ -54,13 +54,13 @@ final class NodeCommands {
 
     @Command(
             name = "drain",
-            description = "Take a node out of its shard, and do not use it again. Its process goes on.",
-            footer = {"", "A primary hands over first. A spare takes the place, if there is one."})
+            description = "Take a node out of service without stopping it.",
+            footer = {"", "A primary hands over first. A spare replaces it, if available."})
     static final class Drain extends ClusterCommand.Looking {
-        @Parameters(paramLabel = "NODE", description = "its address or id")
+        @Parameters(paramLabel = "NODE", description = "the node's address or id")
         private String node = "";
 
-        @Option(names = "--undo", description = "use the node again")
+        @Option(names = "--undo", description = "return the node to service")
         private boolean isUndone;
 
         @Override
@@ -79,10 +79,10 @@ final class NodeCommands {
 
     @Command(
             name = "replace",
-            description = "Have a spare node take the place of another one, on another machine for example.",
+            description = "Replace a node with a spare.",
             footer = {"", "Example: torc cluster replace 10.0.0.7:6379 10.0.0.9:6379"})
     static final class Replace extends ClusterCommand.Looking {
-        @Parameters(index = "0", paramLabel = "OLD", description = "address or id of the node that goes")
+        @Parameters(index = "0", paramLabel = "OLD", description = "address or id of the node to replace")
         private String old = "";
 
         @Parameters(index = "1", paramLabel = "NEW", description = "address or id of a spare node")

@@ -18,15 +18,15 @@ import picocli.CommandLine.Option;
 /** {@code torc cluster password}: changes {@code cluster-password} while the cluster serves. */
 @Command(
         name = "password",
-        description = "Change the managers' password (cluster-password) while the cluster serves.",
+        description = "Rotate the managers' password (cluster-password) without downtime.",
         footer = {
             "",
             "1. torc cluster password --password-file OLD --next NEW     both passwords work now",
-            "2. Restart managers and nodes with the new one, one after the other.",
+            "2. Restart managers and nodes with the new one, one at a time.",
             "3. torc cluster password --password-file NEW                only the new one works"
         })
 final class PasswordCommand extends TerminalCommand {
-    @Option(names = "--next", paramLabel = "FILE", description = "its first line is to work too, from now on")
+    @Option(names = "--next", paramLabel = "FILE", description = "file with an additional password to accept")
     private @Nullable Path next;
 
     @Mixin

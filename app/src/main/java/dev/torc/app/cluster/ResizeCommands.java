@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
  * Commands that make a cluster larger or smaller. They store the wanted topology, and show how the managers reach it.
  */
 final class ResizeCommands {
-    private static final String HOW_TO_STOP = "torc cluster rebalance shows how far it is, and with --stop ends it.";
+    private static final String HOW_TO_STOP = "torc cluster rebalance shows the progress, and --stop cancels it.";
 
     private ResizeCommands() {}
 
@@ -37,7 +37,7 @@ final class ResizeCommands {
         try {
             return Quantity.bytes(option);
         } catch (IllegalArgumentException e) {
-            throw new IOException("--max-rate " + option + " (expected: bytes a second, 20mb for example)", e);
+            throw new IOException("--max-rate " + option + " (expected: bytes per second, such as 20mb)", e);
         }
     }
 
@@ -50,7 +50,7 @@ final class ResizeCommands {
         @Option(names = "--dry-run", description = "only print which slots would move")
         boolean isDryRun;
 
-        @Option(names = "--json", description = "for programs: print the slots to move as JSON")
+        @Option(names = "--json", description = "print the slots to migrate as JSON")
         boolean json;
 
         @Option(names = "--no-wait", description = "do not wait until the slots have moved")
@@ -59,7 +59,7 @@ final class ResizeCommands {
         @Option(
                 names = "--max-rate",
                 paramLabel = "BYTES",
-                description = "a second that each shard may send, 20mb for example (default: no limit)")
+                description = "bytes per second that each shard may send, such as 20mb (default: no limit)")
         private String maxRate = "0";
 
         long maxRate() throws IOException {
@@ -124,17 +124,23 @@ final class ResizeCommands {
     @Command(
             name = "add-shard",
             description =
-                    "Make a new shard of spare nodes, and give it its share of the slots. Clients see redirects only.",
+                    "Create a shard from spare nodes, and migrate its share of the slots. Clients see only redirects.",
             footer = {
                 "",
-                "Start the new nodes first, as all others: torc server --cluster-managers ...",
-                "While slots still move, the same command shows how far it is, and adds nothing."
+                "Start the new nodes first: torc server --cluster-managers ...",
+                "During a migration, this command only shows the progress."
             })
     static final class AddShard extends Moving {
-        @Option(names = "--count", paramLabel = "N", description = "of new shards (default: ${DEFAULT-VALUE})")
+        @Option(
+                names = "--count",
+                paramLabel = "N",
+                description = "number of shards to add (default: ${DEFAULT-VALUE})")
         private int count = 1;
 
-        @Option(names = "--replicas", paramLabel = "N", description = "of each (default: as many as other shards have)")
+        @Option(
+                names = "--replicas",
+                paramLabel = "N",
+                description = "replicas per new shard (default: as in the other shards)")
         private int replicas = -1;
 
         @Mixin
@@ -189,26 +195,24 @@ final class ResizeCommands {
 
     @Command(
             name = "rebalance",
-            description = "Give each shard its share of the slots or of the load, or show how far slots that move are.",
+            description = "Even out slots or load across shards, or show the progress of a migration.",
             footer = {
                 "",
-                "--by load counts the operations on each slot for a while. The busiest slots leave a shard that has a",
-                "fifth more than its share. Look first: torc cluster rebalance --by load --dry-run"
+                "--by load measures the operations per slot, then migrates the busiest slots off any"
+                        + " shard that is",
+                "20%% above its share. Preview it with: torc cluster rebalance --by load --dry-run"
             })
     static final class Rebalance extends Moving {
-        @Option(names = "--stop", description = "leave every slot where it is now")
+        @Option(names = "--stop", description = "stop migrating slots")
         private boolean isStopped;
 
-        @Option(
-                names = "--by",
-                paramLabel = "WHAT",
-                description = "slots (the default): as many for each; load: as many operations a second for each")
+        @Option(names = "--by", paramLabel = "WHAT", description = "what to even out: slots (the default) or load")
         private String by = "slots";
 
         @Option(
                 names = "--measure",
                 paramLabel = "SECONDS",
-                description = "for how long --by load measures, 1 to 600 (default: ${DEFAULT-VALUE})")
+                description = "seconds to measure for --by load, 1 to 600 (default: ${DEFAULT-VALUE})")
         private int seconds = 10;
 
         private @Nullable LoadBalance balance;
@@ -255,10 +259,10 @@ final class ResizeCommands {
 
     @Command(
             name = "weight",
-            description = "Give a shard more slots than others, or fewer.",
-            footer = {"", "Example, for machines of twice the size: torc cluster weight shard-1 2"})
+            description = "Change a shard's share of the slots.",
+            footer = {"", "Example, for machines twice as large: torc cluster weight shard-1 2"})
     static final class Weight extends Moving {
-        @Parameters(index = "0", paramLabel = "SHARD", description = "as torc cluster status names it")
+        @Parameters(index = "0", paramLabel = "SHARD", description = "the shard's name in torc cluster status")
         private String shard = "";
 
         @Parameters(index = "1", paramLabel = "N", description = "1 to 100; a new shard has 1")
@@ -280,10 +284,10 @@ final class ResizeCommands {
 
     @Command(
             name = "remove",
-            description = "Take a shard or a node out of the cluster, so that its processes can be stopped.",
+            description = "Remove a shard or node from the cluster, so that it can be stopped.",
             footer = {
                 "",
-                "A shard's slots go to the others first. A node's place is taken by a spare, if there is one.",
+                "A shard's slots are migrated first. A node is replaced by a spare, if available.",
                 "Examples:",
                 "  torc cluster remove shard-4",
                 "  torc cluster remove 10.0.0.7:6379"

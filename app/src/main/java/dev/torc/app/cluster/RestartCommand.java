@@ -24,12 +24,11 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "restart",
-        description =
-                "Restart every node in turn: replicas first, primaries after they have handed over to a warm one.",
+        description = "Do a rolling restart: replicas first, then primaries after a handover to a warmed-up replica.",
         footer = {
             "",
-            "The nodes' supervisor has to start a process that ended by itself: Restart=always for systemd,",
-            "--restart always for Docker. Clients see redirects only, where shards have replicas."
+            "A supervisor must restart each node after it exits: Restart=always for systemd,",
+            "--restart always for Docker. If shards have replicas, clients see only redirects."
         })
 final class RestartCommand extends ClusterCommand.Looking {
     private static final String SKIPPED = " was skipped (a spare of the new version takes no commands until it knows"
@@ -41,7 +40,7 @@ final class RestartCommand extends ClusterCommand.Looking {
     @Option(
             names = "--patience",
             paramLabel = "SECONDS",
-            description = "how long a node may take until it is in sync again (default: ${DEFAULT-VALUE})")
+            description = "how long to wait for each node to be in sync again (default: ${DEFAULT-VALUE})")
     private int patience = 600;
 
     @Option(names = "--interrupt-service", description = "also restart primaries that have no replica to hand over to")
@@ -65,7 +64,7 @@ final class RestartCommand extends ClusterCommand.Looking {
                 outcome = restart(observer, node) ? " was restarted, " : SKIPPED;
             } catch (IOException e) {
                 throw new IOException(
-                        node.address() + ": " + e.getMessage() + ". Then go on: torc cluster restart "
+                        node.address() + ": " + e.getMessage() + ". Then continue: torc cluster restart "
                                 + left.stream().map(Node::address).collect(Collectors.joining(" ")),
                         e);
             }
@@ -140,7 +139,7 @@ final class RestartCommand extends ClusterCommand.Looking {
                             _ -> replica.address() + " warms up");
             if (System.nanoTime() - deadline >= 0 && observer.isCold(replica)) {
                 terminal.println(replica.address() + " is not warm after " + patience
-                        + " s. The restart goes on, and its first requests may be slow.");
+                        + " s. The restart continues, and its first requests may be slow.");
             }
         }
     }

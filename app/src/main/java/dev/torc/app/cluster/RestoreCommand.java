@@ -19,14 +19,14 @@ import picocli.CommandLine.Parameters;
 /** {@code torc cluster restore}: writes a backup into a cluster. */
 @Command(
         name = "restore",
-        description = "Write a backup into a cluster, which may have other shards than the one it is of.",
+        description = "Restore a backup into a cluster of any size.",
         footer = {
             "",
-            "Nothing is written before all files have proved whole. Keys whose time has passed are left out. Example:",
+            "All files are verified before anything is written. Expired keys are skipped. Example:",
             "  torc cluster restore /backups/monday"
         })
 final class RestoreCommand extends ClusterCommand.Looking {
-    @Parameters(paramLabel = "DIR", description = "what torc cluster backup has written")
+    @Parameters(paramLabel = "DIR", description = "a directory written by torc cluster backup")
     private Path directory = Path.of("");
 
     @Mixin

@@ -71,8 +71,8 @@ record ShownLoad(List<Reading> readings) {
             if (outlier.kind() == Outlier.Kind.HOTTER) {
                 lines.add(String.format(
                         Locale.ROOT,
-                        "%s is hotter than the others: %,.0f operations a second%s, theirs %,.0f on average."
-                                + " See what would help: torc cluster rebalance --by load --dry-run",
+                        "%s is hotter than the others: %,.0f operations per second%s, against an average of"
+                                + " %,.0f. See what would help: torc cluster rebalance --by load --dry-run",
                         shard,
                         outlier.value(),
                         outlier.load().weight() == 1 ? "" : " for each unit of weight",
@@ -80,8 +80,8 @@ record ShownLoad(List<Reading> readings) {
             } else {
                 lines.add(String.format(
                         Locale.ROOT,
-                        "%s is fuller than the others: %.0f %% of its maxmemory, theirs %.0f %% on average."
-                                + " TORC BIGKEYS on it names large keys; torc cluster weight gives it fewer slots.",
+                        "%s is fuller than the others: %.0f%% of its maxmemory, against an average of %.0f%%."
+                                + " TORC BIGKEYS on it lists large keys; torc cluster weight gives it fewer slots.",
                         shard,
                         100 * outlier.value(),
                         100 * outlier.others()));

@@ -30,37 +30,36 @@ import picocli.CommandLine.Option;
 /** {@code torc cluster resize}: checks a size, stores it for the managers, and shows how they reach it. */
 @Command(
         name = "resize",
-        description = "Grow or shrink the cluster to so many shards and replicas, while it serves. No key is lost.",
+        description = "Change the number of shards and replicas under load, without losing keys.",
         footer = {
             "",
-            "New shards and replicas are made of spare nodes, and nodes that are not needed any more become spares.",
-            "The same command shows the progress again. Another size may be given at any time. Example:",
+            "Growing uses spare nodes, and shrinking turns nodes into spares.",
+            "Repeat the command to see the progress. You can request another size at any time. Example:",
             "  torc cluster resize --shards 4 --replicas 2",
             "",
-            "Exit code: 0 if it is done; 1 if it is refused, or if somebody has asked for another size meanwhile."
+            "Exit code: 0 when done; 1 if it is refused or superseded by another resize."
         })
 final class SizeCommand extends ClusterCommand.Looking {
-    @Option(names = "--shards", paramLabel = "N", description = "of the cluster (default: as it is)")
+    @Option(names = "--shards", paramLabel = "N", description = "number of shards (default: unchanged)")
     private @Nullable Integer shards;
 
-    @Option(names = "--replicas", paramLabel = "N", description = "of each shard (default: as it is)")
+    @Option(names = "--replicas", paramLabel = "N", description = "replicas per shard (default: unchanged)")
     private @Nullable Integer replicas;
 
     @Option(
             names = "--keep-nodes",
             paramLabel = "N",
-            description =
-                    "use only the nodes whose cluster-node-number is below N, and end as soon as the others can be"
-                            + " stopped. The managers do the rest")
+            description = "use only nodes whose cluster-node-number is below N, and exit as soon as the others can"
+                    + " be stopped. The managers finish the resize")
     private int keptNodes = Size.ALL_NODES;
 
-    @Option(names = "--evict", description = "shrink even if the data does not fit, so that keys are evicted")
+    @Option(names = "--evict", description = "shrink even if keys must be evicted")
     private boolean mayEvict;
 
     @Option(
             names = "--max-rate",
             paramLabel = "BYTES",
-            description = "a second that each shard may send, 20mb for example (default: no limit)")
+            description = "bytes per second that each shard may send, such as 20mb (default: no limit)")
     private String maxRate = "0";
 
     @Option(names = "--dry-run", description = "only check the size, and print what would change")
@@ -69,7 +68,7 @@ final class SizeCommand extends ClusterCommand.Looking {
     @Mixin
     private SecondShard secondShard = new SecondShard();
 
-    @Option(names = "--no-wait", description = "do not wait until the cluster has the size")
+    @Option(names = "--no-wait", description = "do not wait for the resize to finish")
     private boolean isImpatient;
 
     @Override
@@ -92,10 +91,10 @@ final class SizeCommand extends ClusterCommand.Looking {
         if (isImpatient) {
             return ExitCode.OK;
         }
-        ClusterReport after = new Waiting(observer, terminal, "torc cluster resize with the old size goes back.")
+        ClusterReport after = new Waiting(observer, terminal, "To undo it, run torc cluster resize with the old size.")
                 .until(now -> !isCurrent(size, now) || isDone(size, now), now -> new SizeText(now, size).left());
         if (!isCurrent(size, after)) {
-            throw new IOException("somebody has changed the cluster's size meanwhile: see torc cluster status");
+            throw new IOException("someone else has changed the cluster's size: see torc cluster status");
         }
         if (keptNodes != Size.ALL_NODES) {
             out.println("Done: no shard has a node with the number " + keptNodes + " or a higher one.");
@@ -149,7 +148,7 @@ final class SizeCommand extends ClusterCommand.Looking {
                 .orElse(0);
         if (size.replicas() < acks) {
             throw new IOException(Plural.grouped(size.replicas(), "replica") + " (expected: at least " + acks
-                    + ", as writes wait for so many). Lower min-replicas-to-ack first. Nothing was changed");
+                    + ", because writes wait for that many). Lower min-replicas-to-ack first. Nothing was changed");
         }
     }
 
@@ -176,7 +175,7 @@ final class SizeCommand extends ClusterCommand.Looking {
         if (full != null) {
             throw new IOException("the data does not fit into " + Plural.grouped(size.shards(), "shard") + ": "
                     + full.shard() + " would hold " + Quantity.written(full.usedBytes()) + " (expected: up to "
-                    + Math.round(100 * Room.USABLE) + " % of its maxmemory, " + Quantity.written(full.maxBytes())
+                    + Math.round(100 * Room.USABLE) + "% of its maxmemory, " + Quantity.written(full.maxBytes())
                     + "). Nothing was changed. Give the nodes more memory first, or let them evict keys: --evict");
         }
     }

@@ -71,12 +71,12 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
         if (toMove > 0) {
             lines.add("");
             lines.add(
-                    Plural.grouped(toMove, "slot") + " still to be moved. torc cluster rebalance shows how far it is.");
+                    Plural.grouped(toMove, "slot") + " still to be moved. torc cluster rebalance shows the progress.");
         }
         Size size = report.size();
         if (size != null && size.isWanted()) {
             lines.add("");
-            lines.add("The cluster is on its way to " + SizeText.of(size) + ". Left to do: "
+            lines.add("The cluster is resizing to " + SizeText.of(size) + ". Left to do: "
                     + new SizeText(report, size).left() + ".");
         }
         for (Shard shard : report.topology().shards()) {
@@ -109,8 +109,8 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
         lines.add("");
         lines.add(shard.id() + " has more than one node on the machine " + machine + ". "
                 + (isRepaired
-                        ? "The managers separate them when the cluster is calm."
-                        : "No better placement is within reach: start a node on another machine."));
+                        ? "The managers separate them once the cluster is stable."
+                        : "No better placement is possible: start a node on another machine."));
     }
 
     /** Returns the time after which a silent node is replaced. */
@@ -134,7 +134,7 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
         } else if (report.state(shard) == ShardState.REVIEW && !inSync.isEmpty()) {
             lines.add("");
             lines.add(shard.id() + " is not served. " + inSync.getFirst().address()
-                    + " is in sync, but no manager reaches it. Mend the network between them, and it takes over.");
+                    + " is in sync, but no manager reaches it. Fix the network between them, and it takes over.");
         } else if (report.state(shard) == ShardState.REVIEW) {
             lines.add("");
             lines.add(
@@ -142,23 +142,24 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                             + " NEEDS A DECISION. No running node is known to have its newest data, so its slots are not served.");
             for (Node node : report.members(shard)) {
                 if (report.state(node) == NodeState.DOWN) {
-                    lines.add("  " + node.address() + " does not answer. Start it, and the shard goes on by itself.");
+                    lines.add("  " + node.address()
+                            + " does not answer. Start it, and the shard recovers automatically.");
                 }
             }
             long lost = report.lostBytes(shard);
             if (lost >= 0) {
                 lines.add("  torc cluster continue " + shard.id()
-                        + "          goes on with the newest data that is there. "
+                        + "          continues with the latest available data. "
                         + (lost == 0
                                 ? "The last second of changes may be lost."
                                 : "At least " + Plural.grouped(lost, "byte") + " of changes are lost."));
-                lines.add(
-                        "  torc cluster continue " + shard.id() + " --empty  goes on without data. All of it is lost.");
+                lines.add("  torc cluster continue " + shard.id()
+                        + " --empty  continues without data. All of it is lost.");
             }
         } else {
             if (shard.replicas().isEmpty() && shard.weight() > 0 && othersHaveReplicas()) {
                 lines.add("");
-                lines.add(shard.id() + " has no replica, other shards have. Start another node: it becomes one.");
+                lines.add(shard.id() + " has no replica, unlike other shards. Start another node to add one.");
             }
             for (Node node : report.members(shard)) {
                 NodeState state = report.state(node);
@@ -180,8 +181,8 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                         + pulse.health().loadedPercent() + " %). "
                         + (report.state(shard) == ShardState.FAILING_OVER
                                 ? "The shard may wait for it, as it may have the newest data: torc cluster continue "
-                                        + shard.id() + " goes on without it."
-                                : "It takes part again when it is done."));
+                                        + shard.id() + " continues without it."
+                                : "It rejoins when it is done."));
             }
         }
         if (report.state(shard) == ShardState.READ_ONLY) {
@@ -190,8 +191,8 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                     + (report.lacksReplicas(shard)
                             ? " cannot acknowledge writes: they wait for more replicas than follow its primary"
                                     + " (min-replicas-to-ack). Start the missing nodes."
-                            : " takes no writes: its primary cannot store them, and no other node could take over."
-                                    + " Its log says why; mostly its disk is full."));
+                            : " takes no writes: its primary cannot store them, and no other node could take over. See"
+                                    + " its log; usually the disk is full."));
         }
         if (report.requests().containsKey(shard.id())) {
             lines.add(shard.id() + ": the managers have the request '"

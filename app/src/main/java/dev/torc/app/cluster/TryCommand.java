@@ -23,15 +23,16 @@ import picocli.CommandLine.Option;
 /** {@code torc cluster try}: runs a whole cluster on this machine until Ctrl-C. */
 @Command(
         name = "try",
-        description = "Start a whole cluster on this machine, and show how it is. Ctrl-C stops all of it.",
+        description = "Run a trial cluster on this machine, and show its status. Ctrl-C stops it.",
         footer = {
             "",
             "Then, in another window:",
             "  redis-cli -c -p 7000 set user:42 ann",
             "  torc cluster failover shard-1",
             "  torc cluster add-shard    (after: torc cluster try --spares 2)",
-            "With --processes, kill -9 any of them, or try torc cluster restart: writes go on within seconds, and each",
-            "process is started again.",
+            "With --processes, kill -9 any of them, or try torc cluster restart: writes resume"
+                    + " within seconds, and each",
+            "process is restarted.",
         })
 final class TryCommand extends TerminalCommand {
     private static final int DEFAULT_PORT = 7000;
@@ -39,36 +40,31 @@ final class TryCommand extends TerminalCommand {
     private static final int NODES_MAX = 60;
     private static final long LOOK_MS = 500;
 
-    @Option(
-            names = "--shards",
-            paramLabel = "N",
-            description = "groups of nodes that share the keys (default: ${DEFAULT-VALUE})")
+    @Option(names = "--shards", paramLabel = "N", description = "number of shards (default: ${DEFAULT-VALUE})")
     private int shards = 3;
 
-    @Option(names = "--replicas", paramLabel = "N", description = "of each shard (default: ${DEFAULT-VALUE})")
+    @Option(names = "--replicas", paramLabel = "N", description = "replicas per shard (default: ${DEFAULT-VALUE})")
     private int replicas = 1;
 
     @Option(
             names = "--spares",
             paramLabel = "N",
-            description = "further nodes, for torc cluster add-shard (default: ${DEFAULT-VALUE})")
+            description = "spare nodes, for torc cluster add-shard (default: ${DEFAULT-VALUE})")
     private int spares;
 
     @Option(
             names = "--port",
             paramLabel = "N",
-            description =
-                    "of the first node; others follow. Managers take those 10,000 above (default: ${DEFAULT-VALUE})")
+            description = "the first node's port; managers start 10,000 higher (default: ${DEFAULT-VALUE})")
     private int port = DEFAULT_PORT;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description =
-                    "keep the data there, and find it again at the next start (default: it is deleted at the end)")
+            description = "keep the data in this directory (default: delete it on exit)")
     private @Nullable Path directory;
 
-    @Option(names = "--processes", description = "a process for each node and manager, to be killed and watched")
+    @Option(names = "--processes", description = "run each node and manager in its own process")
     private boolean processes;
 
     private final Queue<String> news = new ConcurrentLinkedQueue<>();

@@ -25,7 +25,7 @@ record Waiting(ClusterObserver observer, Terminal terminal, String howToStop) {
         ProgressLine progress = terminal.progress();
         Thread farewell = new Thread(() -> {
             progress.end();
-            System.err.println("The cluster goes on with it. " + howToStop);
+            System.err.println("The operation continues in the cluster. " + howToStop);
         });
         Runtime.getRuntime().addShutdownHook(farewell);
         String shown = "";

@@ -21,17 +21,21 @@ import picocli.CommandLine.Option;
 /** {@code torc console}: serves the page and its API until it is stopped. */
 @Command(
         name = "console",
-        description = "Open a page that shows a server, a cluster or a proxy, with an HTTP API.",
+        description = "Serve the web console and HTTP API.",
         footer = {
             "",
-            "Users log in with their names at the servers, and may do what the servers let them do. The console itself",
-            "watches the nodes as --user, or without a password as the first user who logs in and may. Examples:",
+            "Users log in with their server credentials, and have the same permissions. The console"
+                    + " polls the nodes",
+            "as --user or, without a password, as the first permitted user who logs in. Examples:",
             "  torc console --server localhost:7000",
             "  torc console --server 10.0.0.1:6379,10.0.0.2:6379 --environment production --read-only",
             "docs/console.md has the API."
         })
 public final class ConsoleCommand extends TerminalCommand {
-    @Option(names = "--port", paramLabel = "N", description = "of the page; 0: a free one (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description = "HTTP port; 0 picks a free one (default: ${DEFAULT-VALUE})")
     private int port = 8080;
 
     @Option(
@@ -44,26 +48,25 @@ public final class ConsoleCommand extends TerminalCommand {
             names = "--host",
             paramLabel = "NAME",
             split = ",",
-            description =
-                    "a name by which browsers reach this page, such as cache.example.com; then the servers need a password")
+            description = "a public host name, such as cache.example.com; the servers must then have a password")
     private List<String> hosts = List.of();
 
     @Option(
             names = "--environment",
             paramLabel = "NAME",
-            description = "shown on the page: 'production' has a warning colour")
+            description = "a label for the page; 'production' is highlighted")
     private String environment = "";
 
-    @Option(names = "--read-only", description = "nobody can change anything here, whoever logs in")
+    @Option(names = "--read-only", description = "block all changes, for every user")
     private boolean isReadOnly;
 
-    @Option(names = "--trust-network", description = "other machines need no password either, if the servers have none")
+    @Option(names = "--trust-network", description = "admit remote visitors even if the servers have no password")
     private boolean trustsNetwork;
 
     @Option(
             names = "--backups",
             paramLabel = "DIR",
-            description = "where the page puts backups: a folder, or s3://BUCKET/FOLDER (default: ${DEFAULT-VALUE})")
+            description = "backup destination: a directory or s3://BUCKET/FOLDER (default: ${DEFAULT-VALUE})")
     private String backups = "torc-backups";
 
     @Mixin
@@ -75,7 +78,7 @@ public final class ConsoleCommand extends TerminalCommand {
         requireWithin("--port", port, 0, 65_535);
         try (ConsoleServer server = new ConsoleServer(bind, port, console())) {
             String shown = bind.equals("0.0.0.0") || bind.equals("127.0.0.1") ? "localhost" : bind;
-            terminal.println("The console is at http://" + shown + ":" + server.port() + "/. Ctrl-C ends it.");
+            terminal.println("The console is at http://" + shown + ":" + server.port() + "/. Ctrl-C stops it.");
             end.await();
             return ExitCode.OK;
         }

@@ -31,10 +31,11 @@ import picocli.CommandLine.Option;
 /** {@code torc follow try}: runs PostgreSQL, a server and a follower until its input ends, or until Ctrl-C. */
 @Command(
         name = "try",
-        description = "Start PostgreSQL, a server and a follower on this machine. Type an UPDATE, and see its keys go.",
+        description = "Start PostgreSQL, a server and a follower locally. Type an UPDATE, and watch its keys"
+                + " be invalidated.",
         footer = {
             "",
-            "It needs an installed PostgreSQL, version 14 or later. It leaves no files. Statements may come from a pipe:",
+            "Requires PostgreSQL 14 or later, and leaves no files behind. You can also pipe in statements:",
             "  echo 'UPDATE products SET price = 450 WHERE id = 1' | torc follow try"
         })
 public final class FollowTryCommand extends TerminalCommand {
@@ -45,10 +46,10 @@ public final class FollowTryCommand extends TerminalCommand {
     /** A terminal's Ctrl-C reaches PostgreSQL too. Its end may be noticed by so much earlier than the signal. */
     private static final Duration SIGNAL_DELAY = Duration.ofMillis(300);
 
-    @Option(names = "--port", paramLabel = "N", description = "of the Torc server (default: a free one)")
+    @Option(names = "--port", paramLabel = "N", description = "Torc's port (default: a free one)")
     private int port;
 
-    @Option(names = "--database-port", paramLabel = "N", description = "of PostgreSQL (default: a free one)")
+    @Option(names = "--database-port", paramLabel = "N", description = "PostgreSQL's port (default: a free one)")
     private int databasePort;
 
     @Override
@@ -125,7 +126,7 @@ public final class FollowTryCommand extends TerminalCommand {
                   psql %s
                   redis-cli -p %d get product:1
 
-                Type SQL, one statement a line. Ctrl-D or Ctrl-C ends all of it. Try:
+                Type SQL, one statement per line. Ctrl-D or Ctrl-C stops everything. Try:
                   UPDATE products SET price = 450 WHERE id = 1;
                 """.formatted(TryShop.RULES.indent(2), postgres.url(), serversPort);
     }

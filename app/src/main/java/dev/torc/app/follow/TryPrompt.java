@@ -145,7 +145,7 @@ final class TryPrompt {
         boolean isComplete = watch(value ->
                 table.row(cells(value, "gone after " + Math.ceilDiv(System.nanoTime() - doneNs, 1_000_000) + " ms")));
         if (isComplete && table.lines().isEmpty()) {
-            out.println("  No value has left the cache.");
+            out.println("  No key was invalidated.");
         }
         print(table);
         loadAgain();
@@ -170,7 +170,7 @@ final class TryPrompt {
             if (problem == null) {
                 healthyNs = System.nanoTime();
             } else if (System.nanoTime() - healthyNs > PROBLEM_NS) {
-                print("The follower's watermark stands still: " + problem);
+                print("The follower's watermark is stalled: " + problem);
                 return false;
             }
             Thread.sleep(1);

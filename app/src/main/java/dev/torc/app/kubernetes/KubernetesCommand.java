@@ -7,6 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "kubernetes",
         hidden = true,
-        description = "Steps that the pods of Torc's chart run. See docs/kubernetes.md.",
+        description = "Internal commands for the Helm chart. See docs/kubernetes.md.",
         subcommands = {PasswordsCommand.class, PrepareCommand.class, UpdateCommand.class})
 public final class KubernetesCommand extends CommandGroup {}

@@ -38,7 +38,7 @@ final class PasswordsCommand extends TerminalCommand {
             names = "--account",
             required = true,
             paramLabel = "DIR",
-            description = "has a service account's token, and the API server's ca.crt")
+            description = "directory with the service account token and the API server's ca.crt")
     private Path account = Path.of("");
 
     @Override

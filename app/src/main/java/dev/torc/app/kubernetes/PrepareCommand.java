@@ -14,7 +14,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code torc kubernetes prepare}: runs before a node, and turns the secrets of users into its settings. */
-@Command(name = "prepare", description = "Write the settings of users, from secrets as Kubernetes mounts them.")
+@Command(name = "prepare", description = "Generate user settings from mounted secrets.")
 final class PrepareCommand extends TerminalCommand {
     @Option(names = "--to", required = true, paramLabel = "DIR", description = "gets users.conf")
     private Path to = Path.of("");
@@ -23,10 +23,10 @@ final class PrepareCommand extends TerminalCommand {
             names = "--users",
             required = true,
             paramLabel = "FILE",
-            description = "has a line for each user: its name, then its rules")
+            description = "file with one user per line: the name, then the rules")
     private Path users = Path.of("");
 
-    @Option(names = "--secrets", paramLabel = "DIR", description = "has a file for each user, with its password")
+    @Option(names = "--secrets", paramLabel = "DIR", description = "directory with a password file per user")
     private Path passwords = Path.of("");
 
     @Override

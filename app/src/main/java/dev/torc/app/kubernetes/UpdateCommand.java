@@ -23,26 +23,29 @@ final class UpdateCommand extends TerminalCommand {
     private static final Logger LOG = LoggerFactory.getLogger(UpdateCommand.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    @Parameters(paramLabel = "STATEFULSET", arity = "1..*", description = "each waits for those before it")
+    @Parameters(paramLabel = "STATEFULSET", arity = "1..*", description = "StatefulSets, in update order")
     private List<String> sets = List.of();
 
     @Option(names = "--server", required = true, paramLabel = "URL", description = "the API server, https://HOST")
     private URI server = URI.create("");
 
-    @Option(names = "--namespace", required = true, paramLabel = "NAME", description = "of the StatefulSets")
+    @Option(names = "--namespace", required = true, paramLabel = "NAME", description = "the StatefulSets' namespace")
     private String namespace = "";
 
     @Option(
             names = "--account",
             required = true,
             paramLabel = "DIR",
-            description = "has a service account's token, and the API server's ca.crt")
+            description = "directory with the service account token and the API server's ca.crt")
     private Path account = Path.of("");
 
     @Option(names = "--admin-port", required = true, paramLabel = "N", description = "for /health/ready")
     private int port;
 
-    @Option(names = "--admin-bind", paramLabel = "ADDRESS", description = "of that port (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--admin-bind",
+            paramLabel = "ADDRESS",
+            description = "address for the admin port (default: ${DEFAULT-VALUE})")
     private String bind = "127.0.0.1";
 
     private volatile boolean hasFinished;

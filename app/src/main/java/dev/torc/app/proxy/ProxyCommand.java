@@ -32,17 +32,17 @@ import picocli.CommandLine.Spec;
 /** {@code torc proxy}: offers one address for many clients and many servers, until it is told to stop. */
 @Command(
         name = "proxy",
-        description = "Run a proxy: any client of Redis's protocol sees one big server.",
+        description = "Run a proxy that makes a cluster look like one server.",
         footer = {
             "",
-            "It follows the cluster by itself, and shares a few connections to each node among all clients. Examples:",
+            "It tracks the topology, and multiplexes all clients over a few connections per node. Examples:",
             "  torc proxy --cluster-managers host1:2181,host2:2181,host3:2181",
             "  torc proxy --port 7000 --server host1:6379,host2:6379",
             "  torc proxy --pool cache=host1:6379,host2:6379 --hash md5",
             "",
-            "SIGTERM lets clients finish what they have asked for. SIGHUP reads --config again, and clients stay.",
-            "docs/proxy.md says which commands work how.",
-            "Exit code: 0 after SIGTERM or SIGINT; 1 if it cannot start; 2 for a wrong option."
+            "SIGTERM drains pending requests. SIGHUP reloads --config without disconnecting clients.",
+            "docs/proxy.md explains how commands are routed.",
+            "Exit code: 0 after SIGTERM or SIGINT; 1 if it cannot start; 2 for an invalid option."
         })
 public final class ProxyCommand extends TerminalCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyCommand.class);
@@ -56,13 +56,13 @@ public final class ProxyCommand extends TerminalCommand {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "more options, one a line, without their dashes: 'port 6379'. Those given here win")
+            description = "file with one option per line, without dashes: 'port 6379'. The command line overrides it")
     private @Nullable Path config;
 
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "the same as --config FILE. A nutcracker.yml of twemproxy is read too")
+            description = "the same as --config FILE; also accepts twemproxy's nutcracker.yml")
     private @Nullable Path file;
 
     @Mixin
@@ -113,7 +113,7 @@ public final class ProxyCommand extends TerminalCommand {
                             .orElse(0),
                     ProcessHandle.current().pid());
             stopped.await();
-            LOG.info("The proxy stops when its clients have their replies");
+            LOG.info("Draining pending requests before stopping");
             proxy.drain(DRAIN_MS);
         }
         return ExitCode.OK;
@@ -133,9 +133,9 @@ public final class ProxyCommand extends TerminalCommand {
             List<Object> next = now.backends();
             proxy.reload(settings, next.equals(backends) ? null : source);
             backends = next;
-            LOG.info("The configuration was read again");
+            LOG.info("Configuration reloaded");
         } catch (IOException | IllegalArgumentException e) {
-            LOG.error("The configuration stays as it was: {}", ServerAddress.withoutLogins(Problem.of(e)));
+            LOG.error("Keeping the previous configuration: {}", ServerAddress.withoutLogins(Problem.of(e)));
         }
     }
 }

@@ -53,13 +53,13 @@ final class ProxyOptions {
         }
     }
 
-    @Option(names = "--port", paramLabel = "N", description = "for clients; 0: none (default: ${DEFAULT-VALUE})")
+    @Option(names = "--port", paramLabel = "N", description = "client port; 0 disables it (default: ${DEFAULT-VALUE})")
     private int port = 6379;
 
     @Option(
             names = "--bind",
             paramLabel = "ADDRESS",
-            description = "to listen on; * for all (default: ${DEFAULT-VALUE})")
+            description = "listen address; * for all (default: ${DEFAULT-VALUE})")
     private String bind = "127.0.0.1";
 
     @Option(
@@ -80,148 +80,148 @@ final class ProxyOptions {
             names = "--cluster-managers",
             converter = ListText.class,
             paramLabel = "LIST",
-            description = "the managers of a Torc cluster, which tell of each change at once: host1:2181,host2:2181")
+            description = "the managers of a Torc cluster, which push topology changes: host1:2181,host2:2181")
     private @Nullable String managers;
 
     @Option(
             names = "--next-region",
             converter = ListText.class,
             paramLabel = "LIST",
-            description = "some nodes of another region, which gets the requests while those before it are lost. "
-                    + "May come more than once")
+            description = "nodes of a fallback region, used while the earlier ones are down; repeatable")
     private List<String> nextRegions = List.of();
 
     @Option(
             names = "--region-timeout",
             paramLabel = "MS",
-            description = "a region is lost if none of its nodes answers for so long (default: ${DEFAULT-VALUE})")
+            description = "how long all of a region's nodes must be silent before it counts as down (default:"
+                    + " ${DEFAULT-VALUE})")
     private long regionTimeoutMs = 5_000;
 
     @Option(
             names = "--cluster-name",
             paramLabel = "NAME",
-            description = "with --cluster-managers (default: ${DEFAULT-VALUE})")
+            description = "cluster name, for --cluster-managers (default: ${DEFAULT-VALUE})")
     private String cluster = "torc";
 
     @Option(
             names = "--zone",
             paramLabel = "NAME",
-            description = "with --cluster-managers: read from a replica of this zone where the primary is in another. "
-                    + "Replicas may be behind")
+            description = "with --cluster-managers: prefer reading from a node in this zone. Replicas may be stale")
     private @Nullable String zone;
 
     @Option(
             names = "--cluster-password-file",
             paramLabel = "FILE",
-            description = "its first line is the nodes' setting cluster-password")
+            description = "file with the nodes' cluster-password")
     private @Nullable Path clusterPasswordFile;
 
-    @Option(names = "--node-user", paramLabel = "NAME", description = "of the nodes (default: their default user)")
+    @Option(
+            names = "--node-user",
+            paramLabel = "NAME",
+            description = "user for the nodes (default: their default user)")
     private @Nullable String nodeUser;
 
     @Option(
             names = "--node-password-file",
             paramLabel = "FILE",
-            description = "its first line is the nodes' setting requirepass, or the password of --node-user")
+            description = "file with the nodes' requirepass, or the password of --node-user")
     private @Nullable Path nodePasswordFile;
 
     @Option(
             names = "--node-tls-trusted",
             paramLabel = "FILE",
-            description = "reach the nodes by TLS; PEM file with the certificates to trust")
+            description = "use TLS to the nodes, and trust the certificates in this PEM file")
     private @Nullable Path nodeTrusted;
 
     @Option(
             names = "--node-tls-keys",
             paramLabel = "FILE",
-            description = "PEM file with a certificate and its key, to show to the nodes (default: the proxy's own)")
+            description = "PEM file with a client certificate and key for the nodes (default: the proxy's own)")
     private @Nullable Path nodeKeys;
 
     @Option(
             names = "--pool",
             converter = ListText.class,
             paramLabel = "NAME=LIST",
-            description = "servers that know nothing of each other, with keys by consistent hashing: "
-                    + "a=host1:6379:1,host2:6379:2 gives the second twice as many. May come more than once")
+            description = "independent servers, sharded by consistent hashing with optional weights:"
+                    + " a=host1:6379:1,host2:6379:2; repeatable")
     private List<String> pools = List.of();
 
     @Option(
             names = "--pool-protocol",
             paramLabel = "NAME",
-            description = "of the servers in all pools: redis, or memcached for plain memcached servers, whose clients "
-                    + "connect to --memcached-port (default: ${DEFAULT-VALUE})")
+            description = "the pools' protocol: redis, or memcached, whose clients use --memcached-port (default:"
+                    + " ${DEFAULT-VALUE})")
     private String poolProtocol = "redis";
 
     @Option(
             names = "--route",
             converter = ListText.class,
             paramLabel = "PREFIX=NAME",
-            description = "keys that begin so belong to that pool; others to the cluster, or to the first pool")
+            description = "route keys with this prefix to a pool; others go to the cluster or the first pool")
     private List<String> routes = List.of();
 
     @Option(
             names = "--failover",
             converter = ListText.class,
             paramLabel = "NAME=OTHER",
-            description = "the second pool has the keys of servers of the first that cannot be reached")
+            description = "use the second pool for unreachable servers of the first")
     private List<String> failovers = List.of();
 
     @Option(
             names = "--warm-up",
             converter = ListText.class,
             paramLabel = "NAME=OLD",
-            description = "the first pool is new: GET looks for missing values in the second, and copies them")
+            description = "warm up the first pool: GET copies missing values from the second")
     private List<String> warmUps = List.of();
 
     @Option(
             names = "--hash",
             paramLabel = "NAME",
-            description = "of keys in pools: fnv1a_64, twemproxy's, or md5 (default: ${DEFAULT-VALUE})")
+            description = "the pools' key hash: fnv1a_64, as in twemproxy, or md5 (default: ${DEFAULT-VALUE})")
     private String hash = "fnv1a_64";
 
     @Option(
             names = "--hash-tag",
             paramLabel = "{}",
-            description = "two characters: in pools only what is between them is hashed (default: all of the key)")
+            description = "two characters that delimit the hashed part of a key in pools (default: the whole key)")
     private String hashTag = "";
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "its first line is the password that clients have to give")
+            description = "file with the password that clients must send")
     private @Nullable Path passwordFile;
 
     @Option(
             names = "--tenant",
             converter = ListText.class,
             paramLabel = "NAME,...",
-            description = "a user with limits: shop,password-file=FILE,clients=100,requests=5000 (a second). "
-                    + "Clients that give no name are 'default'. May come more than once")
+            description = "a user with limits: shop,password-file=FILE,clients=100,requests=5000 (per second)."
+                    + " Unnamed clients are 'default'; repeatable")
     private List<String> tenants = List.of();
 
     @Option(
             names = "--maxclients",
             paramLabel = "N",
-            description = "connections of clients (default: ${DEFAULT-VALUE})")
+            description = "maximum client connections (default: ${DEFAULT-VALUE})")
     private int clientsMax = 10_000;
 
     @Option(
             names = "--client-requests",
             paramLabel = "N",
-            description = "a second that one client may send; then it waits (default: no limit)")
+            description = "requests per second before a client is throttled (default: no limit)")
     private int requestsMax;
 
     @Option(
             names = "--hot-keys",
             paramLabel = "N",
-            description = "values of the keys that are read most, which each event loop keeps for up to a second: "
-                    + "GET of them asks no node (default: 0, none)")
+            description = "number of hot keys that each event loop caches for up to a second (default: 0)")
     private int hotKeys;
 
     @Option(
             names = "--split-multi",
-            description = "splits MULTI ... EXEC on keys of several hash slots as MSET is split, instead of refusing "
-                    + "it: atomic only within a slot")
+            description = "split cross-slot MULTI ... EXEC instead of refusing it; it is then atomic only per slot")
     private boolean splitsMulti;
 
     @Option(
@@ -233,16 +233,16 @@ final class ProxyOptions {
     @Option(
             names = "--redis-version",
             paramLabel = "VERSION",
-            description = "version of Redis that INFO and HELLO tell (default: " + RedisVersion.TEXT + ")")
+            description = "Redis version reported by INFO and HELLO (default: " + RedisVersion.TEXT + ")")
     private String redisVersion = RedisVersion.TEXT;
 
-    @Option(names = "--threads", paramLabel = "N", description = "event loops (default: one a processor)")
+    @Option(names = "--threads", paramLabel = "N", description = "event loops (default: one per CPU)")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--memory",
             paramLabel = "MB",
-            description = "for requests and replies on their way (default: ${DEFAULT-VALUE})")
+            description = "memory for requests and replies in flight (default: ${DEFAULT-VALUE})")
     private int megabytes = 512;
 
     @Option(
@@ -254,78 +254,75 @@ final class ProxyOptions {
     @Option(
             names = "--node-timeout",
             paramLabel = "MS",
-            description = "how long a node may be silent while it owes replies (default: ${DEFAULT-VALUE})")
+            description = "reply timeout for nodes (default: ${DEFAULT-VALUE})")
     private long nodeTimeoutMs = 5_000;
 
     @Option(
             names = "--slow",
             paramLabel = "MS",
-            description = "requests that take so long are in SLOWLOG; -1: none (default: ${DEFAULT-VALUE})")
+            description = "SLOWLOG threshold; -1 disables it (default: ${DEFAULT-VALUE})")
     private long slowMs = 100;
 
     @Option(
             names = "--admin-port",
             paramLabel = "N",
-            description = "for /metrics, /health/live and /health/ready; 0: none (default: ${DEFAULT-VALUE})")
+            description =
+                    "port for /metrics, /health/live and /health/ready; 0 disables it (default: ${DEFAULT-VALUE})")
     private int adminPort;
 
     @Option(
             names = "--memcached-port",
             paramLabel = "N",
-            description = "for clients of memcached's protocol, in front of Torc's or memcached servers; 0: none "
-                    + "(default: ${DEFAULT-VALUE})")
+            description = "port for memcached clients; 0 disables it (default: ${DEFAULT-VALUE})")
     private int memcachedPort;
 
     @Option(
             names = "--memcached-item-size-max",
             converter = Quantity.Bytes.class,
             paramLabel = "SIZE",
-            description = "largest entry of these clients (default: 1mb, or 64mb in front of memcached servers)")
+            description = "maximum memcached item size (default: 1mb, or 64mb in front of memcached servers)")
     private double itemSize;
 
     @Option(
             names = "--tls-port",
             paramLabel = "N",
-            description = "for clients with TLS; 0: none (default: ${DEFAULT-VALUE})")
+            description = "port for TLS clients; 0 disables it (default: ${DEFAULT-VALUE})")
     private int tlsPort;
 
     @Option(names = "--tls-cert-file", paramLabel = "FILE", description = "PEM file with the proxy's certificate")
     private @Nullable Path certificate;
 
-    @Option(names = "--tls-key-file", paramLabel = "FILE", description = "PEM file with its key")
+    @Option(names = "--tls-key-file", paramLabel = "FILE", description = "PEM file with the proxy's private key")
     private @Nullable Path key;
 
     @Option(
             names = "--tls-ca-cert-file",
             paramLabel = "FILE",
-            description = "PEM file with the certificates to know nodes and clients by")
+            description = "PEM file with the CA certificates for nodes and clients")
     private @Nullable Path authorities;
 
-    @Option(names = "--tls-auth-clients", description = "clients have to show a certificate")
+    @Option(names = "--tls-auth-clients", description = "require client certificates")
     private boolean clientCertificates;
 
     @Option(
             names = "--tls-protocols",
             paramLabel = "LIST",
-            description = "versions for clients, nodes and managers (default: 'TLSv1.2 TLSv1.3')")
+            description = "TLS versions for clients, nodes and managers (default: 'TLSv1.2 TLSv1.3')")
     private String protocols = "";
 
-    @Option(
-            names = "--tls-ciphers",
-            paramLabel = "LIST",
-            description = "ciphers of TLS 1.2 for them, in OpenSSL's notation")
+    @Option(names = "--tls-ciphers", paramLabel = "LIST", description = "TLS 1.2 ciphers, in OpenSSL's notation")
     private String ciphers = "";
 
     @Option(
             names = "--tls-ciphersuites",
             paramLabel = "LIST",
-            description = "cipher suites of TLS 1.3 for them, separated by colons")
+            description = "TLS 1.3 cipher suites, separated by colons")
     private String cipherSuites = "";
 
     @Option(
             names = "--tls-library",
             paramLabel = "NAME",
-            description = "what encrypts clients' connections: auto, boringssl or java (default: auto)")
+            description = "TLS library for clients: auto, boringssl or java (default: auto)")
     private String library = "auto";
 
     @Option(
@@ -337,10 +334,10 @@ final class ProxyOptions {
     @Option(
             names = "--cluster-tls-trusted",
             paramLabel = "FILE",
-            description = "PEM file with the certificates to know these managers by")
+            description = "PEM file with the CA certificates for the managers")
     private @Nullable Path clusterTlsTrusted;
 
-    @Option(names = "--node-tls", description = "reach the nodes by TLS, and know them by --tls-ca-cert-file")
+    @Option(names = "--node-tls", description = "use TLS to the nodes, verified with --tls-ca-cert-file")
     private boolean nodeTls;
 
     /**
@@ -502,7 +499,7 @@ final class ProxyOptions {
         Path trusted = nodeTrusted != null ? nodeTrusted : authorities;
         if (trusted == null && !hasEncryptedAddress()) {
             throw new IllegalArgumentException(
-                    "--node-tls-trusted is missing (expected: for TLS, it or --tls-ca-cert-file, to know the nodes by)");
+                    "--node-tls-trusted is missing (TLS requires it or --tls-ca-cert-file, to verify the nodes)");
         }
         TlsConfig shown = nodeKeys == null && certificate != null && key != null
                 ? TlsConfig.of(certificate, key)

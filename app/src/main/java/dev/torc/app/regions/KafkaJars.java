@@ -71,12 +71,11 @@ final class KafkaJars {
             throw Work.interrupted();
         } catch (IOException e) {
             throw new IOException(
-                    "Kafka is fetched by Maven, which is not there. Install it, or start a broker and name it by --kafka",
-                    e);
+                    "Downloading Kafka requires Maven. Install it, or start a broker and pass --kafka", e);
         }
         if (code != 0) {
-            throw new IOException("Maven could not fetch Kafka, see " + log
-                    + ". A broker that runs already can be used by --kafka HOST:PORT");
+            throw new IOException(
+                    "Maven could not fetch Kafka, see " + log + ". To use an existing broker, pass --kafka HOST:PORT");
         }
         Files.move(jars, folder, StandardCopyOption.ATOMIC_MOVE);
         TryPlan.delete(scratch);

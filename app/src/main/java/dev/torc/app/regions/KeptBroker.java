@@ -53,7 +53,7 @@ final class KeptBroker implements AutoCloseable {
                 Thread.sleep(LOOK_MS);
                 if (broker.pid() == 0 && !closing) {
                     news.accept(
-                            "Kafka has ended. It starts again in " + TimeUnit.MILLISECONDS.toSeconds(DOWN_MS) + " s");
+                            "Kafka has exited. Restarting it in " + TimeUnit.MILLISECONDS.toSeconds(DOWN_MS) + " s");
                     Thread.sleep(DOWN_MS);
                     broker = start();
                     news.accept("Kafka is there again");

@@ -6,6 +6,6 @@ import picocli.CommandLine.Command;
 /** {@code torc regions}: several regions together. */
 @Command(
         name = "regions",
-        description = "Try several regions that are kept in step.",
+        description = "Try a multi-region setup on this machine.",
         subcommands = RegionsTryCommand.class)
 public final class RegionsCommand extends CommandGroup {}

@@ -24,13 +24,13 @@ import picocli.CommandLine.Option;
 /** {@code torc regions try}: runs two regions on this machine until Ctrl-C. */
 @Command(
         name = "try",
-        description = "Start two regions on this machine, with Kafka between them, and show how far they are.",
+        description = "Start two regions and Kafka on this machine, and show the lag.",
         footer = {
             "",
             "Then, in another window:",
             "  redis-cli -c -p 7000 set user:42 ann     writes in region eu",
             "  redis-cli -c -p 7100 get user:42         reads in region us",
-            "  kill PID                                 of Kafka, shown in the picture: the lag grows, then shrinks",
+            "  kill PID                                 kill Kafka: the lag grows, then recovers",
         })
 final class RegionsTryCommand extends TerminalCommand {
     private static final int DISTANCE = 100;
@@ -41,13 +41,13 @@ final class RegionsTryCommand extends TerminalCommand {
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "of region eu's first node; that of us is 100 above (default: ${DEFAULT-VALUE})")
+            description = "the first port of region eu; us starts 100 higher (default: ${DEFAULT-VALUE})")
     private int port = 7000;
 
     @Option(
             names = "--kafka",
             paramLabel = "HOST:PORT",
-            description = "a broker that runs already (default: one is started, and fetched before the first time)")
+            description = "an existing broker (default: download and start one)")
     private @Nullable String kafka;
 
     private final Queue<String> news = new ConcurrentLinkedQueue<>();
@@ -100,7 +100,7 @@ final class RegionsTryCommand extends TerminalCommand {
             screen.print("  redis-cli -c -p " + port + " set user:42 ann");
             screen.print("  redis-cli -c -p " + (port + DISTANCE) + " get user:42");
             if (broker != null) {
-                screen.print("Kill Kafka, and see the lag grow and shrink. Ctrl-C ends all of it.");
+                screen.print("Kill Kafka to watch the lag grow and recover. Ctrl-C stops everything.");
             }
             while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                 for (String line = news.poll(); line != null; line = news.poll()) {

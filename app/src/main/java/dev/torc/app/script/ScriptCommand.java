@@ -27,11 +27,12 @@ import picocli.CommandLine.Spec;
 /** {@code torc script}: runs a file by EVAL. */
 @Command(
         name = "script",
-        description = "Run a Lua script on a server, or on the node of a cluster that has its keys.",
+        description = "Run a Lua script on a server or cluster.",
         customSynopsis = "torc script FILE [KEY...] [, ARG...] [OPTIONS]",
         footer = {
             "",
-            "A comma on its own ends the keys. Errors name the line of the file. Exit code: 0, or 1 after an error.",
+            "A lone comma separates keys from arguments. Errors include the line number. Exit code:"
+                    + " 0, or 1 on error.",
             "Examples:",
             "  torc script release.lua lock:42 , my-token",
             "  torc script count.lua user:1 user:2 --server 10.0.0.5:6379"
@@ -39,14 +40,10 @@ import picocli.CommandLine.Spec;
 public final class ScriptCommand extends TerminalCommand {
     private static final String COMMA = ",";
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "the script, in Lua")
+    @Parameters(index = "0", paramLabel = "FILE", description = "the Lua file")
     private Path file = Path.of("");
 
-    @Parameters(
-            index = "1..*",
-            arity = "0..*",
-            paramLabel = "KEY , ARG",
-            description = "what the script finds in KEYS, a comma, and what it finds in ARGV")
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY , ARG", description = "KEYS, a comma, then ARGV")
     private List<String> words = List.of();
 
     @Mixin
@@ -56,7 +53,7 @@ public final class ScriptCommand extends TerminalCommand {
             names = "--no-raw",
             negatable = true,
             fallbackValue = "false",
-            description = "print the bytes alone, or types and quotes too (default: those only on a terminal)")
+            description = "print raw replies, without types and quotes (default: unless on a terminal)")
     private @Nullable Boolean raw;
 
     /** Accepts arguments such as {@code -1}, which look like options. */
@@ -88,7 +85,7 @@ public final class ScriptCommand extends TerminalCommand {
                 throw terminal.wrongOption("unknown option '" + key + "'");
             }
             if (key.endsWith(COMMA) || key.startsWith(COMMA)) {
-                throw terminal.wrongOption("'" + key + "' (expected: a blank on both sides of the comma)");
+                throw terminal.wrongOption("'" + key + "' (expected: a space on both sides of the comma)");
             }
         }
     }

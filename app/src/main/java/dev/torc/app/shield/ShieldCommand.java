@@ -22,14 +22,15 @@ import picocli.CommandLine.Parameters;
 /** {@code torc shield}: adds rules, or lists them. */
 @Command(
         name = "shield",
-        description = "Protect the database from stampedes, and the cache from stale values.",
+        description = "Protect keys from stampedes and stale values.",
         subcommands = {ShieldCommand.ListRules.class, ShieldCommand.Remove.class, SuggestCommand.class},
         preprocessor = ShieldCommand.SubcommandFirst.class,
         footer = {
             "",
             "For the keys of a rule, a stale value is gone within seconds, a hot key is refreshed before it expires,",
-            "and a missing key is loaded once. Applications stay as they are. A rule holds on all nodes, in all",
-            "databases, and is stored. Shield only what can be loaded again: no sessions, locks or counters. Examples:",
+            "and a missing key is loaded once. Applications need no changes. Rules are stored, and"
+                    + " apply to all nodes and",
+            "databases. Shield only what can be reloaded: no sessions, locks or counters. Examples:",
             "  torc shield 'product:*' ':1:views.*'                shield these keys",
             "  torc shield 'report:*' --within 30s                 drop every late SET, whatever it costs",
             "  torc shield --server cache:7000                     the rules, and what they have saved",
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
 public final class ShieldCommand extends RulesCommand {
     private static final Pattern TIME = Pattern.compile("([0-9]{1,9})(ms|s|m|)");
 
-    @Parameters(paramLabel = "PATTERN", description = "of the keys to shield, as for SCAN (default: list the rules)")
+    @Parameters(paramLabel = "PATTERN", description = "key patterns, as in SCAN (default: list the rules)")
     private List<String> patterns = new ArrayList<>();
 
     @Option(
@@ -48,7 +49,7 @@ public final class ShieldCommand extends RulesCommand {
                     "drop every suspect SET of loads that take up to this time, such as 500ms or 30s (default: learn the time, and bound the cost)")
     private @Nullable String within;
 
-    @Option(names = "--strict", description = "after each delete, keep no SET of the key for that time")
+    @Option(names = "--strict", description = "after each delete, drop all SETs of the key for that time")
     private boolean strict;
 
     @Override
@@ -62,7 +63,7 @@ public final class ShieldCommand extends RulesCommand {
         for (String pattern : patterns) {
             String warning = PatternWarning.of(pattern);
             if (warning != null) {
-                warn(warning + " To take it back: torc shield remove '" + pattern + "'");
+                warn(warning + " To undo: torc shield remove '" + pattern + "'");
             }
         }
         return servers.list(this::warn);
@@ -135,11 +136,11 @@ public final class ShieldCommand extends RulesCommand {
                 "  loads              readers that got a miss, and so loaded the value",
                 "  saved loads        readers that waited, and got the value of another client's load",
                 "  early refreshes    readers that got a miss before the key expired, while all others got the value",
-                "  dropped SETs       values that were not kept, because they may be older than a delete",
+                "  dropped SETs       values that were discarded because they may be stale",
                 "  provisional        values stored shortly after a change, which expire when the window closes",
                 "  slow loads         loads that took longer than the window",
-                "  vain waits         readers that waited, and had to load all the same",
-                "Each node counts from its start, or from when it got the rule."
+                "  wasted waits       readers that waited, and still had to load",
+                "Each node counts since its startup, or since it received the rule."
             })
     static final class ListRules extends RulesCommand {
         @Override
@@ -151,7 +152,7 @@ public final class ShieldCommand extends RulesCommand {
     /** {@code torc shield remove}: removes stored rules. */
     @Command(name = "remove", description = "Remove rules. Their keys then behave as in Redis.")
     static final class Remove extends RulesCommand {
-        @Parameters(arity = "1..*", paramLabel = "PATTERN", description = "of a rule, as `torc shield list` shows it")
+        @Parameters(arity = "1..*", paramLabel = "PATTERN", description = "a rule's pattern, as in `torc shield list`")
         private List<String> patterns = new ArrayList<>();
 
         @Override

@@ -63,7 +63,7 @@ final class ShieldedServers implements AutoCloseable {
         if (failures.size() == nodes.size()) {
             throw failures.getFirst();
         }
-        failures.forEach(failure -> warning.accept("the figures lack a node: " + Problem.of(failure)));
+        failures.forEach(failure -> warning.accept("the totals exclude a node: " + Problem.of(failure)));
         return List.copyOf(rules.values());
     }
 

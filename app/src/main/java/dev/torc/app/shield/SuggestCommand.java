@@ -26,13 +26,13 @@ import picocli.CommandLine.Option;
 /** {@code torc shield suggest}: says for which keys a rule would help. */
 @Command(
         name = "suggest",
-        description = "Say for which keys a rule would help.",
+        description = "Suggest key patterns that would benefit from a rule.",
         footer = {
             "",
             "  loads                 SETs that followed a miss",
-            "  loaded twice          loads that ended when another client had stored the key already",
-            "  SET after a delete    loads that ended after a delete, and so may have stored an old value",
-            "Each primary counts from its start, or from CONFIG RESETSTAT. Keys that look like sessions, locks, queues",
+            "  loaded twice          loads that finished after another client had stored the key",
+            "  SET after a delete    loads that finished after a delete, and may have stored a stale value",
+            "Each primary counts since startup or CONFIG RESETSTAT. Keys that look like sessions," + " locks, queues",
             "or counters are never suggested."
         })
 final class SuggestCommand extends TerminalCommand {

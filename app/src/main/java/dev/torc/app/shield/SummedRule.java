@@ -104,7 +104,7 @@ final class SummedRule {
                 "dropped SETs",
                 "provisional",
                 "slow loads",
-                "vain waits",
+                "wasted waits",
                 "source");
         for (SummedRule each : rules) {
             table.row(

@@ -10,11 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Tells Linux that event loops come before compilers and rehearsals. Other systems, and a Linux that refuses, schedule
- * as they like.
+ * Gives event loops a higher Linux scheduling priority than the compilers and the warm-up. It is best effort.
  *
- * <p>No thread is put so low that it can starve. A saturated server needs its compiler most, and a pause of the JVM
- * waits for all threads that run Java.
+ * <p>No thread is low enough to starve, because a saturated server needs its compiler most, and a safepoint waits for
+ * every Java thread.
  */
 public final class Priorities {
     /** The usual policy. */

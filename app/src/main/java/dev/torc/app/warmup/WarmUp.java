@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds a {@link Rehearsal} on a {@link Stage} while the real server is idle, and knows when the server is warm. */
+/** Runs a {@link Rehearsal} on a {@link Stage} while the real server is idle, and reports when the server is warm. */
 public final class WarmUp implements AutoCloseable {
     /** The least memory of a machine or container. With less, a rehearsal beside the data might end the process. */
     public static final long MACHINE_BYTES = 500_000_000;
@@ -92,7 +92,7 @@ public final class WarmUp implements AutoCloseable {
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             if (!(cause instanceof InterruptedException || cause instanceof ClosedByInterruptException)) {
-                LOG.warn("The rehearsal failed, so the first requests will be slower: {}", String.valueOf(cause));
+                LOG.warn("JIT warm-up failed, so the first requests will be slower: {}", String.valueOf(cause));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

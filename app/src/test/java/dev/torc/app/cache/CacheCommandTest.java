@@ -87,7 +87,7 @@ class CacheCommandTest {
     void refusesWhatClientsCouldNotFollow() throws IOException {
         assertThat(execute(new StringWriter(), "policy", "prices", "--ttl", "ten"))
                 .isEqualTo(CommandLine.ExitCode.USAGE);
-        assertThat(errors.toString()).contains("'ten' is no time (expected: 500ms, 30s, 10m, 8h or 7d)");
+        assertThat(errors.toString()).contains("'ten' is not a duration (expected: 500ms, 30s, 10m, 8h or 7d)");
         assertThat(execute(new StringWriter(), "policy", "prices", "--ttl", "999999999999d"))
                 .isEqualTo(CommandLine.ExitCode.USAGE);
         assertThat(errors.toString()).contains("'999999999999d' is too long");

@@ -97,7 +97,7 @@ class StatusTextTest {
                 .doesNotContain("10.0.0.2:6379 does not answer")
                 .contains("Manager m2:2181 does not answer. Start it");
         assertThat(text(report(Shard.State.SERVED, Map.of("b", loading))))
-                .contains("torc cluster continue shard-1 goes on without it");
+                .contains("torc cluster continue shard-1 continues without it");
     }
 
     @Test
@@ -134,7 +134,7 @@ class StatusTextTest {
                         Places.NONE,
                         size,
                         Lineage.NONE)))
-                .contains("on its way to 2 shards with 2 replicas")
+                .contains("resizing to 2 shards with 2 replicas")
                 .contains("1 shard to add, 1 replica to fill, 4 more nodes to start.");
     }
 
@@ -185,7 +185,7 @@ class StatusTextTest {
         assertThat(text(report))
                 .contains("1 shard without a primary")
                 .contains("shard-1 NEEDS A DECISION")
-                .contains("10.0.0.1:6379 does not answer. Start it, and the shard goes on by itself.")
+                .contains("10.0.0.1:6379 does not answer. Start it, and the shard recovers automatically.")
                 .contains("torc cluster continue shard-1 ")
                 .contains("At least 1,234 bytes of changes are lost.")
                 .contains("torc cluster continue shard-1 --empty");

@@ -83,7 +83,7 @@ class TryClusterTest {
 
             assertThat(run("rebalance", "--by", "load", "--measure", "1", "--dry-run", "--managers", managers))
                     .contains("Measured for 1 second")
-                    .contains("too little to say");
+                    .contains("too little traffic to tell");
             warm(first);
             assertThat(ask(second, "GET", "user:43")).isEqualTo("$3");
         }
@@ -111,7 +111,7 @@ class TryClusterTest {
         assertThat(observer.look().topology().drained()).isEmpty();
 
         assertThat(run("remove", replica, "--no-wait", managers)).contains("is being drained");
-        assertThat(run("remove", replica, managers)).contains("is in no shard any more");
+        assertThat(run("remove", replica, managers)).contains("has left its shard");
         assertThat(observer.look().topology().shardOf(replica)).isNull();
     }
 

@@ -94,7 +94,7 @@ class FollowTryCommandTest {
         assertThat(gone(answerTo(price))).containsExactlyInAnyOrder("product:1", "page:tea");
         assertThat(answerTo("UPDAT")).contains("syntax error");
         assertThat(gone(answerTo(back))).hasSize(3).contains("product:1", "page:pots");
-        assertThat(answerTo(query)).containsPattern("Sencha +450").contains("No value has left the cache.");
+        assertThat(answerTo(query)).containsPattern("Sencha +450").contains("No key was invalidated.");
         assertThat(gone(answerTo("TRUNCATE products"))).hasSize(9).contains("product:5", "page:coffee", "home");
     }
 

@@ -65,7 +65,7 @@ class ScriptCommandTest {
         assertThat(out.toString().lines()).startsWith("2", "a", "0");
 
         assertThat(run(script, "key,", "b")).isEqualTo(CommandLine.ExitCode.USAGE);
-        assertThat(errors.toString()).contains("'key,' (expected: a blank on both sides of the comma)");
+        assertThat(errors.toString()).contains("'key,' (expected: a space on both sides of the comma)");
         assertThat(run(script, "--sever", "x:1")).isEqualTo(CommandLine.ExitCode.USAGE);
         assertThat(errors.toString()).contains("unknown option '--sever'");
     }

@@ -271,7 +271,7 @@ final class Loads<K, V> {
         try {
             return other.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new LoadException("another thread loads this value, and has not come back in time");
+            throw new LoadException("timed out waiting for another thread to load this value");
         } catch (InterruptedException e) {
             throw interrupted(e);
         } catch (ExecutionException e) {

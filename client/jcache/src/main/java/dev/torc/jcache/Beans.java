@@ -24,7 +24,7 @@ final class Beans {
                 server.unregisterMBean(name);
             }
         } catch (JMException e) {
-            String problem = isShown ? "JMX does not take the cache " : "JMX keeps the cache ";
+            String problem = isShown ? "Cannot register with JMX: cache " : "JMX keeps the cache ";
             throw new CacheException(problem + cache.getName() + ": " + e.getMessage(), e);
         }
     }

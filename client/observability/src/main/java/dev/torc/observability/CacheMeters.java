@@ -38,11 +38,7 @@ public final class CacheMeters implements MeterBinder {
         count(registry, "cache.gets", "Reads that found a value", now -> now.nearHits() + now.hits(), "result", "hit");
         count(registry, "cache.gets", "Reads that found none", CacheStatistics::misses, "result", "miss");
         count(registry, "cache.puts", "Values stored by a call", CacheStatistics::puts);
-        count(
-                registry,
-                "cache.evictions",
-                "Values that have left this process's memory for lack of room",
-                CacheStatistics::nearEvictions);
+        count(registry, "cache.evictions", "Near cache evictions", CacheStatistics::nearEvictions);
         Gauge.builder("cache.size", cache, of -> of.statistics().nearSize())
                 .description("Values in this process's memory")
                 .tags(tags)
@@ -51,7 +47,7 @@ public final class CacheMeters implements MeterBinder {
         count(
                 registry,
                 "torc.cache.stale.hits",
-                "Reads that got an old value because loading failed",
+                "Reads that got a stale value because loading failed",
                 CacheStatistics::staleHits);
         count(registry, "torc.cache.loads", "Calls of the loader", CacheStatistics::loads, "result", "success");
         count(registry, "torc.cache.loads", "Calls of the loader", CacheStatistics::loadFailures, "result", "failure");

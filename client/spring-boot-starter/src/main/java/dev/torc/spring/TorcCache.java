@@ -111,7 +111,7 @@ final class TorcCache extends AbstractValueAdaptingCache {
             }
             String cause = e.getClass().getSimpleName() + " " + cache.name();
             if (LOGGED.size() < LOGGED_MAX && LOGGED.add(cause)) {
-                LOG.warn("Cache {}: what a method has returned is not cached: {}", cache.name(), e.getMessage());
+                LOG.warn("Cache {}: a method's result was not cached: {}", cache.name(), e.getMessage());
             }
         }
     }

@@ -117,7 +117,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
 
     /** Called instead of {@link System#exit}. Never returns, because ZooKeeper relies on that. */
     private static void failAll(int code) {
-        String reason = "ZooKeeper cannot go on (its exit code " + code + ")";
+        String reason = "ZooKeeper has failed (its exit code " + code + ")";
         RUNNING.forEach(server -> server.onFailure.accept(reason));
         throw new IllegalStateException(reason);
     }
@@ -185,7 +185,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             boolean ran = !started.completeExceptionally(new IOException("it has ended"))
                     && !started.isCompletedExceptionally();
             if (ran && !closed.get()) {
-                onFailure.accept("ZooKeeper has ended");
+                onFailure.accept("ZooKeeper has stopped");
             }
         }
     }
@@ -292,10 +292,10 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         public synchronized void setPeerState(ServerState state) {
             if (state != getPeerState()) {
                 switch (state) {
-                    case LEADING -> LOG.info("Manager {} leads the coordination service", id);
-                    case FOLLOWING, OBSERVING -> LOG.info("Manager {} follows in the coordination service", id);
+                    case LEADING -> LOG.info("Manager {} is the ZooKeeper leader", id);
+                    case FOLLOWING, OBSERVING -> LOG.info("Manager {} is a ZooKeeper follower", id);
                     case LOOKING -> {
-                        LOG.info("Manager {} looks for a majority of the managers", id);
+                        LOG.info("Manager {} is waiting for a quorum", id);
                         if (!closed.get()) {
                             endIfDiskIsFull();
                         }

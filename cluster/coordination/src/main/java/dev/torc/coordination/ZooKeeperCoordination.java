@@ -387,7 +387,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
                 others = next.othersThan(root);
                 if (!others.isEmpty()) {
                     LOG.warn(
-                            "There is no cluster '{}' at {} yet, but: {}. Is the name right?",
+                            "There is no cluster '{}' at {} yet, only: {}. Check the cluster name",
                             settings.cluster(),
                             settings.addresses(),
                             String.join(", ", others));

@@ -169,7 +169,7 @@ public final class ClusterObserver implements AutoCloseable {
                 return;
             }
         }
-        throw new IOException("the cluster changes all the time: try again");
+        throw new IOException("the topology keeps changing: try again");
     }
 
     /**
@@ -204,7 +204,7 @@ public final class ClusterObserver implements AutoCloseable {
                 return next;
             }
         }
-        throw new IOException("the cluster changes all the time: try again");
+        throw new IOException("the topology keeps changing: try again");
     }
 
     /** Commits changes. Returns false if somebody else was faster. */
@@ -321,7 +321,7 @@ public final class ClusterObserver implements AutoCloseable {
         byte[] value = new SharedSettings(millis).encode();
         Versioned found = read(Paths.SETTINGS);
         if (found == null && read(Paths.TOPOLOGY) == null) {
-            throw new IOException("there is no cluster yet: torc manager --node-timeout is for its beginning");
+            throw new IOException("there is no cluster yet: set its initial value with torc manager --node-timeout");
         }
         Outcome outcome = commit(List.of(Change.write(Paths.SETTINGS, value, found)));
         if (outcome != Outcome.DONE) {
@@ -387,7 +387,7 @@ public final class ClusterObserver implements AutoCloseable {
         String reason = coordination.problem();
         return new IOException("no majority of the managers answers at " + settings.servers()
                 + (reason == null ? "" : " (" + reason + ")")
-                + ". Start them, or name others by --managers or TORC_MANAGERS"
+                + ". Start them, or give their addresses with --managers or TORC_MANAGERS"
                 + (wasAnswered || settings.tls() != null ? "" : ". If they use TLS, add --tls-keys and --tls-trusted"));
     }
 

@@ -91,7 +91,7 @@ public final class ManagerProcess implements AutoCloseable {
 
     /** Ends the process at once, without the steps of an ordinary shutdown. */
     private static void end(String reason) {
-        LOG.error("{}. This manager ends, and has to be started again", reason);
+        LOG.error("{}. This manager is exiting and must be restarted", reason);
         Runtime.getRuntime().halt(FAILED);
     }
 
@@ -105,7 +105,7 @@ public final class ManagerProcess implements AutoCloseable {
         try {
             action.run();
         } catch (RuntimeException | Error e) {
-            LOG.error("A decision failed; the manager goes on", e);
+            LOG.error("A decision failed; the manager continues", e);
         }
     }
 

@@ -49,7 +49,7 @@ final class NodeConnections implements Peers, AutoCloseable {
                 int level = link.formatLevel();
                 owner.execute(() -> answer.accept(level));
             } catch (IOException e) {
-                LOG.debug("Node {} does not tell its format level", node.id(), e);
+                LOG.debug("Node {} does not report its format level", node.id(), e);
             }
         });
     }

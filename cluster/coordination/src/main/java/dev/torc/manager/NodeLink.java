@@ -112,7 +112,7 @@ final class NodeLink implements AutoCloseable {
         } catch (EOFException e) {
             // The node has closed the connection, as it should.
         } catch (SocketTimeoutException e) {
-            throw new IOException("it does not end within a minute", e);
+            throw new IOException("it did not exit within a minute", e);
         }
     }
 

@@ -142,7 +142,7 @@ public final class ClusterMember implements ServerCluster {
         try {
             join(id, startMs, announced(id, startMs), configuredPlace(), service);
         } catch (AnnouncedAddress.NotYetKnownException e) {
-            log.warn("This node cannot join its cluster yet, and tries again: {}", e.getMessage());
+            log.warn("This node cannot join its cluster yet, and will retry: {}", e.getMessage());
             decisions.after(RETRY_NANOS, () -> {
                 try {
                     join(id, startMs, service);
@@ -242,9 +242,9 @@ public final class ClusterMember implements ServerCluster {
             place.show(Topology.EMPTY);
         }
         log.error(
-                "This folder has the data of another cluster, so this node does not join: its keys would be deleted"
-                        + " (expected: cluster-managers and cluster-name of that cluster, or an empty folder. To join all the"
-                        + " same, delete the file {})",
+                "This directory has the data of another cluster, so this node will not join, which would"
+                        + " delete its keys. Set that cluster's cluster-managers and cluster-name, or use an empty"
+                        + " directory. To join anyway, delete {}",
                 StoredTopology.FILE);
     }
 
@@ -253,8 +253,8 @@ public final class ClusterMember implements ServerCluster {
         long keys = server.persistence().loadedKeys();
         if (keys > 0 && !Objects.requireNonNull(stored).read().isFormed()) {
             log.warn(
-                    "This folder has {} never in a cluster. If this node leads a shard, it keeps those of the"
-                            + " shard's slots; all others are deleted",
+                    "This directory has {} never in a cluster. If this node becomes a primary, it keeps"
+                            + " those in its slots; all others are deleted",
                     Plural.of(keys, "key that was", "keys that were"));
         }
         slots.awaitView(); // the last wait may have ended while files were loaded
@@ -493,7 +493,7 @@ public final class ClusterMember implements ServerCluster {
                 taken.close();
             }
         } catch (IOException e) {
-            log.warn("The folder of this node is not released: {}", e.getMessage());
+            log.warn("Cannot unlock this node's directory: {}", e.getMessage());
         }
     }
 }

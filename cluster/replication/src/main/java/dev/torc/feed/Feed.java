@@ -23,18 +23,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replication stream: a server's changes from a position on, with a copy first if needed. Replicas, slot moves,
- * tools, relays and CLIENT MISSED all read it. They differ only in the messages that they make of it.
+ * The replication stream: a server's changes from a position, preceded by a full sync if needed. Replicas, slot
+ * migrations, tools, relays and CLIENT MISSED all read it, and differ only in how they encode it.
  *
- * <p><b>Why the copy is right.</b> The copy walks the keys in the order of their hashes, or in another
- * {@link CopyOrder}. {@link RangeSource} reads a slice and the journal's end under the same lock. So the journal before
- * that position has all changes of the slice's keys, and none behind it is in the slice. The feed hands out exactly the
- * frames before the position, and then the slice. The target makes their changes as far as they concern keys that it
- * has already. After the last slice it has everything as of the last position. {@link StripedSource} keeps that order
- * while several threads read.
+ * <p><b>Why the sync is consistent.</b> It scans the keys in hash order, or another {@link CopyOrder}.
+ * {@link RangeSource} reads a slice and the journal's end under the same lock, so the slice reflects exactly the
+ * changes before that position. The feed emits the frames up to the position, then the slice. The target applies only
+ * changes to keys that it has already received, so after the last slice it has everything as of the last position.
+ * {@link StripedSource} preserves this order across threads.
  *
- * <p>A feed never delays a write. If the journal has gone on without it, it throws {@link PositionGoneException}, and
- * its reader needs a new copy.
+ * <p>A feed never delays a write. If it falls out of the backlog, it throws {@link PositionGoneException}, and its
+ * reader needs a new full sync.
  *
  * <p>Not thread-safe.
  */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The commands that begin a connection to another server. */
 public final class Login {
     static final int LINE_MAX = 4096;
-    static final String NO_LINE = "its answer is no line of Redis's protocol";
+    static final String NO_LINE = "its reply is not in the Redis protocol";
 
     private Login() {}
 
@@ -135,7 +135,7 @@ public final class Login {
             return "it asks for a password (set masterauth)";
         }
         if (error.startsWith("ERR unknown command")) {
-            return "it is no Torc server (to move data from Redis, load its dump.rdb)";
+            return "it is not a Torc server (to move data from Redis, load its dump.rdb)";
         }
         return "it refuses: " + error;
     }

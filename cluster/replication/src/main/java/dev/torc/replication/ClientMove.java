@@ -98,7 +98,7 @@ final class ClientMove {
             }
             return true;
         } catch (IOException e) {
-            server.log().info("Failover: replica {} takes no clients: {}", to, e.getMessage());
+            server.log().info("Failover: replica {} is not accepting clients: {}", to, e.getMessage());
             return false;
         }
     }

@@ -149,8 +149,7 @@ public final class ClusterRole {
             serveWhenReady();
         } catch (IOException e) {
             if (due == null) {
-                server.log()
-                        .error("This server is to lead in epoch {}, and cannot yet: {}", order.epoch, e.getMessage());
+                server.log().error("Cannot become primary in epoch {} yet: {}", order.epoch, e.getMessage());
             }
             due = order;
         }

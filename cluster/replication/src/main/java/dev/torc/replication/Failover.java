@@ -190,7 +190,7 @@ final class Failover {
             return best;
         }
         if (late) {
-            server.log().warn("Failover given up: no replica has had everything in time");
+            server.log().warn("Failover aborted: no replica caught up in time");
             giveUp();
         }
         return null;

@@ -121,8 +121,8 @@ final class InSyncReplicas implements Successors {
         long nextNs = nextWarningNs.get();
         if (nowNs - nextNs >= 0 && nextWarningNs.compareAndSet(nextNs, nowNs + WARNING_PAUSE_NS)) {
             server.log()
-                    .warn("No replica keeps up, so invalidations are acknowledged without one. They may be lost with"
-                            + " this server");
+                    .warn("No replica is keeping up, so invalidations are acknowledged without one. They may be"
+                            + " lost if this server fails");
         }
     }
 

@@ -43,7 +43,7 @@ record LostWrites(ServerState server, Connector connector) {
             } catch (IOException e) {
                 server.log()
                         .info(
-                                "Replica {}:{} is not there to be asked what it has: {}",
+                                "Cannot ask replica {}:{} for its position: {}",
                                 address.host(),
                                 address.port(),
                                 e.getMessage());

@@ -71,7 +71,7 @@ final class NearCaches implements ChangesSince, AutoCloseable {
             log.want();
             postponed.release();
         } catch (IOException e) {
-            server.log().warn("Clients that cache keys have to wait for a journal: {}", e.getMessage());
+            server.log().warn("Near caches are waiting for a journal: {}", e.getMessage());
         }
     }
 

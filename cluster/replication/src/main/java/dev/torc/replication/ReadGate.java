@@ -81,8 +81,8 @@ final class ReadGate {
             hasServed = false;
             server.log()
                     .warn(
-                            "This node cannot show how old its data is, so it {}",
-                            allowsOldValues.isOn() ? "may answer with old values" : "answers no reads until it can");
+                            "This node cannot bound its staleness, so it {}",
+                            allowsOldValues.isOn() ? "may serve stale values" : "refuses reads until it can");
         }
         hasServed |= serves;
     }

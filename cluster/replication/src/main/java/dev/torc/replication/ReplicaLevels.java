@@ -67,8 +67,8 @@ final class ReplicaLevels {
             }
         }
         log.warn(
-                "Replica {}:{} runs an older version of Torc and does not tell which, so it counts as format level 1: {}"
-                        + " (expected: a replica-announce-ip and replica-announce-port that this server reaches)",
+                "Replica {}:{} runs an unknown older version of Torc, so format level 1 is assumed: {}."
+                        + " Set a reachable replica-announce-ip and replica-announce-port there",
                 host,
                 port,
                 problem);

@@ -178,7 +178,7 @@ public final class ReplicationNode implements ServerReplication {
             try {
                 log.want();
             } catch (IOException e) {
-                server.log().warn("min-replicas-to-ack has to wait: {}", e.getMessage());
+                server.log().warn("min-replicas-to-ack is not active yet: {}", e.getMessage());
             }
         }
         gate.require(replicas, settings.ackTimeout.longValue());

@@ -95,7 +95,7 @@ final class RestartedPrimary {
         boolean inVain = (current == null || current.state() != Link.SYNC) && server.nanoTime() - deadlineNs >= 0;
         if (there || inVain) {
             if (inVain && !there) {
-                server.log().error("The replica that had more is gone: this server goes on with what it has");
+                server.log().error("The replica with newer data is gone; continuing with this server's data");
             }
             lost = null;
             role.lead();

@@ -175,7 +175,7 @@ final class ServerRole {
                 log.follow(); // this server adds no changes of its own from here on
             }
         } catch (IOException e) {
-            server.log().info("Following {}:{} has to wait: {}", wanted.host(), wanted.port(), e.getMessage());
+            server.log().info("Cannot replicate from {}:{} yet: {}", wanted.host(), wanted.port(), e.getMessage());
             return;
         }
         linkDue = null;
@@ -205,7 +205,7 @@ final class ServerRole {
         try {
             lead(log.nextEpoch(), () -> {});
         } catch (IOException e) {
-            server.log().error("This server cannot lead: {}", e.getMessage());
+            server.log().error("Cannot become primary: {}", e.getMessage());
             linkDue = target == null ? null : connector;
         }
     }

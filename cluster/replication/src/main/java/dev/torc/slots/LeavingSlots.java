@@ -158,20 +158,17 @@ public final class LeavingSlots implements SlotLinks {
         try (move.out;
                 SlotSender sender = new SlotSender(
                         move, torc.replicationJournal().want(), server.keyspace(), levelOf(move.request), steps)) {
-            server.log().info("Slots {} are copied to another shard", slots);
+            server.log().info("Migrating slots {} to another shard", slots);
             sender.run(obstacles);
         } catch (BeyondLevelException e) {
             server.log()
-                    .warn(
-                            "Slots {} wait for their next shard: {} (expected: upgrade its nodes)",
-                            slots,
-                            e.getMessage());
+                    .warn("Slots {} are waiting for their target shard: {}. Upgrade its nodes", slots, e.getMessage());
         } catch (PositionGoneException e) {
-            server.log().warn("Changes of slots {} that their next shard needs are gone: the copy begins again", slots);
+            server.log().warn("The backlog no longer covers the migration of slots {}; restarting it", slots);
         } catch (IOException e) {
-            server.log().info("Copying slots {} to another shard ends: {}", slots, e.getMessage());
+            server.log().info("The migration of slots {} stopped: {}", slots, e.getMessage());
         } catch (RuntimeException | Error e) {
-            server.log().error("Copying slots {} to another shard failed", slots, e);
+            server.log().error("The migration of slots {} failed", slots, e);
         } finally {
             forget(move);
         }

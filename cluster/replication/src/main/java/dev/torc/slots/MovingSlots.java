@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of slots that move to or from this shard. The cluster's decisions command the moves.
+ * Migrates slot data to and from this shard, as the cluster's decisions direct.
  *
  * <pre>
  *   {@link LeavingSlots}  slots that other shards fetch

@@ -97,13 +97,13 @@ final class SlotCleaner implements AutoCloseable {
             }
             if (deleted > 0) {
                 steps.accept("source-cleaned");
-                logger.info("Deleted {} of slots that are another shard's", Plural.of(deleted, "key"));
+                logger.info("Deleted {} in slots owned by another shard", Plural.of(deleted, "key"));
             }
             clean = clean.with(due).without(SlotSet.ALL.without(foreign));
         } catch (CancellationException _) {
             logger.debug("The slots have changed; they are cleaned again");
         } catch (RuntimeException | Error e) {
-            logger.error("Deleting the keys of slots that are another shard's failed", e);
+            logger.error("Cannot delete the keys in slots owned by another shard", e);
         }
     }
 

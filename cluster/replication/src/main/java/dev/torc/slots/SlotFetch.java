@@ -158,8 +158,7 @@ final class SlotFetch implements Runnable {
     private void fail(String why) {
         if (!stopped && !held && !why.equals(problem)) { // log the same reason only once
             problem = why;
-            server.log()
-                    .warn("Fetching slots {} from {}:{} has to wait: {}", what.slots(), what.host(), what.port(), why);
+            server.log().warn("Cannot fetch slots {} from {}:{} yet: {}", what.slots(), what.host(), what.port(), why);
         }
     }
 
@@ -252,7 +251,7 @@ final class SlotFetch implements Runnable {
         if (start.mode() == Start.Mode.RESUME && target != null) {
             server.log()
                     .info(
-                            "Copying slots {} from {}:{} goes on, {} left",
+                            "Resuming the copy of slots {} from {}:{}, {} left",
                             what.slots(),
                             what.host(),
                             what.port(),
@@ -411,7 +410,7 @@ final class SlotFetch implements Runnable {
         if (keyspace.flushes() != flushes) {
             held = false;
             home.release(this);
-            throw new IOException("this server was emptied meanwhile: the copy begins again");
+            throw new IOException("this server was emptied meanwhile, so the copy restarts");
         }
         long position = Objects.requireNonNull(writer).endPosition();
         while (!isSafe(position)) {

@@ -55,7 +55,7 @@ class BadLinksTest {
     void anUnknownHostIsReported() throws IOException {
         try (Node replica = new Node(directory, "replica")) {
             replica.ask("replicaof nowhere.invalid 1");
-            awaitTrue(() -> replica.info("master_link_problem").startsWith("no address is known"));
+            awaitTrue(() -> replica.info("master_link_problem").startsWith("the host name does not resolve"));
         }
     }
 
@@ -66,7 +66,7 @@ class BadLinksTest {
                 Node replica = new Node(directory, "replica")) {
             replica.ask("set mine 1");
             replica.ask("replicaof 127.0.0.1 " + redis.port());
-            awaitTrue(() -> replica.info("master_link_problem").startsWith("it is no Torc server"));
+            awaitTrue(() -> replica.info("master_link_problem").startsWith("it is not a Torc server"));
             assertThat(replica.ask("get mine")).isEqualTo("1");
         }
     }
@@ -86,7 +86,7 @@ class BadLinksTest {
             } catch (IOException e) {
                 assertThat(e).hasMessageContaining("reset"); // a reset also ends the connection
             }
-            awaitTrue(() -> replica.info("master_link_problem").startsWith("it sent what no primary sends"));
+            awaitTrue(() -> replica.info("master_link_problem").startsWith("it sent an unexpected message"));
             assertThat(replica.ask("get mine")).isEqualTo("1");
         }
     }

@@ -1,10 +1,10 @@
 package dev.torc.topology;
 
 /**
- * All times of the cluster's decisions. The node timeout of {@link SharedSettings} scales them.
+ * All cluster intervals, scaled by the node timeout in {@link SharedSettings}.
  *
- * @param nodeTimeoutNanos how long a lease runs; a node that is silent for so long is suspected
- * @param maxLagNanos the longest span of acknowledged writes that a failover may lose where none wait for replicas
+ * @param nodeTimeoutNanos the lease duration, after which a silent node is suspected
+ * @param maxLagNanos the longest span of acknowledged writes that a failover may lose with asynchronous replication
  */
 public record Timing(long nodeTimeoutNanos, long maxLagNanos) {
     public static final Timing DEFAULT = of(SharedSettings.DEFAULT_TIMEOUT_MILLIS);

@@ -124,9 +124,9 @@ final class DataDirectory {
         Path file = FileNames.path(settings.directory.value()).resolve(snapshotName());
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file)) {
             String what =
-                    Files.isDirectory(file) ? "a folder" : Files.isSymbolicLink(file) ? "a broken link" : "no file";
+                    Files.isDirectory(file) ? "a directory" : Files.isSymbolicLink(file) ? "a broken link" : "no file";
             throw new IOException("snapshot " + file + " is " + what
-                    + " (expected: a file, or none yet). Docker makes a folder where a file to mount is missing");
+                    + " (expected: a file, or none yet). Docker creates a directory when a file to mount is missing");
         }
     }
 
@@ -157,7 +157,7 @@ final class DataDirectory {
             for (String name : snapshots.list()) {
                 Matcher matcher = UNFINISHED.matcher(name);
                 if (matcher.matches() && !name.equals(snapshot) && !isAlive(Long.parseLong(matcher.group(1)))) {
-                    server.log().info("Removing {}, which was not completed", name);
+                    server.log().info("Removing incomplete file {}", name);
                     snapshots.delete(name);
                 }
             }

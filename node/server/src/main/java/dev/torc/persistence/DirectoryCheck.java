@@ -159,7 +159,7 @@ public final class DirectoryCheck {
     /** Reports a journal that begins with the snapshot's data, unless a file of another program prevents that. */
     private static Start begun(Optional<String> refusal, Start snapshot) {
         if (refusal.isPresent()) {
-            return new Start(Outcome.REFUSES, "refuses the folder: " + refusal.get());
+            return new Start(Outcome.REFUSES, "refuses the directory: " + refusal.get());
         }
         return snapshot.outcome() == Outcome.LOADS
                 ? new Start(Outcome.LOADS, snapshot.text() + " and begins a journal")
@@ -179,11 +179,11 @@ public final class DirectoryCheck {
         }
         OptionalLong base = directory.newestBase();
         if (base.isEmpty()) {
-            files.forEach(file -> contents.put(file.name(), "without a base that it goes on from"));
+            files.forEach(file -> contents.put(file.name(), "without a base snapshot"));
             if (!files.isEmpty()) {
                 return new Start(
                         Outcome.REFUSES,
-                        "refuses " + files.getFirst().name() + ": there is no base-*.rdb to go on from");
+                        "refuses " + files.getFirst().name() + ": there is no base-*.rdb to start from");
             }
             return begun(directory.foreign(snapshots), snapshot);
         }

@@ -128,7 +128,7 @@ final class JournalSwitch {
      */
     synchronized void open(JournalDirectory directory, JournalCheck check) throws IOException {
         if (closed) {
-            throw new IOException("the server ends");
+            throw new IOException("the server is shutting down");
         }
         live.open(directory, check);
         if (state == State.PRIMARY) {
@@ -139,7 +139,7 @@ final class JournalSwitch {
     /** Opens a journal that is in memory only. */
     synchronized void openInMemory(long position, EpochTable epochs) throws IOException {
         if (closed) {
-            throw new IOException("the server ends");
+            throw new IOException("the server is shutting down");
         }
         live.openInMemory(position, epochs);
         if (state == State.PRIMARY) {
@@ -205,7 +205,7 @@ final class JournalSwitch {
             Journal inMemory = live.journal();
             if (inMemory != null && state == State.PRIMARY && !directory.isBefore(inMemory.writtenPosition())) {
                 // Its positions are taken by what a crash would go back to: replicas copy in full.
-                log.info("The journal begins anew: its directory has one with the same positions");
+                log.info("Starting a new journal, because the directory has one with the same positions");
                 end(true);
                 inMemory = null;
             }
@@ -246,7 +246,7 @@ final class JournalSwitch {
         if (live.journal() == null || fitsFiles && !isForReplicas) {
             return true;
         }
-        log.info("The journal begins anew after a reload{}", isForReplicas ? ": replicas copy in full" : "");
+        log.info("Starting a new journal after a reload{}", isForReplicas ? "; replicas need a full sync" : "");
         boolean hadFiles = live.directory() != null;
         long end = Objects.requireNonNull(live.journal()).endPosition();
         end(true);
@@ -257,7 +257,7 @@ final class JournalSwitch {
             }
             begin();
         } catch (IOException e) {
-            log.error("The journal cannot be begun anew: {}", e.getMessage());
+            log.error("Cannot start a new journal: {}", e.getMessage());
             return false;
         }
         if (saves.rewriteNow()) {

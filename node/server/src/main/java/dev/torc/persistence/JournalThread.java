@@ -40,7 +40,7 @@ final class JournalThread {
                 waitNs = driven.runOnce(System.nanoTime());
                 afterRound.run();
             } catch (RuntimeException e) {
-                log.error("the journal's thread failed, and goes on", e);
+                log.error("Error in the journal thread; continuing", e);
             }
             boolean refuses = !driven.refusal().isEmpty();
             if (refuses != refusing) {

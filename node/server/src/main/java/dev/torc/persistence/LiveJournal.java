@@ -69,7 +69,7 @@ final class LiveJournal {
     /** Opens a journal that is in memory only and begins at a position. */
     void openInMemory(long position, EpochTable epochs) {
         JournalSettings small = JournalSettings.defaults(appenders, fsync).keeping(backlogBytes());
-        server.log().info("Changes are kept in {} MB of memory for replicas", small.ringBytes() >> 20);
+        server.log().info("The replication backlog is {} MB", small.ringBytes() >> 20);
         opened(Journal.inMemory(small, position, epochs, this::wake, _ -> backpressure.synced()));
     }
 

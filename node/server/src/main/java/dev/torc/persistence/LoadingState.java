@@ -75,7 +75,7 @@ final class LoadingState {
      */
     void reached(long bytes) {
         if (givenUp) {
-            throw new UncheckedIOException(new IOException("the server ends"));
+            throw new UncheckedIOException(new IOException("the server is shutting down"));
         }
         Progress now = progress;
         if (now != null) {

@@ -62,7 +62,7 @@ final class Recovery {
         if (!orphan.isEmpty()) {
             throw new IOException(
                     "journal file '" + orphan + "' in " + directory.storage().location()
-                            + " has no base-*.rdb to go on from (restore it, or move the journal's files away)");
+                            + " has no base-*.rdb to start from (restore it, or move the journal's files away)");
         }
         String foreign = directory.foreign(snapshots).orElse("");
         if (!foreign.isEmpty()) {
@@ -100,7 +100,7 @@ final class Recovery {
             throw new IOException("journal in " + storage.location() + ": " + damage
                     + " (journal-load-damaged yes starts without these keys)");
         }
-        log.error("Journal in {}: {}. They are left out, as journal-load-damaged says", storage.location(), damage);
+        log.error("Journal in {}: {}. They are skipped because of journal-load-damaged", storage.location(), damage);
         return true;
     }
 
@@ -131,11 +131,11 @@ final class Recovery {
             if (!settings.loadDamaged.isOn()) {
                 throw new IOException(
                         storage.location() + ": " + e.getMessage()
-                                + " (journal-load-damaged yes starts with what stands before it)",
+                                + " (journal-load-damaged yes loads up to that point)",
                         e);
             }
             log.error(
-                    "{}: {}. What stands before it is loaded, as journal-load-damaged says",
+                    "{}: {}. Loading up to that point because of journal-load-damaged",
                     storage.location(),
                     e.getMessage());
             return null;
@@ -147,9 +147,9 @@ final class Recovery {
                 + Plural.of(check.tornBytes(), "byte") + " from offset " + check.tornOffset() + " on, "
                 + check.tornReason();
         if (!settings.loadTruncated.isOn()) {
-            throw new IOException(what + " (aof-load-truncated yes cuts them off)");
+            throw new IOException(what + " (aof-load-truncated yes truncates them)");
         }
-        log.warn("The {}. They are cut off", what);
+        log.warn("The {}. They are truncated", what);
     }
 
     /**
@@ -226,7 +226,7 @@ final class Recovery {
         if (!settings.loadPartly.isOn()) {
             throw new IOException(what + " (snapshot-skip-unsupported yes starts without them)");
         }
-        log.warn("The {}. They are left out. {}", what, keep(result, name, storage));
+        log.warn("The {}. They are skipped. {}", what, keep(result, name, storage));
     }
 
     /**

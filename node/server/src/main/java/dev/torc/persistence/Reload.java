@@ -92,7 +92,7 @@ final class Reload {
             return null; // Redis without an append-only file: nothing to load, and nothing said
         }
         if (!hasBase(directory)) {
-            return "ERR the append-only file is only being begun";
+            return "ERR the append-only file is still being created";
         }
         return reload(
                 "Error trying to load the AOF files, check server logs.",
@@ -174,7 +174,7 @@ final class Reload {
     /** Lets clients and replicas have what was loaded. Returns false if the files do not have it. */
     private boolean endLoading() {
         if (isPartial && journalSwitch.isForReplicas()) {
-            log.error("The server stops, so that a part of the data replaces neither its files nor its replicas' data");
+            log.error("Stopping, so that partial data cannot overwrite the files or the replicas");
             server.process().shutdown(new ServerProcess.ShutdownRequest(false, true, true, true));
             return false;
         }

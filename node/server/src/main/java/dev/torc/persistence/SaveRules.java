@@ -107,7 +107,7 @@ final class SaveRules {
         if (bytes <= settings.rewriteMinSize.longValue() || growth < percentage * patience()) {
             return false;
         }
-        log.info("Rewriting the journal, which has grown by {} %", (long) growth);
+        log.info("Rewriting the journal, which has grown by {}%", (long) growth);
         return true;
     }
 }

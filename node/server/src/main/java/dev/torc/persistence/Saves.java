@@ -207,7 +207,7 @@ final class Saves {
     boolean saveNow(boolean counted) {
         synchronized (this) {
             if (held) {
-                log.warn("No snapshot is taken while data is copied from the primary");
+                log.warn("Skipping the snapshot during a full sync");
                 return false;
             }
             beginInstead(Kind.SNAPSHOT);
@@ -234,8 +234,7 @@ final class Saves {
     boolean saveLast(BooleanSupplier wanted) {
         synchronized (this) {
             if (held) {
-                log.warn(
-                        "No last snapshot is taken: data is being copied from the primary, and the files have what was before");
+                log.warn("Skipping the final snapshot during a full sync; the files keep the previous data");
                 return true;
             }
             beginInstead(Kind.SNAPSHOT);
@@ -349,7 +348,7 @@ final class Saves {
         try {
             wait(TICK_MS);
         } catch (InterruptedException e) {
-            log.debug("interrupted while waiting for a snapshot, which goes on");
+            log.debug("interrupted while waiting for a snapshot, which continues");
         }
     }
 
@@ -391,7 +390,7 @@ final class Saves {
             good = true;
         } catch (SnapshotJob.CancelledException e) {
             cancelled = true;
-            log.info("{} was given up", what);
+            log.info("{} was aborted", what);
         } catch (IOException | RuntimeException e) {
             log.error("{} failed: {}", what, e.getMessage(), e instanceof RuntimeException ? e : null);
         } finally {

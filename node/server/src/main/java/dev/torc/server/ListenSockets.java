@@ -201,7 +201,7 @@ final class ListenSockets {
         if (tls.authorityFile.value().isEmpty()
                 && tls.authorityDirectory.value().isEmpty()) {
             throw new IOException(
-                    "tls-ca-cert-file and tls-ca-cert-dir (expected: one of them, to know the other server by)");
+                    "tls-ca-cert-file and tls-ca-cert-dir (expected: one of them, to verify the other server)");
         }
         return tls.clientCertificateFile.value().isEmpty()
                 ? tls(tls)

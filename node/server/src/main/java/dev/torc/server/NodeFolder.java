@@ -32,8 +32,8 @@ public final class NodeFolder implements AutoCloseable {
         if (file != null) {
             return new NodeFolder(file);
         }
-        throw new IOException("folder " + directory
-                + " is in use by a running node of a cluster (expected: a folder of its own for each server, --dir)");
+        throw new IOException("directory " + directory
+                + " is in use by a running node of a cluster (expected: a separate --dir for each server)");
     }
 
     /** @throws IOException if a node of a cluster uses the folder */

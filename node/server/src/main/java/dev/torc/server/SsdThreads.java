@@ -57,7 +57,7 @@ final class SsdThreads implements AutoCloseable {
         String directory = settings.ssdDirectory.value();
         if (directory.isEmpty()) {
             if (settings.ssdSize.longValue() != 0) {
-                log.warn("ssd-size has no effect (expected: ssd-dir with it)");
+                log.warn("ssd-size has no effect without ssd-dir");
             }
             return null;
         }
@@ -79,11 +79,11 @@ final class SsdThreads implements AutoCloseable {
                     directory);
         }
         log.info(
-                "Values that find no room in memory go to {}: {} bytes{}{}",
+                "Values evicted from RAM go to {}: {} bytes{}{}",
                 directory,
                 drive.bytes(),
-                drive.isDirect() ? "" : ", through the page cache, because the file system allows no direct access",
-                drive.isReserved() ? "" : ", not reserved, because the file system cannot");
+                drive.isDirect() ? "" : ", through the page cache, because the file system does not support direct I/O",
+                drive.isReserved() ? "" : ", not reserved, because the file system cannot preallocate");
         MemorySettings settings = state.settings().memory;
         EvictionPolicy policy = EvictionPolicy.byConfigName(settings.maxMemoryPolicy.choice());
         if (settings.maxMemory.longValue() == 0 || policy == null || !policy.evicts()) {
@@ -111,14 +111,14 @@ final class SsdThreads implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (RuntimeException e) {
-                log.error("The SSD's writer failed, and goes on", e);
+                log.error("Error in the SSD writer; continuing", e);
             }
             TierStats stats = tier.log().stats();
             IOException error = stats.firstError();
             if (error != null && !reported) {
                 reported = true;
                 log.error(
-                        "The SSD of ssd-dir fails: {}. Values on it count as evicted. INFO counts further errors",
+                        "SSD error in ssd-dir: {}. Affected values count as evicted, and INFO counts further errors",
                         error.getMessage());
             }
         }

@@ -61,7 +61,7 @@ public final class TaskThread implements TaskPool {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            log.error("A task of {} failed, and the thread goes on", name, e);
+            log.error("A task of {} failed; continuing", name, e);
         }
     }
 
@@ -82,7 +82,7 @@ public final class TaskThread implements TaskPool {
         executor.shutdown();
         try {
             if (!executor.awaitTermination(10, TimeUnit.SECONDS)) {
-                log.warn("A task of {} was under way when the server ended", name);
+                log.warn("A task of {} was still running at shutdown", name);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

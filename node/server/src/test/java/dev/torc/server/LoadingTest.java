@@ -244,7 +244,7 @@ class LoadingTest extends PersistenceFixture {
             server.awaitEnd();
         }
         loads.countDown();
-        assertThatThrownBy(start::get).hasMessageContaining("the server ends");
+        assertThatThrownBy(start::get).hasMessageContaining("the server is shutting down");
         assertThat(Thread.getAllStackTraces().keySet())
                 .extracting(Thread::getName)
                 .doesNotContain("torc-journal");

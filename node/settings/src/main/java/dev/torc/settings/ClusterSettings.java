@@ -30,46 +30,35 @@ public final class ClusterSettings extends SettingGroup {
 
     ClusterSettings() {
         super("Cluster");
-        managers = text(
-                own(
-                        "cluster-managers",
-                        "Managers of the cluster to be a node of, host1:2181,host2:2181; empty: none. CONFIG SET can update their addresses"));
-        name = text(own("cluster-name", "Name of that cluster").asImmutable(), "torc", TextSetting.Rule.ANY);
-        password = text(own("cluster-password", "Password of the managers' coordination service")
+        managers = text(own(
+                "cluster-managers",
+                "Managers of the cluster to join: host1:2181,host2:2181; empty: standalone. CONFIG SET"
+                        + " can update their addresses"));
+        name = text(own("cluster-name", "Cluster name").asImmutable(), "torc", TextSetting.Rule.ANY);
+        password = text(own("cluster-password", "Password for the managers")
                 .asImmutable()
                 .asSensitive());
-        tlsKeys = text(own(
-                        "cluster-tls-keys",
-                        "PEM file with certificate and key for connections to the managers; empty: not encrypted")
+        tlsKeys = text(
+                own("cluster-tls-keys", "PEM file with the client certificate and key for the managers; empty: no TLS")
+                        .asImmutable());
+        tlsTrusted = text(own("cluster-tls-trusted", "PEM file with the CA certificates for the managers")
                 .asImmutable());
-        tlsTrusted = text(own("cluster-tls-trusted", "PEM file with the certificates to know the managers by")
-                .asImmutable());
-        zone = text(own(
-                        "zone",
-                        "Part of the data centre, or of the world, that this node is in; replicas go to others, and"
-                                + " clients may read nearby")
+        zone = text(own("zone", "This node's availability zone, for replica placement and local reads")
                 .alsoNamed("availability-zone")
                 .asImmutable());
-        machine = text(own(
-                        "machine",
-                        "Name of the machine that this node runs on; replicas go to others. Empty: its address tells")
+        machine = text(own("machine", "This node's machine, for replica placement; empty: derived from its address")
                 .asImmutable());
         nodeNumber = number(
-                own("cluster-node-number", "Number of this node from 0, for torc cluster resize --keep-nodes; -1: none")
+                own("cluster-node-number", "This node's ordinal, for torc cluster resize --keep-nodes; -1: none")
                         .asImmutable(),
                 -1,
                 -1,
                 INT_MAX);
         enabled = flag(
-                notNeeded("cluster-enabled", "Redis's switch; here cluster-managers makes a server a node of a cluster")
-                        .asImmutable(),
-                false);
-        text(
-                notNeeded("cluster-config-file", "File of the node's knowledge").asImmutable(),
-                "nodes.conf",
-                TextSetting.Rule.ANY);
+                notNeeded("cluster-enabled", "Use cluster-managers instead").asImmutable(), false);
+        text(notNeeded("cluster-config-file", "Cluster state file").asImmutable(), "nodes.conf", TextSetting.Rule.ANY);
         databases = number(
-                used("cluster-databases", "Databases of a cluster, the same on all nodes")
+                used("cluster-databases", "Number of databases in a cluster; must match on all nodes")
                         .asImmutable(),
                 1,
                 1,
@@ -77,61 +66,55 @@ public final class ClusterSettings extends SettingGroup {
         wholeDatabases = number(
                 own(
                                 "cluster-whole-databases",
-                                "Pinned databases, from number 16 on: each stays on one shard. The same on all nodes")
+                                "Number of databases pinned to one shard, numbered from 16; must match on all nodes")
                         .asImmutable(),
                 0,
                 0,
                 256);
         slotStats = add(new SlotStatsSetting(
-                used("cluster-slot-stats-enabled", "What CLUSTER SLOT-STATS tells besides keys; yes: all")));
+                used("cluster-slot-stats-enabled", "Extra metrics for CLUSTER SLOT-STATS; yes: all")));
         nodeTimeout = longCount(
                 used(
                         "cluster-node-timeout",
-                        "Compared with the cluster's, which counts for all nodes: torc cluster node-timeout changes it"),
+                        "Only compared with the cluster-wide value, which torc cluster node-timeout sets"),
                 15000);
-        port(
-                notNeeded("cluster-port", "Port for other nodes; 0: the port and 10000")
-                        .asImmutable(),
-                0);
-        announceIp = text(used("cluster-announce-ip", "Address to be reached at; empty: as managers see it"));
-        announceHostname = text(used("cluster-announce-hostname", "Name to be reached at"), TextSetting.Rule.HOST_NAME);
-        announcePort = port(used("cluster-announce-port", "Port to be reached at; 0: as it is"), 0);
-        announceTlsPort = port(used("cluster-announce-tls-port", "The same for TLS"), 0);
-        port(notNeeded("cluster-announce-bus-port", "The same for other nodes"), 0);
+        port(notNeeded("cluster-port", "Cluster bus port").asImmutable(), 0);
+        announceIp = text(used("cluster-announce-ip", "Announced address; empty: as seen by the managers"));
+        announceHostname = text(used("cluster-announce-hostname", "Announced host name"), TextSetting.Rule.HOST_NAME);
+        announcePort = port(used("cluster-announce-port", "Announced port; 0: the listening port"), 0);
+        announceTlsPort = port(used("cluster-announce-tls-port", "Announced TLS port"), 0);
+        port(notNeeded("cluster-announce-bus-port", "Announced cluster bus port"), 0);
         preferredEndpointType = choice(
-                used("cluster-preferred-endpoint-type", "How nodes are named to clients"),
+                used("cluster-preferred-endpoint-type", "Endpoint type given to clients"),
                 "ip",
                 "ip",
                 "hostname",
                 "unknown-endpoint");
         requireFullCoverage =
-                flag(used("cluster-require-full-coverage", "Refuse all when some slots have no node"), true);
+                flag(used("cluster-require-full-coverage", "Refuse all commands while any slot is unserved"), true);
         allowReadsWhenDown = flag(
                 used(
                         "cluster-allow-reads-when-down",
-                        "Answer reads also then, and when this node cannot show how old its data is"),
+                        "Serve reads while the cluster is down, or this node cannot bound its staleness"),
                 false);
         multiSlotCommands = flag(
                 own(
                         "cluster-multi-slot-commands",
-                        "Run commands whose keys are in several slots, as long as one node has all of them; see cluster-clients.md"),
+                        "Allow cross-slot commands if one node owns all the slots; see cluster-clients.md"),
                 false);
-        flag(notYet("cluster-allow-pubsubshard-when-down", "Publish to shards also then"), true);
+        flag(notYet("cluster-allow-pubsubshard-when-down", "Allow sharded pub/sub while the cluster is down"), true);
         flag(
-                notYet("cluster-replica-no-failover", "Never take a primary's place by oneself")
+                notYet("cluster-replica-no-failover", "Never promote this replica automatically")
                         .alsoNamed("cluster-slave-no-failover"),
                 false);
         count(
-                notNeeded(
-                                "cluster-replica-validity-factor",
-                                "How stale a replica may be and still take its place; 0: any")
+                notNeeded("cluster-replica-validity-factor", "Maximum staleness for promotion; 0: no limit")
                         .alsoNamed("cluster-slave-validity-factor"),
                 10);
-        flag(notNeeded("cluster-allow-replica-migration", "Let replicas move to primaries without any"), true);
-        count(notNeeded("cluster-migration-barrier", "Replicas a primary keeps when they do"), 1);
+        flag(notNeeded("cluster-allow-replica-migration", "Move replicas to primaries that have none"), true);
+        count(notNeeded("cluster-migration-barrier", "Replicas that a primary keeps during such moves"), 1);
         memory(
-                notNeeded(
-                        "cluster-link-sendbuf-limit", "Unsent bytes at which a link to a node is closed; 0: no limit"),
+                notNeeded("cluster-link-sendbuf-limit", "Send buffer limit per node link; 0: no limit"),
                 0,
                 0,
                 NumberSetting.UNBOUNDED);

@@ -20,34 +20,35 @@ public final class DataTypeSettings extends SettingGroup {
     DataTypeSettings() {
         super("Data types");
         hashEntries = longCount(
-                used("hash-max-listpack-entries", "Fields of a compact hash").alsoNamed("hash-max-ziplist-entries"),
+                used("hash-max-listpack-entries", "Maximum fields in a compact hash")
+                        .alsoNamed("hash-max-ziplist-entries"),
                 512);
         hashValue = memory(
-                used("hash-max-listpack-value", "Longest name or value in it").alsoNamed("hash-max-ziplist-value"), 64);
+                used("hash-max-listpack-value", "Maximum field or value length in a compact hash")
+                        .alsoNamed("hash-max-ziplist-value"),
+                64);
         listSize = number(
-                used("list-max-listpack-size", "Elements of a compact list; -1 to -5: 4 to 64 KB")
+                used("list-max-listpack-size", "Maximum elements in a compact list; -1 to -5: 4 to 64 KB")
                         .alsoNamed("list-max-ziplist-size"),
                 -2,
                 Integer.MIN_VALUE,
                 INT_MAX);
-        count(notYet("list-compress-depth", "Blocks at a list's ends that are not compressed; 0: none is"), 0);
-        setIntegers = longCount(used("set-max-intset-entries", "Members of a compact set of integers"), 512);
-        setEntries = longCount(used("set-max-listpack-entries", "Members of another compact set"), 128);
-        setValue = longCount(used("set-max-listpack-value", "Longest member in it"), 64);
+        count(notYet("list-compress-depth", "Uncompressed blocks at each end of a list; 0: no compression"), 0);
+        setIntegers = longCount(used("set-max-intset-entries", "Maximum members in a compact integer set"), 512);
+        setEntries = longCount(used("set-max-listpack-entries", "Maximum members in other compact sets"), 128);
+        setValue = longCount(used("set-max-listpack-value", "Maximum member length in the compact encoding"), 64);
         sortedSetEntries = longCount(
-                used("zset-max-listpack-entries", "Members of a compact sorted set")
+                used("zset-max-listpack-entries", "Maximum members in a compact sorted set")
                         .alsoNamed("zset-max-ziplist-entries"),
                 128);
-        sortedSetValue =
-                memory(used("zset-max-listpack-value", "Longest member in it").alsoNamed("zset-max-ziplist-value"), 64);
-        hyperLogLogBytes = memory(used("hll-sparse-max-bytes", "Size of a compact HyperLogLog"), 3000);
+        sortedSetValue = memory(
+                used("zset-max-listpack-value", "Maximum member length in the compact encoding")
+                        .alsoNamed("zset-max-ziplist-value"),
+                64);
+        hyperLogLogBytes = memory(used("hll-sparse-max-bytes", "Maximum size of a sparse HyperLogLog"), 3000);
         streamBlockBytes = memory(
-                used(
-                        "stream-node-max-bytes",
-                        "Bytes of entries that go at once when a stream is trimmed roughly; 0: no limit"),
-                4096);
+                used("stream-node-max-bytes", "Bytes per block for approximate stream trimming; 0: no limit"), 4096);
         streamBlockEntries = longCount(
-                used("stream-node-max-entries", "Entries that go at once when a stream is trimmed roughly; 0: all"),
-                100);
+                used("stream-node-max-entries", "Entries per block for approximate stream trimming; 0: all"), 100);
     }
 }

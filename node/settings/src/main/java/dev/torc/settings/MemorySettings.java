@@ -14,7 +14,7 @@ public final class MemorySettings extends SettingGroup {
     public final NumberSetting maxMemory = memory(
             used(
                     "maxmemory",
-                    "Memory for data; 0: no limit. Not given: what the machine or container has beside all else, at most three quarters"),
+                    "Memory for data; 0: no limit. If unset, it is derived from the machine or container, up to 75%"),
             0,
             0,
             NumberSetting.UNBOUNDED);
@@ -22,8 +22,8 @@ public final class MemorySettings extends SettingGroup {
     public final ChoiceSetting maxMemoryPolicy = choice(
             used(
                     "maxmemory-policy",
-                    "What is evicted when maxmemory is reached; allkeys-tinylfu is Torc's own, the best for a cache, and"
-                            + " the default where maxmemory is not given"),
+                    "Eviction policy. Torc's allkeys-tinylfu is recommended for caches, and is the default"
+                            + " if maxmemory is unset"),
             "noeviction",
             "volatile-lru",
             "volatile-lfu",
@@ -37,16 +37,16 @@ public final class MemorySettings extends SettingGroup {
             "noeviction",
             "allkeys-tinylfu");
 
-    public final PatternsSetting sparedKeys = add(new PatternsSetting(own(
-            "maxmemory-spared-keys", "Patterns of keys that are never evicted, whatever the policy: lock:* queue:*")));
+    public final PatternsSetting sparedKeys = add(
+            new PatternsSetting(own("maxmemory-spared-keys", "Key patterns that are never evicted: lock:* queue:*")));
 
     public final ShieldSetting shield = add(new ShieldSetting(own(
             "shield",
-            "Patterns of keys whose plain GET and SET are shielded from stampedes and late values, each perhaps with"
-                    + " WITHIN ms and STRICT: product:* page:* within 5000. In a cluster they hold on all nodes")));
+            "Key patterns to protect from stampedes and stale values, each with optional WITHIN ms"
+                    + " and STRICT: product:* page:* within 5000. They apply cluster-wide")));
 
     public final BooleanSetting hitCurve =
-            flag(own("hit-curve", "Sample keys for INFO curve, the hit ratio by memory, and for SHIELD SUGGEST"), true);
+            flag(own("hit-curve", "Sample keys for INFO curve and SHIELD SUGGEST"), true);
 
     public final ChoiceSetting compression = choice(
             own(
@@ -57,30 +57,25 @@ public final class MemorySettings extends SettingGroup {
             "yes",
             "forced");
 
-    public final TextSetting ssdDirectory = text(
-            own("ssd-dir", "Directory on a local SSD for values that find no room in memory; their keys stay in memory")
+    public final TextSetting ssdDirectory =
+            text(own("ssd-dir", "Directory on a local SSD for values evicted from RAM; keys stay in RAM")
                     .asImmutable());
 
-    public final NumberSetting ssdSize = memory(
-            own("ssd-size", "Space that these values take there, reserved at the start")
-                    .asImmutable(),
-            0);
+    public final NumberSetting ssdSize =
+            memory(own("ssd-size", "SSD capacity, reserved at startup").asImmutable(), 0);
 
     public final NumberSetting ssdDailyWrites = memory(
-            own("ssd-daily-writes", "Bytes written there in any 24 hours, so that the drive lasts; 0: no limit"), 0);
+            own("ssd-daily-writes", "Maximum bytes written to the SSD per 24 hours, to limit wear; 0: no limit"), 0);
 
     public final NumberSetting ssdMinValue = memory(
-            own("ssd-min-value", "Length of the shortest strings that go there; shorter ones are evicted"),
-            512,
-            1,
-            INT_MAX);
+            own("ssd-min-value", "Minimum string length for the SSD; shorter ones are evicted"), 512, 1, INT_MAX);
 
     public final NumberSetting maxMemorySamples =
-            number(used("maxmemory-samples", "Keys compared to find one to evict"), 5, 1, INT_MAX);
+            number(used("maxmemory-samples", "Keys sampled per eviction"), 5, 1, INT_MAX);
     public final NumberSetting lfuLogFactor =
             count(used("lfu-log-factor", "How slowly a key's frequency counter saturates"), 10);
     public final NumberSetting lfuDecayTime =
-            count(used("lfu-decay-time", "Minutes after which that counter falls by one; 0: never"), 1);
+            count(used("lfu-decay-time", "Minutes per decrement of the frequency counter; 0: never"), 1);
 
     /** Whether {@link #oomScoreAdjValues} are absolute scores or are added to the process's own score. */
     public final ChoiceSetting oomScoreAdj;
@@ -114,29 +109,33 @@ public final class MemorySettings extends SettingGroup {
 
     MemorySettings() {
         super("Memory, eviction and expiry");
-        number(notNeeded("maxmemory-eviction-tenacity", "How long a command may be held up by eviction"), 10, 0, 100);
+        number(notNeeded("maxmemory-eviction-tenacity", "How long eviction may delay a command"), 10, 0, 100);
         number(
-                notNeeded("active-expire-effort", "How eagerly expired keys are looked for: always as is needed"),
+                notNeeded("active-expire-effort", "Effort for active expiry, which Torc adapts automatically"),
                 1,
                 1,
                 10);
         flag(notNeeded("lazyfree-lazy-eviction", "Free evicted values in the background"), false);
         flag(notNeeded("lazyfree-lazy-expire", "Free expired values in the background"), false);
         flag(notNeeded("lazyfree-lazy-server-del", "Free overwritten values in the background"), false);
-        flag(notNeeded("lazyfree-lazy-user-del", "Let DEL free as UNLINK does"), false);
-        flag(notNeeded("lazyfree-lazy-user-flush", "Let FLUSHALL and FLUSHDB be ASYNC by default"), false);
+        flag(notNeeded("lazyfree-lazy-user-del", "Make DEL behave like UNLINK"), false);
+        flag(notNeeded("lazyfree-lazy-user-flush", "Make FLUSHALL and FLUSHDB ASYNC by default"), false);
         flag(notNeeded("activerehashing", "Spend idle time on rehashing"), true);
-        flag(notNeeded("activedefrag", "Compact memory while running: always done here"), false);
-        memory(notNeeded("active-defrag-ignore-bytes", "Waste below which that is not done"), 100 * MB, 1, LONG_MAX);
-        number(notNeeded("active-defrag-threshold-lower", "Percentage of waste at which it starts"), 10, 0, 1000);
-        number(notNeeded("active-defrag-threshold-upper", "Percentage of waste at which it does most"), 100, 0, 1000);
-        number(notNeeded("active-defrag-cycle-min", "Percentage of a core it takes at least"), 1, 1, 99);
-        number(notNeeded("active-defrag-cycle-max", "Percentage of a core it takes at most"), 25, 1, 99);
-        number(notNeeded("active-defrag-max-scan-fields", "Fields of a key it walks at once"), 1000, 1, LONG_MAX);
-        flag(notNeeded("jemalloc-bg-thread", "Let the C allocator purge in a thread"), true);
-        flag(notNeeded("disable-thp", "Switch transparent huge pages off").asImmutable(), true);
+        flag(notNeeded("activedefrag", "Active defragmentation, which is always on"), false);
+        memory(
+                notNeeded("active-defrag-ignore-bytes", "Minimum wasted bytes for defragmentation"),
+                100 * MB,
+                1,
+                LONG_MAX);
+        number(notNeeded("active-defrag-threshold-lower", "Fragmentation percentage at which it starts"), 10, 0, 1000);
+        number(notNeeded("active-defrag-threshold-upper", "Fragmentation percentage for maximum effort"), 100, 0, 1000);
+        number(notNeeded("active-defrag-cycle-min", "Minimum CPU percentage for defragmentation"), 1, 1, 99);
+        number(notNeeded("active-defrag-cycle-max", "Maximum CPU percentage for defragmentation"), 25, 1, 99);
+        number(notNeeded("active-defrag-max-scan-fields", "Fields defragmented per step"), 1000, 1, LONG_MAX);
+        flag(notNeeded("jemalloc-bg-thread", "jemalloc's background thread"), true);
+        flag(notNeeded("disable-thp", "Disable transparent huge pages").asImmutable(), true);
         oomScoreAdj = add(new ChoiceSetting(
-                        used("oom-score-adj", "Adjust the process's score for the system's out-of-memory killer"),
+                        used("oom-score-adj", "Adjust the process's OOM killer score"),
                         false,
                         "no",
                         "no",
@@ -144,7 +143,7 @@ public final class MemorySettings extends SettingGroup {
                         "relative",
                         "absolute")
                 .withSynonym("relative", "yes"));
-        oomScoreAdjValues = add(
-                new OomScoresSetting(used("oom-score-adj-values", "Those scores: primary, replica, child process")));
+        oomScoreAdjValues = add(new OomScoresSetting(
+                used("oom-score-adj-values", "OOM scores for a primary, replica and child process")));
     }
 }

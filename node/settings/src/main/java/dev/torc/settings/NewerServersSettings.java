@@ -22,56 +22,53 @@ public final class NewerServersSettings extends SettingGroup {
             "bgsave-cpulist", "bgsave_cpulist");
 
     NewerServersSettings() {
-        super("Of Redis 8 and Valkey 9");
-        tuning("locale-collate", "", "Order of texts for SORT ALPHA");
-        tuning("array-slice-size", "4096", "Elements in one part of an array");
-        tuning("array-sparse-kmax", "10", "Elements from which such a part is stored densely");
-        tuning("array-sparse-kmin", "5", "Elements below which it is stored sparsely again");
-        tuning("hash-seed", "", "Seed of the hash that orders keys");
+        super("Redis 8 and Valkey 9");
+        tuning("locale-collate", "", "Collation for SORT ALPHA");
+        tuning("array-slice-size", "4096", "Elements per array slice");
+        tuning("array-sparse-kmax", "10", "Threshold for dense array slices");
+        tuning("array-sparse-kmin", "5", "Threshold for sparse array slices");
+        tuning("hash-seed", "", "Key hash seed");
         tuning("cluster-config-save-behavior", "sync", "How nodes.conf is written");
         tuning("vset-force-single-threaded-execution", "no", "How vector sets are searched");
-        tuning("lookahead", "16", "Commands of a client that are parsed ahead");
-        tuning("prefetch-batch-max-size", "16", "Keys that are read ahead together");
-        tuning("max-new-connections-per-cycle", "10", "Clients accepted at once");
-        tuning("max-new-tls-connections-per-cycle", "1", "Clients accepted at once over TLS");
-        tuning("key-memory-histograms", "no", "Statistics of keys' sizes");
-        tuning("active-defrag-cycle-us", "500", "Microseconds for which memory is compacted at once");
-        tuning("hide-user-data-from-log", "no", "Leave data out of crash reports: they have none here");
-        tuning("log-format", "legacy", "Form of log lines");
-        tuning("log-timestamp-format", "legacy", "Form of times in the log");
-        tuning("mptcp", "no", "Accept clients over several network paths");
-        tuning("repl-mptcp", "no", "Reach the primary over several network paths");
-        tuning("replica-full-sync-buffer-limit", "0", "Changes that a replica keeps while it loads");
-        tuning("dual-channel-replication-enabled", "no", "Send a first copy and new changes side by side");
-        tuning(
-                "aof-load-corrupt-tail-max-size",
-                "0",
-                "Damaged bytes at the log's end to cut off: see aof-load-truncated");
-        tuning(
-                "rdb-version-check",
-                "strict",
-                "Load files of unknown versions: always done here, as far as types are known");
+        tuning("lookahead", "16", "Commands parsed ahead per client");
+        tuning("prefetch-batch-max-size", "16", "Prefetch batch size");
+        tuning("max-new-connections-per-cycle", "10", "Connections accepted per cycle");
+        tuning("max-new-tls-connections-per-cycle", "1", "TLS connections accepted per cycle");
+        tuning("key-memory-histograms", "no", "Key size statistics");
+        tuning("active-defrag-cycle-us", "500", "Microseconds per defragmentation cycle");
+        tuning("hide-user-data-from-log", "no", "Omit user data from crash reports, as Torc always does");
+        tuning("log-format", "legacy", "Log format");
+        tuning("log-timestamp-format", "legacy", "Log timestamp format");
+        tuning("mptcp", "no", "Multipath TCP for clients");
+        tuning("repl-mptcp", "no", "Multipath TCP for replication");
+        tuning("replica-full-sync-buffer-limit", "0", "Replica buffer during a full sync");
+        tuning("dual-channel-replication-enabled", "no", "Stream changes in parallel with a full sync");
+        tuning("aof-load-corrupt-tail-max-size", "0", "Corrupt bytes to truncate from the log: see aof-load-truncated");
+        tuning("rdb-version-check", "strict", "Load files of unknown versions, as Torc always does for known types");
         tuning("extended-redis-compatibility", "no", "Say Redis instead of Valkey in messages");
         tuning("cluster-announce-human-nodename", "", "A node's name for logs");
         tuning("cluster-announce-client-ipv4", "", "A node's address for clients");
-        tuning("cluster-announce-client-ipv6", "", "The same for IPv6");
+        tuning("cluster-announce-client-ipv6", "", "A node's IPv6 address for clients");
         tuning("cluster-announce-client-port", "0", "A node's port for clients");
-        tuning("cluster-announce-client-tls-port", "0", "The same with TLS");
-        tuning("cluster-blacklist-ttl", "60", "Seconds for which a forgotten node stays so");
-        tuning("cluster-compatibility-sample-ratio", "0", "Commands that are checked for use in a cluster");
-        tuning("cluster-manual-failover-timeout", "5000", "Milliseconds for a planned failover");
-        tuning("cluster-slot-migration-handoff-max-lag-bytes", "1048576", "How close a slot's copy must be");
-        tuning("cluster-slot-migration-log-max-len", "1000", "Moves of slots that are remembered");
+        tuning("cluster-announce-client-tls-port", "0", "A node's TLS port for clients");
+        tuning("cluster-blacklist-ttl", "60", "Seconds that a forgotten node stays banned");
+        tuning("cluster-compatibility-sample-ratio", "0", "Share of commands checked for cluster compatibility");
+        tuning("cluster-manual-failover-timeout", "5000", "Planned failover timeout in milliseconds");
+        tuning(
+                "cluster-slot-migration-handoff-max-lag-bytes",
+                "1048576",
+                "Maximum lag for completing a slot migration");
+        tuning("cluster-slot-migration-log-max-len", "1000", "Slot migrations kept in the history");
         tuning(
                 "cluster-slot-migration-write-pause-timeout",
                 "10000",
-                "Milliseconds for which a moving slot's writes wait");
-        tuning("slot-migration-max-failover-repl-bytes", "0", "How close a slot's copy must be");
-        tuning("rdma-bind", "", "Addresses for clients that use RDMA");
-        tuning("rdma-completion-vector", "-1", "A queue of the network card");
-        tuning("rdma-rx-size", "1048576", "Buffer of such a client");
-        only("rdma-port", "0", "Port for such clients: there is none");
-        only("tls-auto-reload-interval", "0", "Seconds until certificates are read again: changed ones always are");
+                "Write pause timeout for slot migrations, in milliseconds");
+        tuning("slot-migration-max-failover-repl-bytes", "0", "Maximum lag for completing a slot migration");
+        tuning("rdma-bind", "", "RDMA listen addresses");
+        tuning("rdma-completion-vector", "-1", "RDMA completion vector");
+        tuning("rdma-rx-size", "1048576", "RDMA receive buffer size");
+        only("rdma-port", "0", "RDMA port, which is not supported");
+        only("tls-auto-reload-interval", "0", "Certificate reload interval; Torc always reloads changed files");
         only("import-mode", "no", "Whether expired keys stay while data is imported");
     }
 

@@ -26,73 +26,61 @@ public final class PersistenceSettings extends SettingGroup {
 
     PersistenceSettings(String workingDirectory) {
         super("Persistence");
-        directory = add(
-                new DirectorySetting(used("dir", "Folder of the server's files").asSecured(), workingDirectory));
-        save = add(
-                new SaveSetting(used("save", "When to take a snapshot: after so many seconds with so many changes")));
-        snapshotFile = text(
-                used("dbfilename", "Name of the snapshot's file").asSecured(), "dump.rdb", TextSetting.Rule.FILE_NAME);
+        directory = add(new DirectorySetting(used("dir", "Data directory").asSecured(), workingDirectory));
+        save = add(new SaveSetting(used("save", "Snapshot schedule: pairs of seconds and changes")));
+        snapshotFile =
+                text(used("dbfilename", "Snapshot file name").asSecured(), "dump.rdb", TextSetting.Rule.FILE_NAME);
         rdbCompression = flag(used("rdbcompression", "Compress snapshots, the journal's base snapshot and DUMP"), true);
-        rdbChecksum =
-                flag(used("rdbchecksum", "Checksum at the end of snapshots").asImmutable(), true);
+        rdbChecksum = flag(used("rdbchecksum", "Append a checksum to snapshots").asImmutable(), true);
         stopWritesOnSaveError =
                 flag(used("stop-writes-on-bgsave-error", "Refuse writes when the last snapshot failed"), true);
-        flag(notNeeded("rdb-del-sync-files", "Remove snapshots made only for replicas: there are none"), false);
-        flag(notNeeded("rdb-save-incremental-fsync", "Sync snapshots bit by bit while writing"), true);
+        flag(notNeeded("rdb-del-sync-files", "Delete replication snapshots, which Torc does not create"), false);
+        flag(notNeeded("rdb-save-incremental-fsync", "Sync snapshots incrementally"), true);
         choice(
-                notNeeded(
-                        "sanitize-dump-payload", "Whether RESTORE checks all that it is given, as it always does here"),
+                notNeeded("sanitize-dump-payload", "Fully validate RESTORE payloads, as Torc always does"),
                 "no",
                 "no",
                 "yes",
                 "clients");
         appendOnly = flag(used("appendonly", "Keep a journal of all changes: the append-only file (AOF)"), false);
         text(
-                notNeeded("appendfilename", "Name of the journal's files; they are called after their positions")
+                notNeeded("appendfilename", "AOF file name; Torc names journal files by position")
                         .asImmutable(),
                 "appendonly.aof",
                 TextSetting.Rule.SOME_FILE_NAME);
         journalDirectory = text(
-                used("appenddirname", "Their folder, below dir").asImmutable(),
+                used("appenddirname", "Journal directory, inside dir").asImmutable(),
                 "appendonlydir",
                 TextSetting.Rule.SOME_DIRECTORY_NAME);
         appendFsync = choice(used("appendfsync", "When the journal is synced"), "everysec", "everysec", "always", "no");
-        flag(notNeeded("no-appendfsync-on-rewrite", "Leave that out while another process writes"), false);
-        rewritePercentage =
-                count(used("auto-aof-rewrite-percentage", "Growth at which the journal is rewritten; 0: never"), 100);
-        rewriteMinSize = memory(used("auto-aof-rewrite-min-size", "Size below which it is not"), 64 * MB);
-        loadTruncated = flag(used("aof-load-truncated", "Start also when the journal's end is cut"), true);
+        flag(notNeeded("no-appendfsync-on-rewrite", "Skip syncing during a rewrite"), false);
+        rewritePercentage = count(
+                used("auto-aof-rewrite-percentage", "Growth percentage that triggers a journal rewrite; 0: never"),
+                100);
+        rewriteMinSize = memory(used("auto-aof-rewrite-min-size", "Minimum journal size for a rewrite"), 64 * MB);
+        loadTruncated = flag(used("aof-load-truncated", "Start even if the journal is truncated"), true);
         loadDamaged = flag(
                 own(
                         "journal-load-damaged",
-                        "Start also when the journal is damaged: with what stands before the damage, the rest is set aside"),
+                        "Start even if the journal is corrupt, loading up to the damage and setting the rest aside"),
                 false);
         loadPartly = flag(
-                own(
-                        "snapshot-skip-unsupported",
-                        "Start also when a snapshot has keys whose values Torc cannot store: without them"),
+                own("snapshot-skip-unsupported", "Skip unsupported values in a snapshot instead of refusing to start"),
                 false);
-        snapshotRate = memory(
-                own(
-                        "snapshot-max-rate",
-                        "Bytes a second that a snapshot in the background writes at most; 0: no limit"),
-                0);
-        flag(
-                notNeeded("aof-use-rdb-preamble", "Begin a rewritten journal with a snapshot, as it always does here"),
-                true);
-        flag(notYet("aof-timestamp-enabled", "Write times into the journal"), false);
-        flag(notNeeded("aof-rewrite-incremental-fsync", "Sync a rewritten journal bit by bit"), true);
+        snapshotRate =
+                memory(own("snapshot-max-rate", "Maximum bytes per second for background snapshots; 0: no limit"), 0);
+        flag(notNeeded("aof-use-rdb-preamble", "Start a rewritten journal with a snapshot, as Torc always does"), true);
+        flag(notYet("aof-timestamp-enabled", "Write timestamps to the journal"), false);
+        flag(notNeeded("aof-rewrite-incremental-fsync", "Sync a rewritten journal incrementally"), true);
         flag(notNeeded("aof-disable-auto-gc", "Keep the journal's old files"), false);
         saveKeyDelay = number(
-                used(
-                                "rdb-key-save-delay",
-                                "Microseconds that a snapshot waits for each key, for tests; negative: one for so many keys")
+                used("rdb-key-save-delay", "Snapshot delay per key in microseconds, for tests; -N: one per N keys")
                         .asHidden(),
                 0,
                 Integer.MIN_VALUE,
                 INT_MAX);
-        loadKeyDelay =
-                number(used("key-load-delay", "The same when loading").asHidden(), 0, Integer.MIN_VALUE, INT_MAX);
+        loadKeyDelay = number(
+                used("key-load-delay", "Loading delay per key, for tests").asHidden(), 0, Integer.MIN_VALUE, INT_MAX);
         number(
                 notNeeded("loading-process-events-interval-bytes", "How often Redis serves clients while loading")
                         .asHidden(),

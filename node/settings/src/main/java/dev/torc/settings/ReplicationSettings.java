@@ -29,12 +29,13 @@ public final class ReplicationSettings extends SettingGroup {
 
     ReplicationSettings() {
         super("Replication");
-        replicaOf = add(new ReplicaOfSetting(
-                used("replicaof", "The primary to copy").alsoNamed("slaveof").asImmutable()));
-        user = text(used("masteruser", "User to log in with there").asSensitive());
-        password = text(used("masterauth", "Password to log in with there").asSensitive());
+        replicaOf = add(new ReplicaOfSetting(used("replicaof", "The primary to replicate")
+                .alsoNamed("slaveof")
+                .asImmutable()));
+        user = text(used("masteruser", "User for the primary").asSensitive());
+        password = text(used("masterauth", "Password for the primary").asSensitive());
         serveStaleData = flag(
-                used("replica-serve-stale-data", "Answer also while the primary is away")
+                used("replica-serve-stale-data", "Serve reads while the primary is unreachable")
                         .alsoNamed("slave-serve-stale-data"),
                 true);
         readOnly = flag(used("replica-read-only", "Refuse writes on a replica").alsoNamed("slave-read-only"), true);
@@ -43,69 +44,58 @@ public final class ReplicationSettings extends SettingGroup {
                         .alsoNamed("slave-lazy-flush"),
                 false);
         flag(
-                notNeeded("replica-ignore-maxmemory", "Leave eviction to the primary, as a replica always does here")
+                notNeeded("replica-ignore-maxmemory", "Leave eviction to the primary, as Torc always does")
                         .alsoNamed("slave-ignore-maxmemory"),
                 true);
-        flag(notYet("replica-ignore-disk-write-errors", "Go on when a replica cannot write to its disk"), false);
-        announced = flag(used("replica-announced", "Be seen in a Sentinel's list"), true);
-        announceIp =
-                text(used("replica-announce-ip", "Address to be reached at").alsoNamed("slave-announce-ip"));
-        announcePort =
-                port(used("replica-announce-port", "Port to be reached at").alsoNamed("slave-announce-port"), 0);
+        flag(notYet("replica-ignore-disk-write-errors", "Continue when a replica cannot write to disk"), false);
+        announced = flag(used("replica-announced", "List this replica in Sentinel"), true);
+        announceIp = text(used("replica-announce-ip", "Announced address").alsoNamed("slave-announce-ip"));
+        announcePort = port(used("replica-announce-port", "Announced port").alsoNamed("slave-announce-port"), 0);
         priority = count(
-                used("replica-priority", "Rank when a primary is chosen; 0: never")
-                        .alsoNamed("slave-priority"),
-                100);
-        flag(notNeeded("repl-diskless-sync", "Send a first copy without a file, as is always done here"), true);
-        count(notNeeded("repl-diskless-sync-delay", "Seconds to wait for more replicas before that"), 5);
-        count(
-                notNeeded(
-                        "repl-diskless-sync-max-replicas", "Replicas for which not to wait longer; 0: no such number"),
-                0);
+                used("replica-priority", "Priority for promotion; 0: never").alsoNamed("slave-priority"), 100);
+        flag(notNeeded("repl-diskless-sync", "Diskless full syncs, which Torc always uses"), true);
+        count(notNeeded("repl-diskless-sync-delay", "Seconds to wait for more replicas before a full sync"), 5);
+        count(notNeeded("repl-diskless-sync-max-replicas", "Replica count that ends the wait; 0: none"), 0);
         choice(
-                notNeeded("repl-diskless-load", "Load a first copy without a file, as is always done here"),
+                notNeeded("repl-diskless-load", "Diskless loading, which Torc always uses"),
                 "disabled",
                 "disabled",
                 "on-empty-db",
                 "swapdb",
                 "flushdb");
-        flag(notNeeded("repl-disable-tcp-nodelay", "Let the system gather small packets to replicas"), false);
+        flag(notNeeded("repl-disable-tcp-nodelay", "Use Nagle's algorithm on replica links"), false);
         pingPeriod = number(
                 used("repl-ping-replica-period", "Seconds between a primary's pings")
                         .alsoNamed("repl-ping-slave-period"),
                 10,
                 1,
                 INT_MAX);
-        timeout = number(used("repl-timeout", "Seconds without a word until a link counts as broken"), 60, 1, INT_MAX);
-        backlogSize = memory(used("repl-backlog-size", "Changes kept for replicas that return"), 64 * MB, 1, LONG_MAX)
+        timeout = number(used("repl-timeout", "Replication link timeout in seconds"), 60, 1, INT_MAX);
+        backlogSize = memory(used("repl-backlog-size", "Backlog size for reconnecting replicas"), 64 * MB, 1, LONG_MAX)
                 .clampedTo(LEAST_BACKLOG, LONG_MAX);
-        backlogTtl = longCount(used("repl-backlog-ttl", "Seconds to keep them without any replica; 0: always"), 3600);
+        backlogTtl =
+                longCount(used("repl-backlog-ttl", "Seconds to keep the backlog without replicas; 0: forever"), 3600);
         minReplicasToWrite = count(
-                used("min-replicas-to-write", "Replicas without which writes are refused")
+                used("min-replicas-to-write", "Minimum replicas required to accept writes")
                         .alsoNamed("min-slaves-to-write"),
                 0);
         minReplicasMaxLag = count(
-                used("min-replicas-max-lag", "Seconds a replica may lag to count there")
+                used("min-replicas-max-lag", "Maximum lag in seconds for min-replicas-to-write")
                         .alsoNamed("min-slaves-max-lag"),
                 10);
         minReplicasToAck = number(
                 own("min-replicas-to-ack", "Replicas that must have a write before its reply is sent"), 0, 0, 64);
         ackTimeout = number(
-                own(
-                        "replica-ack-timeout",
-                        "Milliseconds that such a reply waits before the client hears that it waits in vain"),
-                5000,
-                1,
-                INT_MAX);
+                own("replica-ack-timeout", "Timeout for min-replicas-to-ack, in milliseconds"), 5000, 1, INT_MAX);
         replicasConfirm = choice(
-                own("replicas-confirm", "Which replies wait until the replicas that keep up have their changes"),
+                own("replicas-confirm", "Which replies wait for in-sync replicas"),
                 "invalidations",
                 "none",
                 "invalidations",
                 "deletes",
                 "writes");
         choice(
-                notYet("propagation-error-behavior", "What a change that cannot be replicated does"),
+                notYet("propagation-error-behavior", "What to do on a replication error"),
                 "ignore",
                 "ignore",
                 "panic",

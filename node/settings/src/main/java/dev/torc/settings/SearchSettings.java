@@ -12,9 +12,7 @@ public final class SearchSettings extends SettingGroup {
     static final String PREFIX = "search-";
 
     public final NumberSetting timeoutMs = number(
-            own(
-                    "search-timeout",
-                    "Milliseconds after which a search fails, as in Redis's module. 0 is the most: a minute"),
+            own("search-timeout", "Search timeout in milliseconds; 0: the maximum, one minute"),
             500,
             0,
             Long.MAX_VALUE);

@@ -19,14 +19,13 @@ public final class SecuritySettings extends SettingGroup {
             choice(used("enable-debug-command", "Who may use DEBUG").asImmutable(), "no", WHO);
 
     public final TextSetting aclFile = text(
-            used("aclfile", "File of users, one a line; empty: they stand in this file")
+            used("aclfile", "ACL file with one user per line; empty: users are in the main file")
                     .asImmutable(),
             "",
             TextSetting.Rule.ANY);
-    public final NumberSetting aclLogMaxLength =
-            longCount(used("acllog-max-len", "Entries kept of refused commands and log-ins"), 128);
+    public final NumberSetting aclLogMaxLength = longCount(used("acllog-max-len", "ACL LOG length"), 128);
     public final ChoiceSetting aclPubsubDefault = choice(
-            used("acl-pubsub-default", "Channels that a new user may use"),
+            used("acl-pubsub-default", "Default channel permissions for new users"),
             "resetchannels",
             "allchannels",
             "resetchannels");

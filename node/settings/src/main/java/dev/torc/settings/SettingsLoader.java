@@ -76,8 +76,7 @@ final class SettingsLoader {
                     int nul = line.indexOf('\0');
                     if (nul >= 0) {
                         line = line.substring(0, nul);
-                        throw new InvalidValueException(
-                                "a NUL byte stands behind this (expected: text, as ASCII or UTF-8)");
+                        throw new InvalidValueException("a NUL byte follows this (expected: text, as ASCII or UTF-8)");
                     }
                     readLine(line);
                 } catch (InvalidValueException e) {
@@ -91,7 +90,7 @@ final class SettingsLoader {
     private void readLine(String line) throws InvalidValueException {
         List<String> words = QuotedWords.split(line);
         if (words == null) {
-            throw new InvalidValueException("a quoted word has no end, or goes on after it");
+            throw new InvalidValueException("a quote is unterminated, or is not followed by a space");
         }
         if (words.isEmpty()) {
             return;
@@ -130,7 +129,7 @@ final class SettingsLoader {
             }
             hasModuleSetting = true;
         } else if (name.equals("sentinel")) {
-            throw new InvalidValueException("Torc is no Sentinel");
+            throw new InvalidValueException("Torc cannot run as a Sentinel");
         } else if (FORGOTTEN.contains(name) || DIRECTIVES.contains(name) || name.isEmpty()) {
             throw new InvalidValueException("wrong number of values");
         } else {

@@ -10,32 +10,25 @@ public final class TlsSettings extends SettingGroup {
     public final TextSetting certificateFile =
             text(used("tls-cert-file", "The server's certificate chain, PEM").asReread());
     public final TextSetting keyFile =
-            text(used("tls-key-file", "Its private key, PEM").asReread());
+            text(used("tls-key-file", "The server's private key, PEM").asReread());
     public final TextSetting keyFilePassword =
             text(used("tls-key-file-pass", "Password of the private key").asSensitive());
-    public final TextSetting authorityFile =
-            text(used("tls-ca-cert-file", "Certificates of the authorities that clients' certificates must come from")
-                    .asReread());
+    public final TextSetting authorityFile = text(
+            used("tls-ca-cert-file", "CA certificates for verifying clients").asReread());
     public final TextSetting authorityDirectory =
-            text(used("tls-ca-cert-dir", "The same, a folder of them").asReread());
+            text(used("tls-ca-cert-dir", "Directory of CA certificates").asReread());
     public final ChoiceSetting clientAuthentication =
-            choice(used("tls-auth-clients", "Whether clients must show a certificate"), "yes", "no", "yes", "optional");
+            choice(used("tls-auth-clients", "Require client certificates"), "yes", "no", "yes", "optional");
     public final ChoiceSetting clientUser = choice(
-            used("tls-auth-clients-user", "The field of a client's certificate that names the user to log it in as"),
-            "off",
-            "CN",
-            "URI",
-            "off");
+            used("tls-auth-clients-user", "Client certificate field that selects the user"), "off", "CN", "URI", "off");
     public final ChoiceSetting library = choice(
-            own(
-                    "tls-library",
-                    "What encrypts clients' connections; auto: BoringSSL where it serves the same clients as Java"),
+            own("tls-library", "TLS library for clients; auto: BoringSSL if it supports the same clients as Java"),
             "auto",
             "auto",
             "boringssl",
             "java");
-    public final TextSetting protocols = text(
-            used("tls-protocols", "Protocol versions to offer, separated by one blank each; empty: TLSv1.2 TLSv1.3"));
+    public final TextSetting protocols =
+            text(used("tls-protocols", "Protocol versions, separated by single spaces; empty: TLSv1.2 TLSv1.3"));
     public final TextSetting dhParametersFile = text(used(
             "tls-dh-params-file",
             "Diffie-Hellman parameters: with TLS on the file is checked, as Redis does, but not used"));
@@ -44,24 +37,23 @@ public final class TlsSettings extends SettingGroup {
     public final TextSetting cipherSuites = text(used("tls-ciphersuites", "Cipher suites to offer in TLS 1.3"));
 
     /** Whether the link to the primary uses TLS. */
-    public final BooleanSetting replication =
-            flag(used("tls-replication", "Whether to reach the primary over TLS"), false);
+    public final BooleanSetting replication = flag(used("tls-replication", "Use TLS to the primary"), false);
 
     /** In a cluster all links between nodes follow {@link #replication}, so this must not promise more. */
     public final BooleanSetting cluster =
-            flag(used("tls-cluster", "Whether nodes talk over TLS: needs tls-replication, which does it"), false);
+            flag(used("tls-cluster", "Use TLS between nodes; requires tls-replication"), false);
 
     public final TextSetting clientCertificateFile =
             text(used("tls-client-cert-file", "Certificate for outgoing connections; empty: the server's"));
-    public final TextSetting clientKeyFile = text(used("tls-client-key-file", "Its private key"));
+    public final TextSetting clientKeyFile = text(used("tls-client-key-file", "Private key for outgoing connections"));
     public final TextSetting clientKeyFilePassword =
             text(used("tls-client-key-file-pass", "Password of that key").asSensitive());
 
     TlsSettings() {
         super("TLS");
-        flag(notNeeded("tls-prefer-server-ciphers", "Whether the server's order of ciphers decides"), false);
-        flag(notNeeded("tls-session-caching", "Whether sessions may be resumed"), true);
-        count(notNeeded("tls-session-cache-size", "Sessions kept for it; 0: no limit"), 20 * KB);
-        count(notNeeded("tls-session-cache-timeout", "Seconds for which they are kept"), 300);
+        flag(notNeeded("tls-prefer-server-ciphers", "Prefer the server's cipher order"), false);
+        flag(notNeeded("tls-session-caching", "Allow session resumption"), true);
+        count(notNeeded("tls-session-cache-size", "Session cache size; 0: no limit"), 20 * KB);
+        count(notNeeded("tls-session-cache-timeout", "Session lifetime in seconds"), 300);
     }
 }

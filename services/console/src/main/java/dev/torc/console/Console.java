@@ -168,7 +168,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                 refuse(http, exchange, new Problem(status(e), String.valueOf(e.getMessage())));
             } catch (RuntimeException e) {
                 LOG.warn("the console's request {} {} failed", http.getRequestMethod(), http.getRequestURI(), e);
-                refuse(http, exchange, new Problem(Problem.FAILED, "the console has a fault: see its log"));
+                refuse(http, exchange, new Problem(Problem.FAILED, "internal error: see the console's log"));
             }
         }
     }

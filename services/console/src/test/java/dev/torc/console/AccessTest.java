@@ -52,7 +52,7 @@ class AccessTest {
             assertThat(console.send("GET", "/v1/keys", "", "Cookie", sent).statusCode())
                     .isEqualTo(200);
             assertThat(console.send("PUT", "/v1/keys/k", "x", "Cookie", sent).statusCode())
-                    .as("this login only looks")
+                    .as("this session is read-only")
                     .isEqualTo(403);
             String bearer = "Bearer " + map(login).get("token");
             assertThat(console.send("DELETE", "/v1/session", "", "Authorization", bearer)

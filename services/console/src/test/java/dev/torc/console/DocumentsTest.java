@@ -64,7 +64,7 @@ class DocumentsTest {
         for (String wrong : List.of("{\"a\": }", "", "1e999", "[1] x", "[".repeat(5000) + "]".repeat(5000))) {
             HttpResponse<String> response = put("old", Json.line(wrong));
             assertThat(response.statusCode()).as(wrong).isEqualTo(400);
-            assertThat(response.body()).contains("the value is no JSON document: ");
+            assertThat(response.body()).contains("the value is not a JSON document: ");
         }
         assertThat(console.ask("JSON.GET", "old")).isEqualTo(TEXT);
         assertThat(console.ask("TTL", "old")).isEqualTo("-1");

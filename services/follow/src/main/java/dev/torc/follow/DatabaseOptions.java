@@ -30,15 +30,14 @@ final class DatabaseOptions {
     @Option(
             names = "--database-password-file",
             paramLabel = "FILE",
-            description = "its first line is the password (default: PGPASSWORD or ~/.pgpass; MYSQL_PWD)")
+            description = "file with the password (default: PGPASSWORD or ~/.pgpass; MYSQL_PWD)")
     private @Nullable Path passwordFile;
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description =
-                    "of the follower. Its watermark is database:NAME, and its slot torc_NAME (default: the name of"
-                            + " the database)")
+            description = "follower name, used in its watermark database:NAME and its slot torc_NAME (default: the"
+                    + " database name)")
     private @Nullable String name;
 
     boolean isGiven() {
@@ -73,7 +72,8 @@ final class DatabaseOptions {
         try {
             DriverManager.getDriver(url);
         } catch (SQLException _) {
-            throw new IOException("no driver takes this jdbc: address (expected: its jar in the folder TORC_PLUGINS)");
+            throw new IOException(
+                    "no driver accepts this jdbc: address (expected: its jar in the directory TORC_PLUGINS)");
         }
         Properties login = new Properties();
         Optional.ofNullable(NodeAccess.firstLine(passwordFile)).ifPresent(line -> login.put("password", line));
@@ -105,7 +105,7 @@ final class DatabaseOptions {
                         .replaceAll("^-|-$", "");
         if (!chosen.matches("[a-z0-9][a-z0-9-]*") || chosen.length() > NAME_MAX) {
             throw new UsageException(
-                    "--name '" + chosen + "' (expected: 1 to " + NAME_MAX + " small letters, digits and hyphens)");
+                    "--name '" + chosen + "' (expected: 1 to " + NAME_MAX + " lowercase letters, digits and hyphens)");
         }
         return chosen;
     }

@@ -40,11 +40,11 @@ import picocli.CommandLine.Spec;
 /** {@code torc follow}: invalidates the keys and tags of the rows that change in a database. */
 @Command(
         name = "follow",
-        description = "Invalidate the keys and tags of the rows that change in a database (change data capture).",
+        description = "Invalidate keys when database rows change (CDC).",
         subcommands = {InitCommand.class, InspectCommand.class, DropCommand.class},
         footer = {
             "",
-            "It has no state of its own. Run two, and the second stands by. docs/database.md has the rules. Examples:",
+            "It is stateless. Run two, and the second stands by. See docs/database.md for the rules." + " Examples:",
             "  torc follow --database postgresql://db/shop --server localhost:7000 rules.yml",
             "  torc follow --database mysql://cache@db/shop --server localhost:7000 rules.yml",
             "  torc follow --kafka broker:9092 --topic-prefix shop --server localhost:7000 rules.yml"
@@ -71,20 +71,22 @@ public final class FollowCommand extends TerminalCommand {
     @Mixin
     private DatabaseOptions database = new DatabaseOptions();
 
-    @Option(names = "--publication", paramLabel = "NAME", description = "in PostgreSQL (default: the slot's name)")
+    @Option(
+            names = "--publication",
+            paramLabel = "NAME",
+            description = "PostgreSQL publication (default: the slot's name)")
     private @Nullable String publication;
 
     @Option(
             names = "--standby",
             paramLabel = "URL",
-            description =
-                    "a standby or replica that applications load from; the watermark waits for it. May be repeated")
+            description = "a standby or replica that applications read from, which the watermark waits for; repeatable")
     private List<String> standbys = new ArrayList<>();
 
     @Option(
             names = "--replay-seconds",
             paramLabel = "N",
-            description = "how long PostgreSQL keeps applied changes, for a shard that fails over (default:"
+            description = "how long PostgreSQL retains applied changes, in case a shard fails over (default:"
                     + " ${DEFAULT-VALUE})")
     private int replaySeconds = 10;
 
@@ -100,7 +102,7 @@ public final class FollowCommand extends TerminalCommand {
     @Option(
             names = "--metrics",
             paramLabel = "[HOST:]PORT",
-            description = "serve /metrics for Prometheus, on 127.0.0.1 without a host (default: not)")
+            description = "serve Prometheus metrics here; the host defaults to 127.0.0.1 (default: off)")
     private @Nullable String metrics;
 
     @Mixin
@@ -184,9 +186,9 @@ public final class FollowCommand extends TerminalCommand {
             terminal.println("Following " + status.source() + " into " + cluster + ".");
             rules.stream()
                     .filter(rule -> rule.tagFamilies().contains(Rule.ALL_FAMILIES))
-                    .forEach(rule -> terminal.println(
-                            "A TRUNCATE of " + rule.table() + " ends all values that have any tag. To spare"
-                                    + " the others, begin its tags with a word and a colon: category:{id}."));
+                    .forEach(rule -> terminal.println("A TRUNCATE of " + rule.table()
+                            + " invalidates all values that have any tag. To avoid that, start its tags with a word"
+                            + " and a colon: category:{id}."));
             UnshieldedKeys.advice(rules, cluster).ifPresent(terminal::println);
             while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                 if (!follower.isAlive()) {

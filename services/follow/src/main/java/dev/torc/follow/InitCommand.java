@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code torc follow init}: proposes rules from the primary keys of a database. */
 @Command(
         name = "init",
-        description = "Print rules that fit the primary keys of a database in PostgreSQL, MySQL or MariaDB.",
+        description = "Generate rules from the primary keys of a PostgreSQL, MySQL or MariaDB database.",
         footer = {"", "It only reads. An example:", "  torc follow init --database postgresql://db/shop > rules.yml"})
 final class InitCommand extends TerminalCommand {
     @Parameters(paramLabel = "TABLE", description = "a table's name, or SCHEMA.NAME (default: all tables)")
@@ -34,7 +34,7 @@ final class InitCommand extends TerminalCommand {
     @Option(
             names = "--as",
             paramLabel = "FORM",
-            description = "keys: plain keys (default); caches: those of the Java client; spring: those of @Cacheable")
+            description = "key style: keys (plain, the default), caches (Java client) or spring (@Cacheable)")
     private String form = "keys";
 
     @Override

@@ -34,35 +34,34 @@ import picocli.CommandLine.Parameters;
 /** {@code torc follow inspect}: counts the cached values that are older than their rows. */
 @Command(
         name = "inspect",
-        description = "Compare samples of the cache with the database, and count the values that are too old.",
+        description = "Compare a sample of the cache with the database, and count stale values.",
         footer = {
             "",
             "It only reads, and needs no follower. --database may be a jdbc: address whose driver is in TORC_PLUGINS.",
-            "Exit code 1: a value was too old, or the inspection failed. 3: some could not be compared, or none was."
+            "Exit code 1: a value was stale, or the inspection failed. 3: some could not be" + " compared, or none was."
         })
 final class InspectCommand extends TerminalCommand {
     private static final int INCOMPLETE = 3;
     private static final int SAMPLES_MAX = 100_000;
     private static final Duration GRACE_MAX = Duration.ofHours(1);
 
-    @Parameters(paramLabel = "RULES", description = "a YAML file whose rules have the field query")
+    @Parameters(paramLabel = "RULES", description = "a YAML file whose rules have a query")
     private Path rulesFile = Path.of("");
 
     @Mixin
     private DatabaseOptions database = new DatabaseOptions();
 
-    @Option(names = "--samples", paramLabel = "N", description = "keys of each rule (default: ${DEFAULT-VALUE})")
+    @Option(names = "--samples", paramLabel = "N", description = "keys per rule (default: ${DEFAULT-VALUE})")
     private int samples = 1_000;
 
-    @Option(names = "--rate", paramLabel = "N", description = "queries a second, at most (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rate", paramLabel = "N", description = "maximum queries per second (default: ${DEFAULT-VALUE})")
     private int rate = 200;
 
     @Option(
             names = "--grace",
             paramLabel = "TIME",
             converter = Age.class,
-            description =
-                    "how long an invalidation may take, if there is no watermark or it stands still (default: 1s)")
+            description = "time allowed for an invalidation if the watermark is missing or stalled (default: 1s)")
     private Duration grace = Duration.ofSeconds(1);
 
     @Option(names = "--values", description = "show the values that differ, which may be personal data")
@@ -162,7 +161,7 @@ final class InspectCommand extends TerminalCommand {
             leftOut.forEach(table ->
                     terminal.println(VisibleText.of(table) + ": not inspected, since it lacks keys or a query"));
             terminal.println(
-                    (compared == 0 ? "No value was compared." : "Too old: " + tooOld + " of " + compared + " compared.")
+                    (compared == 0 ? "No value was compared." : "Stale: " + tooOld + " of " + compared + " compared.")
                             + (notComparable == 0 ? "" : " Not comparable: " + notComparable + "."));
         }
         if (tooOld > 0) {

@@ -21,32 +21,32 @@ final class KafkaOptions {
     @Option(
             names = "--kafka",
             paramLabel = "HOST:PORT",
-            description = "read Debezium's events instead of --database: some of Kafka's brokers, separated by commas")
+            description = "read Debezium events from these comma-separated Kafka brokers, instead of --database")
     private @Nullable String brokers;
 
     @Option(
             names = "--kafka-config",
             paramLabel = "FILE",
-            description = "properties of Kafka's clients, for TLS and SASL: security.protocol, sasl.jaas.config …")
+            description = "Kafka client properties for TLS and SASL: security.protocol, sasl.jaas.config …")
     private @Nullable Path config;
 
     @Option(
             names = "--topic-prefix",
             paramLabel = "PREFIX",
-            description = "the topic.prefix of Debezium's connector. It is also the default of --name")
+            description = "the Debezium connector's topic.prefix; also the default for --name")
     private @Nullable String prefix;
 
     @Option(
             names = "--settle",
             paramLabel = "MS",
-            description = "how long an event waits, until readers of the database see its commit (default:"
-                    + " ${DEFAULT-VALUE})")
+            description =
+                    "how long to delay each event, until its commit is visible to readers (default: ${DEFAULT-VALUE})")
     private int settleMs = 250;
 
     @Option(
             names = "--assume-no-cascades",
-            description = "for MySQL: let the watermark rise although the topic of schema changes does not show a"
-                    + " table's foreign keys")
+            description =
+                    "for MySQL: advance the watermark even if the schema change topic lacks a table's foreign keys")
     private boolean assumesNoCascades;
 
     boolean isGiven() {

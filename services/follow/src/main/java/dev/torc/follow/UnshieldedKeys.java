@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * the follower has deleted it.
  */
 final class UnshieldedKeys {
-    private static final String RISK = "a slow load can store an old row after its invalidation.";
+    private static final String RISK = "a slow load can store a stale row after its invalidation.";
 
     private UnshieldedKeys() {}
 

@@ -170,7 +170,7 @@ class InitCommandTest {
                         .hasSameSizeAs(values)
                         .allSatisfy(rule -> assertThat(
                                         inspector.inspect(rule).lines(false).getFirst())
-                                .contains("3 sampled, 1 right, 2 too old"));
+                                .contains("3 sampled, 1 correct, 2 stale"));
             }
         }
     }

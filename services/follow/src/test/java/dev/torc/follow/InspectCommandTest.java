@@ -69,12 +69,12 @@ class InspectCommandTest {
 
         assertThat(text.exitCode()).isEqualTo(1);
         assertThat(text.out()).isEqualTo("""
-                products: 3 sampled, 1 right, 1 too old, 0 changed meanwhile, 1 not comparable
+                products: 3 sampled, 1 correct, 1 stale, 0 changed meanwhile, 1 not comparable
                   Differences had a grace of 1000 ms, since the cache shows no watermark database:postgres.
-                  too old: product:\\x1b[2J: price differs
+                  stale: product:\\x1b[2J: price differs
                   1 not comparable: the value is a list
                 others: not inspected, since it lacks keys or a query
-                Too old: 1 of 2 compared. Not comparable: 1.
+                Stale: 1 of 2 compared. Not comparable: 1.
                 """);
         JsonNode report = new JsonMapper().readTree(json.out());
         assertThat(json.exitCode()).isEqualTo(1);

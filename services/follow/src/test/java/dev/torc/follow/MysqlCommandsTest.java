@@ -56,8 +56,8 @@ class MysqlCommandsTest {
             String[] inspect = {"inspect", "--database", url, "--server", cache.address(), rules.toString()};
             assertThat(Printed.by(inspect).out())
                     .contains("offers: 1 sampled, 1 right", "tokens: 1 sampled, 1 right")
-                    .contains("products: 3 sampled, 1 right, 1 too old, 0 changed meanwhile, 1 not comparable")
-                    .contains("too old: product:1: price differs");
+                    .contains("products: 3 sampled, 1 correct, 1 stale, 0 changed meanwhile, 1 not comparable")
+                    .contains("stale: product:1: price differs");
 
             server.sql(
                     "DELIMITER //\nCREATE FUNCTION shop.wipe() RETURNS int DETERMINISTIC BEGIN DELETE FROM offers; RETURN 1; END//\nDELIMITER ;\nDO 0");

@@ -197,7 +197,7 @@ public final class ProxyServer implements AutoCloseable {
                 placement = trial.first();
                 if (!trial.isKnown()) {
                     throw new IOException(
-                            "no node or manager tells the topology with the new settings (expected: addresses, passwords and TLS files that they accept)");
+                            "cannot get the topology with the new settings. Check the addresses, passwords and TLS files");
                 }
             }
         }

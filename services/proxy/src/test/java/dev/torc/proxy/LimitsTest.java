@@ -306,7 +306,7 @@ class LimitsTest {
         try (ProxyServer proxy = TestProxy.start(settings, TestProxy.asking(server.port()));
                 TestClient client = new TestClient(proxy.port())) {
             assertThatThrownBy(() -> proxy.reload(mistyped, listener -> new AskedNodes(nodes, login, listener)))
-                    .hasMessageContaining("no node or manager tells the topology");
+                    .hasMessageContaining("cannot get the topology");
             assertThatThrownBy(() -> proxy.reload(mistyped, null)).hasMessageContaining("refuses the login: WRONGPASS");
             assertThat(client.say("SET a 1")).isEqualTo("+OK ");
             proxy.reload(settings, TestProxy.asking(server.port()));

@@ -96,9 +96,9 @@ class SearchLinksTest {
         List<PoolServer> servers = List.of(PoolServer.parse("127.0.0.1:1:1"), PoolServer.parse("127.0.0.1:2:1"));
         cluster.place(new PoolPlacement(servers, KeyHash.FNV1A_64, "", false));
         client.say("FT.CREATE i SCHEMA t TAG");
-        assertThat(client.replies()).startsWith("-ERR no search through a proxy for pools");
+        assertThat(client.replies()).startsWith("-ERR search is not supported for pools");
 
         List.of("MULTI", SEARCH, "EXEC").forEach(client::say);
-        assertThat(client.replies()).matches("\\+OK -ERR no search through .* -EXECABORT .*");
+        assertThat(client.replies()).matches("\\+OK -ERR search is not supported .* -EXECABORT .*");
     }
 }

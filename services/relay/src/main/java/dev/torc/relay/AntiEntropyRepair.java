@@ -18,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Anti-entropy: repairs what regions have missed of each other, both ways. A region publishes digests of its replicated
- * keys, slot by slot. Another one that has other digests publishes all events of these slots, then its own digests,
- * which the first one answers in the same way. Two answers are enough for both to have everything.
+ * Bidirectional anti-entropy repair. A region publishes per-slot digests of its replicated keys. A region whose digests
+ * differ publishes those slots' events and then its own digests, which the first answers in the same way. They converge
+ * after two answers.
  *
- * <p>A region whose own journal has a gap sends its keys ahead of its digests. So it knows without an answer when its
- * writes are all in Kafka, which the promise about the age of values needs. Its {@linkplain InvalidationResender
- * history} of invalidations goes ahead of the keys. A region that has lost events asks for the same.
+ * <p>A region with a gap in its own journal sends its {@linkplain InvalidationResender invalidation history}, then its
+ * keys, then its digests. It therefore knows without an answer when all its writes are in Kafka, which the staleness
+ * bound requires. A region that has lost events requests the same sequence.
  *
- * <p>What is still to do takes one byte a slot, however much was missed. One thread, at a limited rate.
+ * <p>Pending work takes one byte per slot, however much was missed. It runs on one rate-limited thread.
  */
 final class AntiEntropyRepair extends Worker implements Receiver.Mending {
     private static final Logger LOG = LoggerFactory.getLogger(AntiEntropyRepair.class);
@@ -118,7 +118,7 @@ final class AntiEntropyRepair extends Worker implements Receiver.Mending {
     @Override
     public void compare(Event.Digests digests) {
         if (!others.offer(digests)) {
-            LOG.warn("Too many slots to compare at once: some are left out");
+            LOG.warn("Too many slots to compare in one round; skipping some");
         }
     }
 
@@ -143,7 +143,7 @@ final class AntiEntropyRepair extends Worker implements Receiver.Mending {
                     isFailing = false;
                 } catch (IOException e) {
                     if (!isClosing() && !isFailing) {
-                        LOG.warn("Comparing with other regions has to wait: {}", e.getMessage());
+                        LOG.warn("Cannot compare with other regions yet: {}", e.getMessage());
                         isFailing = true;
                     }
                     Thread.sleep(RETRY_MS);

@@ -145,7 +145,7 @@ final class KafkaLog implements EventLog, AutoCloseable {
                 Objects.requireNonNull(share.get(partition)), new OffsetAndMetadata(offset, isMarked ? MARKED : "")));
         consumer.commitAsync(commits, (_, problem) -> {
             if (problem != null) { // the next one says the same again
-                LOG.debug("Kafka does not note what was read: {}", problem.getMessage());
+                LOG.debug("Cannot commit offsets to Kafka: {}", problem.getMessage());
             }
         });
     }

@@ -148,8 +148,8 @@ final class PartitionReader {
             if (refusal != null && needs(shard, entry)) {
                 refused.put(shard, entry);
                 LOG.warn(
-                        "{} refuses the event at offset {} in partition {} of {}: {}. It counts as behind until it takes"
-                                + " the event, which is sent again each second. Later events go on",
+                        "{} refuses the event at offset {} in partition {} of {}: {}. It counts as behind until"
+                                + " it accepts the event, which is retried every second. Later events continue",
                         shard,
                         entry.offset(),
                         partition.number(),
@@ -208,7 +208,7 @@ final class PartitionReader {
         for (EventLog.Entry entry : refused.values().stream().distinct().toList()) {
             EventLog.Entry lacked = new EventLog.Entry(partition, entry.offset(), needed(entry));
             if (delivery.apply(List.of(lacked)).isEmpty()) {
-                LOG.info("The cluster has taken the event at offset {} of {}", entry.offset(), partition.source());
+                LOG.info("The cluster accepted the event at offset {} of {}", entry.offset(), partition.source());
                 refused.keySet().stream()
                         .filter(shard -> entry.equals(refused.get(shard)))
                         .forEach(shard -> advance(shard, entry));

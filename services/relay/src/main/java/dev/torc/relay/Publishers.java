@@ -59,7 +59,7 @@ final class Publishers implements ShardAssignment.Work, ShardChanges.Listener {
         byShard.put(shard, publisher);
         clock.reached(shard, 0, Set.of()); // a shard that has left holds up the region's time too
         publisher.start();
-        LOG.info("Shard {} is told to other regions from position {} on", shard, start.position());
+        LOG.info("Publishing shard {} to other regions from position {}", shard, start.position());
     }
 
     @Override
@@ -93,7 +93,7 @@ final class Publishers implements ShardAssignment.Work, ShardChanges.Listener {
 
     @Override
     public void forgetting(String shard, SlotSet slots, String reason) {
-        LOG.warn("Other regions forget {} of shard {}. {}", Plural.of(slots.count(), "slot"), shard, reason);
+        LOG.warn("Other regions will invalidate {} of shard {}. {}", Plural.of(slots.count(), "slot"), shard, reason);
     }
 
     @Override

@@ -102,11 +102,11 @@ final class Receiver {
                 begin();
             }
         } catch (ReceivingShard.ChangedException e) {
-            LOG.debug("Events are read again from the marks on: {}", e.getMessage());
+            LOG.debug("Reading events again from the source offsets: {}", e.getMessage());
             log.pause();
         } catch (IOException e) {
             if (!isFailing) {
-                LOG.warn("Events of other regions have to wait: {}", e.getMessage());
+                LOG.warn("Events from other regions are stalled: {}", e.getMessage());
                 isFailing = true;
             }
             log.pause();
@@ -200,7 +200,7 @@ final class Receiver {
             }
             storeAtMs = clockMs.getAsLong() + STORE_MS;
             if (isFailing) {
-                LOG.info("Events of other regions go on");
+                LOG.info("Events from other regions have resumed");
                 isFailing = false;
             }
         }

@@ -40,7 +40,7 @@ final class ReceiverThread extends Worker {
             }
             receiver.finish();
         } catch (KafkaException e) {
-            LOG.error("Events of other regions are not read any more", e);
+            LOG.error("Stopped reading events from other regions", e);
         }
     }
 

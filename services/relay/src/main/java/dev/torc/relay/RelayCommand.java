@@ -17,11 +17,11 @@ import picocli.CommandLine.Option;
 /** {@code torc relay}: keeps a region's cluster in step with those of other regions. */
 @Command(
         name = "relay",
-        description = "Tell other regions what changes in this one's cluster, and the cluster what changes elsewhere.",
+        description = "Exchange changes with other regions through Kafka.",
         footer = {
             "",
-            "Run one or more in each region, all with the same Kafka. They have no state of their own, and share the",
-            "work. docs/regions.md says what the nodes need. An example:",
+            "Run one or more per region, all with the same Kafka. They are stateless, and share the",
+            "work. See docs/regions.md for the nodes' settings. Example:",
             "  torc relay --region eu --server 10.0.0.1:6379 --kafka broker1:9092,broker2:9092"
         })
 public final class RelayCommand extends TerminalCommand {
@@ -29,45 +29,44 @@ public final class RelayCommand extends TerminalCommand {
     private static final int COPIES_MAX = 100;
     private static final long LOOK_MS = 100;
 
-    @Option(names = "--region", required = true, paramLabel = "NAME", description = "the region of the cluster")
+    @Option(names = "--region", required = true, paramLabel = "NAME", description = "this cluster's region")
     private String region = "";
 
     @Option(
             names = "--kafka",
             required = true,
             paramLabel = "HOST:PORT",
-            description = "some of Kafka's brokers, separated by commas")
+            description = "Kafka bootstrap brokers, separated by commas")
     private String kafka = "";
 
     @Option(
             names = "--kafka-config",
             paramLabel = "FILE",
-            description = "properties of Kafka's clients, for TLS and SASL: security.protocol, sasl.jaas.config …")
+            description = "Kafka client properties for TLS and SASL: security.protocol, sasl.jaas.config …")
     private @Nullable Path kafkaConfig;
 
     @Option(
             names = "--partitions",
             paramLabel = "N",
-            description = "of the region's topics, if they are made now (default: ${DEFAULT-VALUE})")
+            description = "partitions for newly created topics (default: ${DEFAULT-VALUE})")
     private int partitions = 12;
 
     @Option(
             names = "--copies",
             paramLabel = "N",
-            description = "replication factor of the region's topics, if they are made now (default: 3, or as many as"
-                    + " there are brokers)")
+            description = "replication factor for newly created topics (default: 3, or the number of brokers)")
     private @Nullable Integer copies;
 
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
-            description = "begins the names of all topics and consumer groups, such as staging. (default: none)")
+            description = "prefix for all topics and consumer groups, such as staging. (default: none)")
     private String prefix = "";
 
     @Option(
             names = "--mend-rate",
             paramLabel = "BYTES",
-            description = "to send in a second after a gap, for the anti-entropy repair (default: ${DEFAULT-VALUE})")
+            description = "anti-entropy repair rate per second, after a gap (default: ${DEFAULT-VALUE})")
     private String mendRate = "20mb";
 
     @Mixin

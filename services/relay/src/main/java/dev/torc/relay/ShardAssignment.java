@@ -94,7 +94,7 @@ final class ShardAssignment extends Worker {
                     }
                 } catch (IOException | RetriableException e) {
                     if (!isFailing) {
-                        LOG.warn("The relay cannot find out which shards are its own now: {}", e.getMessage());
+                        LOG.warn("Cannot determine this relay's shards: {}", e.getMessage());
                         isFailing = true;
                     }
                     Thread.sleep(POLL);

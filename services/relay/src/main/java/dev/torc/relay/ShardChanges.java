@@ -286,7 +286,7 @@ final class ShardChanges {
     private Stretch rest() {
         Stretch rest = new Stretch();
         rest.end = progress.position();
-        gap(rest, false, "It has left the cluster before all of its changes were told");
+        gap(rest, false, "It left the cluster before all of its changes were published");
         return rest;
     }
 

@@ -45,13 +45,13 @@ final class ShardPublisher extends Worker {
                     long pauseMs = changes.step(now);
                     isDone = now == null && changes.isDrained();
                     if (isFailing) {
-                        LOG.info("Shard {} is told to other regions again", shard);
+                        LOG.info("Publishing shard {} to other regions again", shard);
                         isFailing = false;
                     }
                     Thread.sleep(pauseMs);
                 } catch (IOException e) {
                     if (!isFailing && !isClosing()) {
-                        LOG.warn("Shard {} cannot be told to other regions now: {}", shard, e.getMessage());
+                        LOG.warn("Cannot publish shard {} to other regions: {}", shard, e.getMessage());
                         isFailing = true;
                     }
                     Thread.sleep(RETRY_MS);

@@ -83,7 +83,7 @@ final class SourceReader {
             if (shards.isEmpty()) {
                 throw problem;
             }
-            LOG.warn("A shard gets the events of {} later: {}", source, problem.getMessage());
+            LOG.warn("Events from {} are delayed for a shard: {}", source, problem.getMessage());
         }
         List<ReceivingShard> present = List.copyOf(shards.values());
         extents.forEach((partition, extent) -> readers.put(
@@ -109,8 +109,8 @@ final class SourceReader {
             forget(shard.slots(), awaitsHistory ? Reason.RETOLD_TAGS : Reason.LOST_TAGS);
             shard.storeGap(count, awaitsHistory);
             LOG.warn(
-                    "{} lacks events of {} that cannot be read again. It has forgotten its values that are not"
-                            + " replicated, and counts as behind until the others are mended",
+                    "{} lacks events of {} that cannot be read again. It has dropped its unreplicated"
+                            + " values, and counts as behind until the others are repaired",
                     shard,
                     source);
         }
@@ -152,7 +152,10 @@ final class SourceReader {
                 if (!(e instanceof RefusedException refusal) || refusal.isForTheMoment()) {
                     problem = e;
                 } else if (troubled.add(shard.getKey())) {
-                    LOG.warn("A shard counts as behind {}, because it takes no marks: {}", source, e.getMessage());
+                    LOG.warn(
+                            "A shard counts as behind {}, because it rejects source offsets: {}",
+                            source,
+                            e.getMessage());
                 }
             }
         }

@@ -94,7 +94,7 @@ record TopicSetup(Admin admin, String brokers, Shape shape) {
             NewTopic topic = next.next();
             try {
                 await(admin.createTopics(List.of(topic)).all());
-                LOG.info("Made the topic {} with {}", topic.name(), topic.configs());
+                LOG.info("Created topic {} with {}", topic.name(), topic.configs());
                 return;
             } catch (TopicExistsException _) { // another relay was faster
                 return;

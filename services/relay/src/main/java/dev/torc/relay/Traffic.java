@@ -45,7 +45,7 @@ final class Traffic {
     void tooLarge() {
         tooLarge.increment();
         if (isDue(tooLargeLoggedNs)) {
-            LOG.warn("A value is larger than Kafka's topic allows. Other regions forget their value instead");
+            LOG.warn("A value is larger than Kafka's topic allows. Other regions invalidate the key instead");
         }
     }
 

@@ -41,7 +41,7 @@ abstract class Worker implements AutoCloseable {
     final void checkWorking() throws IOException {
         if (thread.getState() == Thread.State.TERMINATED && !closing) {
             throw new IOException(
-                    "the relay ends, because its part '" + thread.getName() + "' has failed. The log says why");
+                    "the relay is exiting, because its part '" + thread.getName() + "' has failed. The log says why");
         }
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code torc sql}: runs queries and prints their results. */
 @Command(
         name = "sql",
-        description = "Query the keys of a server, a cluster or a proxy with SQL.",
+        description = "Query keys and values with SQL.",
         footer = {
             "",
             "The table keys has key, type, ttl, bytes and value. A pattern in double quotes is a table too:",
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "  torc sql --server localhost:7000 \"select count(*) from keys where key like 'user:%%'\"",
             "  torc sql 'select prefix(key), sum(bytes) from keys group by 1 order by 2 desc'",
             "  torc sql 'select city, avg(age) from \"user:*\" group by city'",
-            "docs/sql.md has more."
+            "See docs/sql.md."
         })
 public final class SqlCommand extends TerminalCommand {
     private static final int HEAP_MEGABYTES_MIN = 64;
@@ -46,35 +46,32 @@ public final class SqlCommand extends TerminalCommand {
     @Option(names = "--format", paramLabel = "NAME", description = "table, csv or json (default: ${DEFAULT-VALUE})")
     private String format = "table";
 
-    @Option(names = "--replicas", description = "read a cluster's shards at their replicas, where they have any")
+    @Option(names = "--replicas", description = "read from replicas where available")
     private boolean prefersReplicas;
 
-    @Option(
-            names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "longest time of a query (default: ${DEFAULT-VALUE})")
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "query timeout (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = Limits.DEFAULT.timeoutSeconds();
 
-    @Option(names = "--rows", paramLabel = "N", description = "most rows of a result (default: ${DEFAULT-VALUE})")
+    @Option(names = "--rows", paramLabel = "N", description = "maximum rows in a result (default: ${DEFAULT-VALUE})")
     private int rows = Limits.DEFAULT.rows();
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            description = "most keys a second that the nodes look at (default: ${DEFAULT-VALUE})")
+            description = "maximum keys scanned per second (default: ${DEFAULT-VALUE})")
     private int keysPerSecond = Limits.DEFAULT.keysPerSecond();
 
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
             converter = Quantity.Bytes.class,
-            description = "most memory to sort, group and join in (default: 256mb)")
+            description = "maximum memory for sorts, groups and joins (default: 256mb)")
     private double memoryBytes = SqlProcess.DEFAULT_HEAP_MEGABYTES << 20;
 
     @Option(
             names = "--sample",
             paramLabel = "N",
-            description = "keys that are read to find a pattern's columns (default: ${DEFAULT-VALUE})")
+            description = "keys sampled to infer a pattern's columns (default: ${DEFAULT-VALUE})")
     private int sample = Limits.DEFAULT.sample();
 
     @Option(names = "--database", paramLabel = "N", description = "the database to read (default: the address's, or 0)")

@@ -24,8 +24,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a record into the native form of an entry: the effects that build it anew, with its expiry time and extension.
- * Replicas, slot moves, bases, backups and ENTRY GET all get an entry in this form.
+ * Turns a record into the native form of an entry: the effects that recreate it, with its expiry time and extension.
+ * Replicas, slot migrations, base snapshots, backups and ENTRY GET all get an entry in this form.
  *
  * <pre>
  * a small value        SET
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The value is valid or marked after each piece, so the target may save it at any moment. A hash whose fields expire
  * begins with the last of them, so that its key lives until the last piece.
  *
- * <p>The object serves one entry after another: open it, and call {@link #next} until it returns false.
+ * <p>The object is reusable: open it, and call {@link #next} until it returns false.
  */
 public final class EntryPieces implements AutoCloseable {
     /** Values up to this many bytes are one piece. It is also the size of a long string's pieces. */

@@ -10,11 +10,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
- * Messages with frames that a replica has received and not applied. Workers check them, and apply them together in
- * {@link Lanes}.
+ * Frames that a replica has received and not applied. Workers check them, and apply them together in {@link Lanes}.
  *
  * <p>The calling thread holds the locks of all partitions while the lanes run, and appends the frames to the journal
- * before it releases them. So readers and snapshots only find the data of one position, and the journal's end is never
+ * before it releases them. Readers and snapshots therefore always see a single position, and the journal's end is never
  * ahead of the data. A batch has at most one message for each worker, which keeps their wait short.
  *
  * <p>Not thread-safe.

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Applies effects in parallel, for a start ({@link Replay}) and for a replica ({@link FrameBatch}).
+ * Applies effects in parallel, for recovery ({@link Replay}) and for a replica ({@link FrameBatch}).
  *
- * <p>A {@link Lane} is a set of partitions. It applies its effects chunk after chunk, in any worker. So the changes of
- * a key stay in order, and two workers never need the same partition. Effects without a key follow behind all lanes, in
- * their own order; {@link LaneReplay} says why that is right. A chunk with an effect for which it is not right is a
+ * <p>A {@link Lane} is a set of partitions. It applies its effects one chunk at a time, on any worker, so a key's
+ * changes stay in order, and two workers never need the same partition. Effects without a key run after all lanes, in
+ * their own order; {@link LaneReplay} explains why that is safe. A chunk with an effect for which it is unsafe is a
  * <em>barrier</em>: one worker applies it, after all earlier chunks and before all later ones.
  *
  * <p>One thread calls {@link #apply}. After a failure, all work that depends on it fails too.

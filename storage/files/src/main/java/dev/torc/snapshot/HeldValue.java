@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
  * ordinary commands, and a digest. The value is the only key of a small keyspace, so the server's own code converts it.
  * Nothing expires here.
  *
- * <p>The thread that creates an object uses it for one value after another, and closes it. Methods that take
- * {@code leftOut} pass it the words for each thing that the server cannot hold.
+ * <p>An instance is reusable, and confined to the thread that creates and closes it. Methods that take {@code leftOut}
+ * pass it a description of anything that the server cannot store.
  */
 public final class HeldValue implements AutoCloseable {
     /**

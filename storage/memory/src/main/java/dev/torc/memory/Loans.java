@@ -5,10 +5,10 @@ package dev.torc.memory;
  * it.
  *
  * <p>A loan begins under the heap's lock, and any thread may end it. The owner must not change bytes that are lent. It
- * may free the chunk: the heap forgets it at once, and its pages go back when the last loan ends.
+ * may free the chunk: the heap forgets it immediately, and its pages are released when the last loan ends.
  *
- * <p>The descriptor of the chunk's first page counts its holders beyond the first. Owner and borrowers count down
- * alike, and the one that finds 0 frees the pages.
+ * <p>The descriptor of the chunk's first page counts its holders beyond the first. Owner and borrowers all decrement
+ * it, and the one that finds 0 frees the pages.
  */
 public final class Loans {
     /**

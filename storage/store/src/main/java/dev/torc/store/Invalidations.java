@@ -17,19 +17,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invalidates tags. All entries with such a tag miss at once, however many there are. Each tagged entry stores the
- * number of the last invalidation at the time when it got its tags ({@link Extension}). If one of its tags is
- * invalidated with a higher number, the entry is <em>dead</em>: no look-up finds it, and a sweep frees it later.
+ * Invalidates tags in constant time. Each tagged entry stores the number of the last invalidation at the time when it
+ * got its tags ({@link Extension}). If one of its tags is invalidated with a higher number, the entry is <em>dead</em>:
+ * no look-up finds it, and a sweep frees it later.
  *
  * <p><b>Numbers</b> always grow, even after a restart and between servers. Their upper bits are Unix milliseconds, and
- * {@link #saw} learns numbers from elsewhere. So invalidations need not be saved or copied: dead entries are left out
- * of every copy, and live ones get higher numbers than all invalidations before.
+ * {@link #saw} learns numbers from elsewhere. Invalidations therefore need not be saved or copied: dead entries are
+ * left out of every copy, and live ones get higher numbers than all invalidations before.
  *
- * <p><b>A wrong number</b> is negative, or beyond the {@link ClockSkewLimit}. Earlier versions have learnt and stored
- * such numbers. It is never learnt here, and its replacement errs towards a miss: an entry counts as older than all
+ * <p><b>An invalid number</b> is negative, or beyond the {@link ClockSkewLimit}. Earlier versions accepted and stored
+ * such numbers. It is never adopted here, and its replacement errs towards a miss: an entry counts as older than all
  * invalidations, and an invalidation as later than all entries.
  *
- * <p><b>Three tables</b> lie outside the Java heap and count as data. None has a ceiling at which entries end.
+ * <p><b>Three tables</b> are off-heap and count as data. None invalidates entries when it fills up.
  *
  * <pre>
  * {@link UsedTags}     tags that entries have               bounded by the entries
@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * {@link RecentTags}   for leases and other regions         bounded by a share of the memory
  * </pre>
  *
- * <p>Most invalidated tags have no entry. They cost one look into the first table. {@link Invalidators} says which
- * partitions are locked, and {@link TagSweeps} when rows are freed. Any thread may call this class.
+ * <p>Most invalidated tags have no entry. They cost one lookup in the first table. {@link Invalidators} says which
+ * partitions are locked, and {@link TagSweeps} when rows are freed. Thread-safe.
  */
 public final class Invalidations {
     /** How long a tag that had entries is remembered, so that RESTORE does not bring one of them back. */

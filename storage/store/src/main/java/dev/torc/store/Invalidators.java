@@ -4,28 +4,28 @@ import java.util.Arrays;
 import java.util.function.ToLongFunction;
 
 /**
- * Lets many threads invalidate tags at once. Each has its own {@link Invalidator}. A tag without entries locks no
- * partition, and any other locks only the {@linkplain TagReach areas} that have it. Any thread may call this class.
+ * Lets many threads invalidate tags concurrently. Each has its own {@link Invalidator}. A tag without entries locks no
+ * partition, and any other locks only the {@linkplain TagReach areas} that have it. Thread-safe.
  *
  * <p><b>Why other partitions need no lock.</b> A partition reports a tag to the {@link UsedTags} before an entry gets
- * it. A batch takes a number, looks its tags up, locks the areas that it finds, and begins again until it finds no
- * further area. Then every entry with one of the tags is in a locked partition, and has a lower number. An entry that
- * gets such a tag elsewhere does so after the last look, and counts as written after the invalidation. That holds
- * inside a transaction or a script too: once it has given an entry the tag, the batch waits for its locks. The
- * journal's effect names the areas, so a copy ends the same entries, in whichever order the journal has the two.
+ * it. A batch takes a number, looks its tags up, locks the areas that it finds, and repeats until it finds no further
+ * area. Then every entry with one of the tags is in a locked partition, and has a lower number. An entry that gets such
+ * a tag elsewhere does so after the last lookup, and counts as written after the invalidation. That holds inside a
+ * transaction or a script too: once it has given an entry the tag, the batch waits for its locks. The journal's effect
+ * names the areas, so a replica invalidates the same entries, in whichever order the journal has the two.
  *
  * <p><b>Why invalidations need no order among themselves.</b> All that one leaves behind is a maximum of numbers, here
- * and in each reader of the journal. So the journal may have a lower number behind a higher one. An entry or a lease
- * may get a number while an invalidation with a lower one is under way. It has then begun after that invalidation was
- * sent, so its value is not an old one. The number is the only word that all invalidations write.
+ * and in each reader of the journal, so the journal may have a lower number after a higher one. An entry or a lease may
+ * get a number while an invalidation with a lower one is in progress. It has then begun after that invalidation was
+ * sent, so its value is not stale. The number is the only word that all invalidations write.
  *
  * <p><b>Why loads need no lock.</b> A lease is announced to the {@link OldestLease} before its client hears of it. An
  * invalidation that misses the announcement was sent before the load began. Any other goes into the {@link RecentTags}
- * before it looks its tags up, and the loaded value reports its tags before it asks there. So the value is refused, or
- * the invalidation finds its area.
+ * before it looks its tags up, and the loaded value reports its tags before it asks there. Either the value is refused,
+ * or the invalidation finds its area.
  *
  * <p><b>Why all partitions still stop everything.</b> A snapshot's cut, a new epoch and a change of the sink need a
- * moment at which no invalidation is half done. So {@link Keyspace#lockAll} also {@linkplain #close closes} this object
+ * moment at which no invalidation is half done, so {@link Keyspace#lockAll} also {@linkplain #close closes} this object
  * and waits for each invalidator's lock. A batch that holds no partition reads the flag under that lock. It is waited
  * for, or it sees the flag and queues for a partition. Pauses and hand-overs wait for each event loop's turn to end,
  * and rely on no lock.

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches values for the clients of one event loop, on that loop. It submits the reads of a turn together, and the loop
- * calls {@link #collect} when some have ended. So no other thread has to wake up.
+ * calls {@link #collect} when some complete, so no other thread has to wake up.
  *
- * <p>The tier's threads take over long values, whose checksum and copy would hold up the loop, and reads that failed.
+ * <p>The tier's threads take over large values, whose checksum and copy would stall the loop, and reads that failed.
  * Only they decide that the drive has an error.
  *
- * <p>Loops share no reads, so a loop that a script holds up delays no other. Belongs to the loop's thread.
+ * <p>Loops share no reads, so a loop blocked by a script delays no other. Confined to the loop's thread.
  */
 public final class LoopFetcher implements Fetcher {
     /** Length of the longest value that the loop reads itself. */

@@ -17,13 +17,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SSD below a keyspace's memory. When eviction chooses a string or an opaque value, the value may be offloaded
- * there ({@link OffloadedValues}). The key stays in memory and keeps its expiry time, extension and eviction state.
+ * A keyspace's SSD tier. When eviction chooses a string or an opaque value, the value may be offloaded there
+ * ({@link OffloadedValues}). The key stays in memory and keeps its expiry time, extension and eviction state.
  *
  * <p>A value that cannot be read counts as evicted. Its key is then deleted, or counts as missing while a
- * {@link Keyspace.Hold} forbids that. So a change that builds on a lost value is never applied to another one.
+ * {@link Keyspace.Hold} forbids that, so a change that builds on a lost value is never applied to another one.
  *
- * <p>Any thread may call this.
+ * <p>Thread-safe.
  */
 public final class SsdTier {
     /** Time after which a thread that loads data no longer waits for a slow SSD, in milliseconds. */

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values on a drive, in the order in which they came.
+ * A circular, append-only log of values on a drive.
  *
  * <pre>
  *   drive    | 4 | 5 | 6 | 7 | 8 | 9 | 2 | 3 |    segments; each is overwritten as a whole, the oldest first
@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A value is found by its <em>position</em>: the number of bytes that came before it since the log began. Its place
- * on the drive is the position modulo the drive's size. A position never comes twice, so an outdated one is recognised.
+ * on the drive is the position modulo the drive's size. Positions are never reused, so an outdated one is detected.
  *
  * <p>{@link #append} copies a value into memory and never waits. One thread calls {@link #work}, which writes to the
- * drive. Before it gives up the oldest segment, it offers the segment's values to the {@link Owner}, who may append
+ * drive. Before it reclaims the oldest segment, it offers the segment's values to the {@link Owner}, who may append
  * some of them again.
  *
- * <p>Errors of the drive are never thrown. A value that cannot be read, or not as it was written, is missing. After a
- * failed write the log accepts no values for {@link #PAUSE_MS}.
+ * <p>Errors of the drive are never thrown. A value that is unreadable or corrupt counts as missing. After a failed
+ * write the log accepts no values for {@link #PAUSE_MS}.
  *
  * <p>There is one log, and values are not grouped by their expiry times. EXPIRE, DEL and tags would spoil the groups,
- * and each open segment would need memory of its own. Live values are written again instead, at most one byte for five
- * new ones.
+ * and each open segment would need memory of its own. Live values are rewritten instead, at most one byte per five new
+ * ones.
  *
  * <p>Any thread may append and read.
  */

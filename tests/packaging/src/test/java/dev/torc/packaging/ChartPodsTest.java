@@ -120,7 +120,7 @@ class ChartPodsTest {
 
         Pod primary = ask(first, "ROLE").startsWith("master") ? first : second;
         Pod replica = primary == first ? second : first;
-        assertThat(primary.stop()).contains("127.0.0.1:" + primary.port + " is no primary: it can be stopped");
+        assertThat(primary.stop()).contains("127.0.0.1:" + primary.port + " is not a primary: it can be stopped");
         assertThat(ask(replica, "ROLE")).startsWith("master");
         assertThat(ask(proxy, "GET", "a")).isEqualTo("1");
 

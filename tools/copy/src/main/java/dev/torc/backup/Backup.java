@@ -58,7 +58,7 @@ public final class Backup {
         this.folder = folder;
         this.wantsDumps = wantsDumps;
         if (!folder.list().isEmpty()) {
-            throw new IOException(folder.location() + " is not empty (expected: a new folder for each backup)");
+            throw new IOException(folder.location() + " is not empty (expected: a new directory for each backup)");
         }
     }
 

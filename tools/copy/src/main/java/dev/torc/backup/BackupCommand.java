@@ -23,33 +23,34 @@ import picocli.CommandLine.Option;
 /** {@code torc backup}: adds a backup to those in a folder or a bucket, once or on a schedule. */
 @Command(
         name = "backup",
-        description = "Back up a server or a cluster while it serves, once or on a schedule, and delete old backups.",
+        description = "Back up a running server or cluster, once or on a schedule.",
         footer = {
             "",
-            "Each backup gets a folder of its own in DIR, and counts only after all its files were read again. Give each",
-            "server or cluster a DIR of its own. S3: credentials and region come from where AWS's tools look, and",
-            "AWS_ENDPOINT_URL_S3 names another service than AWS. torc restore brings backups back. Examples:",
+            "Each backup gets its own directory in DIR, and is complete only after it has been"
+                    + " verified. Use a separate",
+            "DIR per server or cluster. For S3, credentials and region come from the standard AWS" + " sources, and",
+            "AWS_ENDPOINT_URL_S3 selects a compatible service. See also torc restore. Examples:",
             "  torc backup --to /backups/shop --keep 14d",
             "  torc backup --server node1:6379 --to s3://backups/shop --every 6h --keep 14d"
         })
 public final class BackupCommand extends TerminalCommand {
     private static final Duration RETRY = Duration.ofMinutes(5);
 
-    @Option(names = "--to", paramLabel = "DIR", required = true, description = "a folder, or s3://BUCKET/FOLDER")
+    @Option(names = "--to", paramLabel = "DIR", required = true, description = "a directory, or s3://BUCKET/FOLDER")
     private String to = "";
 
     @Option(
             names = "--keep",
             paramLabel = "TIME",
             converter = Age.class,
-            description = "delete backups older than this, 14d for example, when a new one is good (default: keep all)")
+            description = "after a successful backup, delete those older than this, such as 14d (default: keep all)")
     private @Nullable Duration keep;
 
     @Option(
             names = "--every",
             paramLabel = "TIME",
             converter = Age.class,
-            description = "go on: the next backup is due 6h after the last one, for example")
+            description = "keep running, and back up at this interval, such as 6h")
     private @Nullable Duration every;
 
     @Option(names = "--dump", description = "write dump.rdb files, which Redis and earlier releases load; no users")

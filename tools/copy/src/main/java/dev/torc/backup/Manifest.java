@@ -107,7 +107,7 @@ record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases
                     .lines()
                     .toList();
         } catch (NoSuchFileException e) {
-            throw new IOException(folder.location() + " has no whole backup: there is no " + NAME, e);
+            throw new IOException(folder.location() + " has no complete backup: there is no " + NAME, e);
         }
         String name = folder.location() + ", " + NAME;
         if (lines.size() < 3 || !List.of(FIRST, FIRST_OF_DUMPS).contains(lines.getFirst())) {

@@ -122,7 +122,7 @@ public final class Restore {
             Map<String, Marks> marks = new TreeMap<>(marks(notes));
             followedDatabases(client).forEach(source -> marks.putIfAbsent(source, Marks.NONE));
             if (!marks.isEmpty()) {
-                changeMarks(client, remarks, "REGION FRESH may have vouched for old values", Restore::beginRestore);
+                changeMarks(client, remarks, "REGION FRESH may have vouched for stale values", Restore::beginRestore);
             }
             List<Long> written = manifest.readAll(folder, progress, "writing", (file, passed) -> {
                 try (Copier copier = new Copier(target, true, losses);
@@ -207,7 +207,7 @@ public final class Restore {
             changeMarks(
                     client,
                     remarks,
-                    "Values that " + source.getKey() + " has changed since the backup stay old",
+                    "Values that " + source.getKey() + " has changed since the backup stay stale",
                     node -> node.ask("REGION", "MARKS", source.getKey(), "LOWER", source.getValue()));
         }
         if (!marks.isEmpty()) {

@@ -17,10 +17,10 @@ import picocli.CommandLine.Option;
 /** {@code torc restore}: writes a backup into a server or a cluster. */
 @Command(
         name = "restore",
-        description = "Write a backup into a server or a cluster, which may have other shards than the one it is of.",
+        description = "Restore a backup into a server or a cluster of any size.",
         footer = {
             "",
-            "Nothing is written before all files have proved whole. Keys whose time has passed are left out. The",
+            "All files are verified before anything is written. Expired keys are skipped. The",
             "target's own users never change. The exit code is 1 if keys or functions are missing. Examples:",
             "  torc restore --from s3://backups/shop --list",
             "  torc restore --from s3://backups/shop --server node1:6379",
@@ -31,10 +31,10 @@ public final class RestoreCommand extends TerminalCommand {
             names = "--from",
             paramLabel = "DIR",
             required = true,
-            description = "where torc backup writes, for the newest backup there, or the folder of one backup")
+            description = "a backup's directory, or its parent for the latest backup")
     private String from = "";
 
-    @Option(names = "--list", description = "only print which backups are there")
+    @Option(names = "--list", description = "only list the backups")
     private boolean lists;
 
     @Mixin
@@ -65,7 +65,7 @@ public final class RestoreCommand extends TerminalCommand {
         }
         BackupSeries.Item newest = new BackupSeries(place).newest();
         if (newest == null) {
-            throw new IOException(place.location() + " has no whole backup");
+            throw new IOException(place.location() + " has no complete backup");
         }
         return place.folder(newest.name());
     }

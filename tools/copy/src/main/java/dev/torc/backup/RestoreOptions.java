@@ -4,9 +4,9 @@ import picocli.CommandLine.Option;
 
 /** What a restore may do to its target. A picocli mixin. */
 public final class RestoreOptions {
-    @Option(names = "--replace", description = "into a target that has keys: those of the backup are overwritten")
+    @Option(names = "--replace", description = "allow a non-empty target, and overwrite matching keys")
     boolean replaces;
 
-    @Option(names = "--no-users", description = "do not create the backup's users that the target lacks")
+    @Option(names = "--no-users", description = "do not restore users")
     boolean leavesUsers;
 }

@@ -60,7 +60,7 @@ public final class Audit implements AutoCloseable {
     /** Returns the slots of each primary of the source. */
     private List<BitSet> slots() throws IOException {
         if (!from.atAll(from::leavingSlots).stream().allMatch(BitSet::isEmpty)) {
-            throw new FatalException("slots of the source are moving. Start again when they rest");
+            throw new FatalException("slots of the source are moving. Start again when the migration is done");
         }
         SlotMap map = from.cluster().retry(PATIENCE, _ -> from.cluster().now());
         return map.primaries().stream().map(map::slotsOf).toList();
@@ -83,7 +83,7 @@ public final class Audit implements AutoCloseable {
      */
     public synchronized void run() throws IOException {
         if (!slots().equals(slots)) {
-            throw new FatalException("slots of the source have moved. Start again when they rest");
+            throw new FatalException("slots of the source have moved. Start again when the migration is done");
         }
         watch.check(losses);
         carry(

@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a source's entries and changes to any server or cluster, and counts in {@link Losses} what the target cannot
- * take. One thread uses a copier. Nothing is certain to be written before {@link #finish} returns, and only a
+ * take. Not thread-safe. Nothing is certain to be written before {@link #finish} returns, and only a
  * {@link TargetMonitor} tells whether the target has kept it.
  *
- * <p><b>Two lanes.</b> Whole values may be written twice, so they are sent again until the slot's primary has them
+ * <p><b>Two lanes.</b> Writing a whole value is idempotent, so it is retried until the slot's primary has them
  * ({@link ValueWriter}). Commands that change a value must not run twice, so they are sent once
  * ({@link CommandWriter}). If one fails, its keys become <em>stale</em>: the source must read them again.
  *
- * <p><b>Order.</b> No value is sent while commands are unanswered, and no command while a value of its keys waits. So
- * the target gets each key's writes in their order, and commands of a broken link never land after a new copy.
+ * <p><b>Order.</b> No value is sent while commands are unanswered, and no command while a value of its keys waits. The
+ * target therefore gets each key's writes in their order, and commands of a broken link never land after a new copy.
  */
 public final class Copier implements AutoCloseable {
     /** For how long a target may be without a primary. */

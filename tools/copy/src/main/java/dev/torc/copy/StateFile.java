@@ -51,7 +51,7 @@ public final class StateFile {
         if (all.isEmpty()
                 || !all.getFirst().startsWith(job)
                 || !stored.reset(all.getFirst().substring(job.length())).matches()) {
-            throw new IOException(file + " is of another copy (expected: '" + job + "'). Delete it to begin anew");
+            throw new IOException(file + " is of another copy (expected: '" + job + "'). Delete it to start over");
         }
         for (String line : all.subList(1, all.size())) {
             lines.add(form.matcher(line));

@@ -53,7 +53,7 @@ public final class TargetMonitor {
     public void check(Losses losses) throws IOException {
         long evicted = evicted() - evictedBefore;
         if (!processes(target).equals(processes)) {
-            throw new CopyAgainException("the target has restarted or got other primaries, and may have lost writes");
+            throw new CopyAgainException("the target has restarted or changed primaries, and may have lost writes");
         }
         losses.set(Loss.EVICTED, Math.max(evicted, losses.count(Loss.EVICTED))); // CONFIG RESETSTAT lowers the count
     }

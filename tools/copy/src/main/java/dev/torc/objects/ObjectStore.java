@@ -28,7 +28,7 @@ public interface ObjectStore extends AutoCloseable {
             return S3Store.open(s3.group(1), s3.group(2) == null ? "" : s3.group(2));
         }
         if (location.isEmpty() || location.matches("[a-zA-Z0-9]+://?.*")) {
-            throw new IllegalArgumentException("'" + location + "' (expected: a folder, or s3://BUCKET/FOLDER)");
+            throw new IllegalArgumentException("'" + location + "' (expected: a directory, or s3://BUCKET/FOLDER)");
         }
         return new FolderStore(Path.of(location));
     }

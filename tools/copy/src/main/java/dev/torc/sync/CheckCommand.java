@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code torc sync check}: compares two servers or clusters key by key. */
 @Command(
         name = "check",
-        description = "Compare all keys and functions of two sides, and name those that differ.",
+        description = "Compare all keys and functions on both sides, and list the differences.",
         footer = {
             "",
             "Both sides may be in use: a key counts only if it differs several times within two seconds.",
@@ -36,10 +36,7 @@ final class CheckCommand extends TerminalCommand {
     @Mixin
     private FilterOptions keys = new FilterOptions();
 
-    @Option(
-            names = "--show",
-            paramLabel = "N",
-            description = "name so many keys that differ (default: ${DEFAULT-VALUE})")
+    @Option(names = "--show", paramLabel = "N", description = "maximum differences to list (default: ${DEFAULT-VALUE})")
     private int shown = 20;
 
     @Override

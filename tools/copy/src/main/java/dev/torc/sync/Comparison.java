@@ -223,7 +223,7 @@ final class Comparison implements AutoCloseable {
     private String difference(DatabaseKey key, @Nullable Value here, @Nullable Value there) {
         excused.forget(key);
         if (here == null || there == null) {
-            return "its type changes all the time";
+            return "its type keeps changing";
         }
         if (!findsExtra && !here.exists() || accepted.contains(Loss.TYPES) && known.has(Loss.TYPES, key)) {
             return "";

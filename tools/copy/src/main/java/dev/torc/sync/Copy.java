@@ -129,7 +129,7 @@ final class Copy implements AutoCloseable {
      */
     void begin(NodeClient source) throws IOException {
         if (wasBegun) {
-            job.messages().accept(source.address() + " cannot go on where it was" + CopyAgainException.AGAIN);
+            job.messages().accept(source.address() + " cannot resume" + CopyAgainException.AGAIN);
         }
         isTargetEmpty &= !wasBegun;
         if (job.mayEmpty() && !isTargetEmpty && source.databases().isEmpty()) {

@@ -107,7 +107,7 @@ final class SourceSync {
                 }
             } catch (NoFeedException e) {
                 if (isTorc && e.isForLackOfRights()) {
-                    job.messages().accept("all keys are read again and again, because this user may not run TORC FEED");
+                    job.messages().accept("all keys are scanned repeatedly, because this user may not run TORC FEED");
                 }
                 ScanSource.run(server, client, copy);
             }

@@ -136,12 +136,13 @@ final class Switch {
                     String.join("\n", comparison.lines(NAMED_MAX))));
         }
         if (!audit.sourceProcesses().equals(pausedProcesses)) {
-            throw new IOException("the source has got other primaries, whose writers are not paused. Start again");
+            throw new IOException("the source has changed primaries, whose writers are not paused. Start again");
         }
         double left = seconds - (System.nanoTime() - pausedNanos) / 1e9;
         if (left <= 0) {
-            throw new IOException("the target had caught up only after the source's writers went on"
-                    + " (expected: within --switch " + seconds + "). Start again with more seconds");
+            throw new IOException(
+                    "the target caught up only after the source's writers had resumed (expected: within --switch "
+                            + seconds + "). Start again with more seconds");
         }
         return String.format(
                 Locale.ROOT,

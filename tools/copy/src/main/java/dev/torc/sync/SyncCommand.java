@@ -34,11 +34,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sync",
         subcommands = CheckCommand.class,
-        description = "Copy a server or a cluster into another one, and follow its changes until Ctrl-C.",
+        description = "Migrate live between Redis, Valkey and Torc.",
         footer = {
             "",
-            "Both sides may be Redis, Valkey or Torc. The target has the source's keys and functions, and gets",
-            "each change as it is made. Write only to the source meanwhile. Examples:",
+            "Copies the keys and functions of a server or cluster, then streams its changes until Ctrl-C.",
+            "Write only to the source meanwhile. Examples:",
             "  torc sync --from redis://old:6379 --to redis://new:6379 --dry-run",
             "  torc sync --from redis://old:6379 --to redis://new:6379",
             "  torc sync check --from redis://old:6379 --to redis://new:6379",
@@ -51,13 +51,13 @@ public final class SyncCommand extends TerminalCommand {
     @Mixin
     private ServerOptions to = target();
 
-    @Option(names = "--dry-run", description = "only look at both, and say what the target lacks")
+    @Option(names = "--dry-run", description = "only check compatibility")
     private boolean dryRun;
 
     @Option(
             names = "--into-data",
             description = {
-                "copy into a target that has keys. Those with the names of the source's are overwritten;",
+                "allow a non-empty target. Matching keys are overwritten;",
                 "all others stay, even when the source is emptied"
             })
     private boolean intoData;
@@ -71,8 +71,7 @@ public final class SyncCommand extends TerminalCommand {
     @Option(
             names = "--max-rate",
             paramLabel = "BYTES",
-            description =
-                    "of values to copy in a second, from all primaries together, 50mb for example (default: no limit)")
+            description = "total bytes to copy per second, such as 50mb (default: no limit)")
     private String maxRate = "0";
 
     @Option(
@@ -83,24 +82,25 @@ public final class SyncCommand extends TerminalCommand {
     @Option(
             names = "--spool",
             paramLabel = "DIRECTORY",
-            description = "for what the source sends faster than the target takes it (default: ${DEFAULT-VALUE})")
+            description = "directory for data that the target cannot accept yet (default: ${DEFAULT-VALUE})")
     private Path spool = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Option(
             names = "--spool-max",
             paramLabel = "BYTES",
-            description = "to keep there at most, for each primary of the source (default: ${DEFAULT-VALUE})")
+            description = "maximum spool size per source primary (default: ${DEFAULT-VALUE})")
     private String spoolMax = "16gb";
 
     @Option(
             names = "--switch",
             paramLabel = "SECONDS",
             description = {
-                "once the target has caught up and all keys are compared, pause the source's writers for so long, say when applications can go over, and end"
+                "cut over: once the target has caught up and matches, pause the source's writers for"
+                        + " this long, say when to switch, and exit"
             })
     private int switchSeconds;
 
-    @Option(names = "--once", description = "end when the target has caught up, and pause nobody")
+    @Option(names = "--once", description = "exit when the target has caught up, without pausing writers")
     private boolean once;
 
     @Option(
@@ -114,16 +114,16 @@ public final class SyncCommand extends TerminalCommand {
     @Option(
             names = "--state",
             paramLabel = "FILE",
-            description = "remember there how far it is: later the same command goes on, after a crash too")
+            description = "save progress in this file, so that the same command can resume")
     private @Nullable Path state;
 
-    @Option(names = "--json", description = "a line of JSON a second, instead of the live line")
+    @Option(names = "--json", description = "print the status as JSON, once per second")
     private boolean json;
 
     @Option(
             names = "--metrics-port",
             paramLabel = "PORT",
-            description = "serve /metrics for Prometheus on 127.0.0.1 (default: not)")
+            description = "serve Prometheus metrics on 127.0.0.1 (default: off)")
     private int metricsPort;
 
     static ServerOptions source() {

@@ -25,7 +25,7 @@ final class SyncMetrics {
         for (Progress.Phase phase : Progress.Phase.values()) {
             page.gauge(
                     "torc_sync_phase",
-                    "1 for what the source that is least far does.",
+                    "1 for the phase of the slowest source primary.",
                     progress.phase() == phase ? 1 : 0,
                     "phase",
                     phase.label());

@@ -150,7 +150,7 @@ final class SyncRun {
             }
         } catch (IOException e) {
             if (told.add(e.toString())) {
-                job.messages().accept("how far the target is cannot be stored: " + e);
+                job.messages().accept("cannot save the progress: " + e);
             }
         }
     }

@@ -45,11 +45,11 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "warm",
-        description = "Fill a server or a cluster with the keys of another one, Torc or Redis, while both are used.",
+        description = "Fill a live cache with the keys of another, Torc or Redis.",
         footer = {
             "",
-            "Values keep their times to live. Keys that the target has stay as they are, so it may be in use already.",
-            "All databases and functions are copied. To name a cluster, name any of its nodes. Examples:",
+            "TTLs are preserved. Existing keys are left alone, so the target can already be in use.",
+            "All databases and functions are copied. For a cluster, give any of its nodes. Examples:",
             "  torc warm --from old:6379 --to new:6379",
             "  torc warm --from old:6379 --to new:6379 --match 'user:*' --max-rate 50mb --state warm.state",
             "  torc warm --from old:6379 --to new:6379 --most-used 100000"
@@ -76,10 +76,11 @@ public final class WarmCommand extends TerminalCommand {
     @Option(
             names = "--most-used",
             paramLabel = "N",
-            description = "only so many: those used most often, or last if the source does not count uses")
+            description = "copy only this many keys: the most frequently used, or the most recent if the source"
+                    + " has no counts")
     private int mostUsed;
 
-    @Option(names = "--replace", description = "overwrite keys and functions that the target has")
+    @Option(names = "--replace", description = "overwrite existing keys and functions")
     private boolean replaces;
 
     @Option(names = "--users", description = "create the source's users that the target lacks, with their passwords")
@@ -87,19 +88,19 @@ public final class WarmCommand extends TerminalCommand {
 
     @Option(
             names = "--skip-unsupported",
-            description = "leave out keys whose values the target cannot store, and name them at the end")
+            description = "skip values that the target cannot store, and list them at the end")
     private boolean skipsUnsupported;
 
     @Option(
             names = "--max-rate",
             paramLabel = "BYTES",
-            description = "to copy in a second, 50mb for example (default: no limit)")
+            description = "bytes to copy per second, such as 50mb (default: no limit)")
     private String maxRate = "0";
 
     @Option(
             names = "--state",
             paramLabel = "FILE",
-            description = "remember there how far it is: the same command goes on after an interruption")
+            description = "save progress in this file, so that the same command can resume")
     private @Nullable Path state;
 
     @Override
@@ -134,7 +135,7 @@ public final class WarmCommand extends TerminalCommand {
         } catch (IOException e) {
             progress.end();
             terminal.fail(Problem.of(e)
-                    + (state == null || !Files.exists(state) ? "" : ". The same command goes on from here"));
+                    + (state == null || !Files.exists(state) ? "" : ". The same command resumes from here"));
             return ExitCode.SOFTWARE;
         }
     }
@@ -207,7 +208,7 @@ public final class WarmCommand extends TerminalCommand {
             out.print(replaces ? "" : copier.kept() == 1 ? " and stayed as it was" : " and stayed as they were");
             out.printf(
                     Locale.ROOT,
-                    ", %,d had ended meanwhile. %s read.%n",
+                    ", %,d had disappeared meanwhile. %s read.%n",
                     gone,
                     Plural.grouped(bytes, "byte was", "bytes were"));
             losses.lines().forEach(line -> out.println(VisibleText.of(line)));

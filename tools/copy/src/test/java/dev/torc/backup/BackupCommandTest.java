@@ -94,9 +94,9 @@ class BackupCommandTest {
     void problemsAreNamed() {
         CommandRunner none = CommandRunner.run(new RestoreCommand(), "--from", place);
         assertThat(none.exitCode()).isEqualTo(1);
-        assertThat(none.err()).isEqualTo("torc restore: " + place + " has no whole backup\n");
+        assertThat(none.err()).isEqualTo("torc restore: " + place + " has no complete backup\n");
         assertThat(CommandRunner.run(new BackupCommand(), "--to", "gs://bucket").err())
-                .contains("--to 'gs://bucket' (expected: a folder, or s3://BUCKET/FOLDER)");
+                .contains("--to 'gs://bucket' (expected: a directory, or s3://BUCKET/FOLDER)");
         assertThat(CommandRunner.run(new BackupCommand(), "--to", place, "--keep", "14")
                         .err())
                 .contains("expected: a time such as 30m, 12h or 14d");

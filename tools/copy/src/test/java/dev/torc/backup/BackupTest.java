@@ -162,7 +162,7 @@ class BackupTest {
         Files.write(manifest, Files.readAllLines(manifest).subList(0, 4));
         assertThatThrownBy(() -> new Restore(saved, NO_PROGRESS)).hasMessageContaining("no file has slots 8192-16383");
         saved.delete(Manifest.NAME);
-        assertThatThrownBy(() -> new Restore(saved, NO_PROGRESS)).hasMessageContaining("has no whole backup");
+        assertThatThrownBy(() -> new Restore(saved, NO_PROGRESS)).hasMessageContaining("has no complete backup");
     }
 
     @Test

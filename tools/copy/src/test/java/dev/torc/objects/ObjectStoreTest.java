@@ -103,7 +103,7 @@ class ObjectStoreTest {
     @Test
     void otherPlacesAreRefused() {
         for (String wrong : new String[] {"", "gs://bucket/folder", "s3://", "s3://Bucket", "http://127.0.0.1/x"}) {
-            assertThatThrownBy(() -> ObjectStore.open(wrong)).hasMessageContaining("expected: a folder, or s3://");
+            assertThatThrownBy(() -> ObjectStore.open(wrong)).hasMessageContaining("expected: a directory, or s3://");
         }
     }
 }

@@ -129,7 +129,7 @@ class ChangingServersTest {
         RedisServer source = source();
         RedisServer target = lab.start("redis7");
         target.command("ACL", "SETUSER", "default", "resetkeys", "~key:0");
-        assertThat(warm(source.port(), target.port(), state)).startsWith("1 ").contains("goes on from here");
+        assertThat(warm(source.port(), target.port(), state)).startsWith("1 ").contains("resumes from here");
         target.command("ACL", "SETUSER", "default", "allkeys");
 
         if (restarted.equals("source")) {
@@ -188,7 +188,7 @@ class ChangingServersTest {
         String lowId = low.text("CLUSTER", "MYID");
         int target = lab.port("redis7");
         ask(target, "ACL", "SETUSER", "default", "resetkeys", "~b");
-        assertThat(warm(low.port(), target, state)).startsWith("1 ").contains("goes on from here");
+        assertThat(warm(low.port(), target, state)).startsWith("1 ").contains("resumes from here");
         ask(target, "ACL", "SETUSER", "default", "allkeys");
         low.command("CLUSTER", "SETSLOT", "15495", "IMPORTING", high.text("CLUSTER", "MYID"));
         high.command("CLUSTER", "SETSLOT", "15495", "MIGRATING", lowId);
@@ -198,10 +198,10 @@ class ChangingServersTest {
                             null, 100, _ -> high.command("MIGRATE", "127.0.0.1", "" + low.port(), "a", "0", "60000")))
                     .hasMessageContaining("slots are moving");
         }
-        assertThat(warm(low.port(), target, state)).startsWith("1 ").contains("Start again when they rest");
+        assertThat(warm(low.port(), target, state)).startsWith("1 ").contains("Start again when the migration is done");
         assertThat(run(low.port(), lab.port("redis7"), "--once"))
                 .startsWith("1 ")
-                .contains("Start again when they rest");
+                .contains("Start again when the migration is done");
 
         low.command("CLUSTER", "SETSLOT", "15495", "NODE", lowId);
         high.command("CLUSTER", "SETSLOT", "15495", "NODE", lowId);

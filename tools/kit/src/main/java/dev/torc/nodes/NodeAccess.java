@@ -47,7 +47,8 @@ public record NodeAccess(
     public static NodeAccess of(@Nullable Path password, @Nullable Path keys, @Nullable Path trusted)
             throws IOException {
         if (keys != null && trusted == null) {
-            throw new IOException("a certificate is given, and nothing to know the server's by (expected: both)");
+            throw new IOException(
+                    "a client certificate is given, but no CA certificates to verify the server (expected: both)");
         }
         return new NodeAccess(
                 firstLine(password),

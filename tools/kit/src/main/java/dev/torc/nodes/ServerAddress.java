@@ -81,7 +81,7 @@ public record ServerAddress(
         for (String host : parts.group("hosts").split(",", -1)) {
             Host found = host(host.strip(), isGroup ? SENTINEL_PORT : defaultPort);
             if (found == null) { // any part of a malformed URL may be the password
-                throw wrong(text.matches("[^@/]+") ? text : "is no address", FORMS);
+                throw wrong(text.matches("[^@/]+") ? text : "is not an address", FORMS);
             }
             hosts.add(found);
         }
@@ -90,7 +90,7 @@ public record ServerAddress(
             throw wrong("names no group", SENTINEL + "://HOST:PORT/GROUP");
         }
         if (!isGroup && !path.matches("[0-9]{0,9}")) {
-            throw wrong("has no database behind its slash", "a number, as in redis://HOST:PORT/2");
+            throw wrong("has no database after its slash", "a number, as in redis://HOST:PORT/2");
         }
         String[] login = Objects.requireNonNullElse(parts.group("login"), "").split(":", 2);
         return new ServerAddress(

@@ -105,12 +105,12 @@ public final class ServerOptions {
         add(
                 option("password-file", Path.class),
                 "FILE",
-                "its first line is the password" + (isSide() ? "" : " (default: " + PASSWORD_VARIABLE + ")"));
+                "file with the password" + (isSide() ? "" : " (default: " + PASSWORD_VARIABLE + ")"));
         add(
                 option("tls-trusted", Path.class),
                 "FILE",
                 "use TLS; PEM file with the certificates to trust (default for rediss://: the JVM's authorities)");
-        add(option("tls-keys", Path.class), "FILE", "PEM file with a certificate and its key, to show to " + whose);
+        add(option("tls-keys", Path.class), "FILE", "PEM file with a client certificate and key for " + whose);
     }
 
     private static OptionSpec.Builder addresses(String option) {

@@ -31,7 +31,7 @@ public final class Terminal {
     @Option(
             names = {"-q", "--quiet"},
             order = ORDER,
-            description = "no line of progress")
+            description = "hide the progress line")
     private boolean quiet;
 
     @Option(names = "--help", order = ORDER, usageHelp = true, description = "print this help")

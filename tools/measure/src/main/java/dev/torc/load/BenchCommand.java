@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code torc bench}: sends a chosen load to a server and prints what was measured. */
 @Command(
         name = "bench",
-        description = "Drive a server with load, and print throughput and latencies.",
+        description = "Generate load, and report throughput and latency.",
         footer = {
             "",
             "Examples:",
@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
             "  torc bench --server localhost:7000 --cluster --load",
             "",
             "Without --requests and --duration a run ends after 1,000,000 requests or 60 seconds.",
-            "Exit code: 0 after a complete run, also if replies were errors (they are counted and shown);",
-            "1 if the server cannot be reached, drops a connection or stops answering; 2 for a wrong option."
+            "Exit code: 0 after a complete run, even with error replies, which are counted;",
+            "1 if the server is unreachable, disconnects or stops responding; 2 for an invalid option."
         })
 public final class BenchCommand extends TerminalCommand {
     private static final int MAX_CONNECTIONS = 100_000;
@@ -45,8 +45,7 @@ public final class BenchCommand extends TerminalCommand {
     @Option(
             names = "--cluster",
             description =
-                    "the server is a node of a cluster: each connection becomes one to each primary, and a request"
-                            + " goes to the one that has its first key")
+                    "cluster mode: each connection opens one per primary, and requests are routed by their first key")
     private boolean cluster;
 
     @Option(
@@ -61,30 +60,29 @@ public final class BenchCommand extends TerminalCommand {
     @Option(
             names = {"-P", "--pipeline"},
             paramLabel = "N",
-            description = "requests a connection sends before it waits for their replies (default: ${DEFAULT-VALUE})")
+            description = "pipeline depth (default: ${DEFAULT-VALUE})")
     private int pipeline = 1;
 
     @Option(
             names = {"-n", "--requests"},
             paramLabel = "N",
-            description = "end after so many requests")
+            description = "stop after this many requests")
     private @Nullable Long requests;
 
     @Option(
             names = {"-d", "--duration"},
             paramLabel = "SECONDS",
-            description = "end after so much time")
+            description = "stop after this time")
     private @Nullable Double durationSeconds;
 
     @Option(
             names = "--rate",
             paramLabel = "PER-SECOND",
-            description =
-                    "open loop: send so many requests a second whatever the server does, and count each latency from"
-                            + " the moment the request was due")
+            description = "open loop: send this many requests per second, and measure latency from each request's"
+                    + " scheduled time")
     private double rate;
 
-    @Option(names = "--poisson", description = "with --rate: random, independent arrivals instead of even ones")
+    @Option(names = "--poisson", description = "with --rate: use Poisson arrivals")
     private boolean poisson;
 
     @Option(
@@ -97,9 +95,8 @@ public final class BenchCommand extends TerminalCommand {
     @Option(
             names = "--command",
             paramLabel = "'[WEIGHT] COMMAND…'",
-            description =
-                    "a request of your own; __key__ (also within a word), __value__ and __ttl__ are filled in. May be"
-                            + " repeated, and beside --mix")
+            description = "a custom request; __key__, __value__ and __ttl__ are substituted. Repeatable, and"
+                    + " combines with --mix")
     private List<String> commands = new ArrayList<>();
 
     @Option(
@@ -111,8 +108,8 @@ public final class BenchCommand extends TerminalCommand {
     @Option(
             names = "--key-pattern",
             paramLabel = "TEXT",
-            description = "form of the keys: the run of # is the key's number (default: ${DEFAULT-VALUE}, as"
-                    + " redis-benchmark's)")
+            description =
+                    "key format, where the #s are the key's number (default: ${DEFAULT-VALUE}, as in redis-benchmark)")
     private String keyPattern = KeySpace.DEFAULT_PATTERN;
 
     @Option(
@@ -125,26 +122,26 @@ public final class BenchCommand extends TerminalCommand {
     @Option(
             names = "--value-size",
             paramLabel = "SIZE[-SIZE][:WEIGHT],…",
-            description = "bytes of the values, for example 100, 32-512 or 64:70,1k-4k:25,100k:5 (default:"
-                    + " ${DEFAULT-VALUE})")
+            description =
+                    "value sizes in bytes, such as 100, 32-512 or 64:70,1k-4k:25,100k:5 (default: ${DEFAULT-VALUE})")
     private String valueSize = "100";
 
     @Option(
             names = "--ttl",
             paramLabel = "SECONDS",
-            description = "for setex, expire and __ttl__ (default: ${DEFAULT-VALUE})")
+            description = "TTL for setex, expire and __ttl__ (default: ${DEFAULT-VALUE})")
     private int ttlSeconds = 60;
 
-    @Option(names = "--load", description = "first set every key of the key space once; not measured")
+    @Option(names = "--load", description = "preload every key; not measured")
     private boolean load;
 
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "first send the same load for so long; not measured (default: 0)")
+            description = "warm up for this long; not measured (default: 0)")
     private double warmUpSeconds;
 
-    @Option(names = "--seed", paramLabel = "N", description = "of everything random (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seed", paramLabel = "N", description = "random seed (default: ${DEFAULT-VALUE})")
     private long seed = 1;
 
     @Option(names = "--json", description = "print one JSON object instead of the table")

@@ -31,7 +31,7 @@ record LoadReport(LoadPlan plan, LoadResult result) {
         if (result.unsent() > 0) {
             line(
                     out,
-                    "the server did not keep up: %s never sent, and no latency here is theirs",
+                    "the server did not keep up: %s never sent, and not included in the latencies",
                     Plural.grouped(result.unsent(), "request that was due was", "requests that were due were"));
         }
         out.append(tally.errorTexts().text());
@@ -43,7 +43,7 @@ record LoadReport(LoadPlan plan, LoadResult result) {
                 ? "closed loop, pipeline " + plan.pipeline()
                 : String.format(
                         Locale.ROOT,
-                        "%,.0f requests/s%s, at most %d in flight a connection",
+                        "%,.0f requests/s%s, at most %d in flight per connection",
                         plan.pace().ratePerSecond(),
                         plan.pace().poisson() ? " (Poisson)" : "",
                         plan.pipeline());

@@ -18,17 +18,17 @@ import picocli.CommandLine.Option;
 /** {@code torc plan}: computes how large a cluster has to be. */
 @Command(
         name = "plan",
-        description = "Compute how many machines a load needs, and which resource is the limit.",
+        description = "Size a cluster for a workload, and find its bottleneck.",
         footer = {
             "",
             "Examples:",
             "  torc plan --reads 200k --writes 20k --keys 50m --value-size 500",
             "  torc plan --reads 5m --writes 500k --data 10tb --value-size 1kb --replicas 2 --memory 512gb",
             "  torc plan --data 10tb --value-size 4kb --ssd 2tb    most values on local SSDs",
-            "  torc plan --machines 4 --reads 90k --writes 10k     how much of such a load four machines serve at most",
+            "  torc plan --machines 4 --reads 90k --writes 10k     the capacity of four machines for this mix",
             "",
-            "The costs of an operation were measured on one kind of machine with nothing but GET and SET. Yours may be",
-            "twice as fast or half as fast: bench/capacity in Torc's sources measures them there.",
+            "CPU costs were measured with GET and SET on one kind of machine, and yours may differ",
+            "by a factor of two. bench/capacity in a source tree measures your own.",
             "A shard has a ceiling that more cores do not raise. It is computed from the work that event loops do not",
             "share (bench/cores serial), and was not measured on a large machine."
         })
@@ -37,118 +37,112 @@ public final class PlanCommand extends TerminalCommand {
             names = "--reads",
             paramLabel = "N",
             converter = Quantity.Count.class,
-            description = "a second (default: 100k)")
+            description = "reads per second (default: 100k)")
     private double reads = 100_000;
 
     @Option(
             names = "--writes",
             paramLabel = "N",
             converter = Quantity.Count.class,
-            description = "a second (default: 10k)")
+            description = "writes per second (default: 10k)")
     private double writes = 10_000;
 
     @Option(
             names = "--keys",
             paramLabel = "N",
             converter = Quantity.Count.class,
-            description = "at one time (default: 10m)")
+            description = "number of keys (default: 10m)")
     private double keys = 10_000_000;
 
     @Option(
             names = "--data",
             paramLabel = "SIZE",
             converter = Quantity.Bytes.class,
-            description = "keys and values together, without replicas; instead of --keys")
+            description = "total size of keys and values, without replicas; instead of --keys")
     private double data;
 
     @Option(
             names = "--key-size",
             paramLabel = "SIZE",
             converter = Quantity.Bytes.class,
-            description = "of a key, on average (default: 30)")
+            description = "average key size (default: 30)")
     private double keyBytes = 30;
 
     @Option(
             names = "--value-size",
             paramLabel = "SIZE",
             converter = Quantity.Bytes.class,
-            description = "of a value, on average (default: 500)")
+            description = "average value size (default: 500)")
     private double valueBytes = 500;
 
     @Option(
             names = "--compression",
             paramLabel = "RATIO",
-            description = "of the values, as 'torc compression' estimates it (default: 1, which is off)")
+            description = "compression ratio, from 'torc compression' (default: 1, which is off)")
     private double compression = 1;
 
-    @Option(names = "--replicas", paramLabel = "N", description = "of each key (default: ${DEFAULT-VALUE})")
+    @Option(names = "--replicas", paramLabel = "N", description = "replicas per shard (default: ${DEFAULT-VALUE})")
     private int replicas = 1;
 
-    @Option(
-            names = "--pipeline",
-            paramLabel = "N",
-            description =
-                    "requests that come together in one packet (default: 1, for clients that wait for each answer)")
+    @Option(names = "--pipeline", paramLabel = "N", description = "pipeline depth (default: 1)")
     private double pipeline = 1;
 
-    @Option(names = "--cores", paramLabel = "N", description = "of each machine (default: ${DEFAULT-VALUE})")
+    @Option(names = "--cores", paramLabel = "N", description = "cores per machine (default: ${DEFAULT-VALUE})")
     private int cores = 16;
 
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
             converter = Quantity.Bytes.class,
-            description = "of each machine; a fifth of it is left to the system (default: 128gb)")
+            description = "RAM per machine, of which 20%% is reserved (default: 128gb)")
     private double memory = 128L << 30;
 
     @Option(
             names = "--network",
             paramLabel = "BITS",
             converter = Quantity.Count.class,
-            description = "a second, of each machine (default: 10gbit)")
+            description = "bandwidth per machine (default: 10gbit)")
     private double network = 10e9;
 
     @Option(
             names = "--headroom",
             paramLabel = "PERCENT",
-            description = "of processor and network that stay free, for peaks and for the loss of a machine"
-                    + " (default: ${DEFAULT-VALUE})")
+            description = "share of CPU and network reserved for peaks and failovers (default: ${DEFAULT-VALUE})")
     private int headroom = 40;
 
     @Option(
             names = "--ssd",
             paramLabel = "SIZE",
             converter = Quantity.Bytes.class,
-            description = "of each machine, for values that find no room in memory (default: none)")
+            description = "SSD capacity per machine (default: none)")
     private double ssd;
 
     @Option(
             names = "--ssd-iops",
             paramLabel = "N",
             converter = Quantity.Count.class,
-            description = "reads a second that each machine's SSD serves (default: 100k)")
+            description = "SSD reads per second, per machine (default: 100k)")
     private double ssdIops = 100_000;
 
     @Option(
             names = "--ssd-values",
             paramLabel = "PERCENT",
-            description = "of the values that lie on the SSD only (default: ${DEFAULT-VALUE})")
+            description = "share of values that are only on the SSD (default: ${DEFAULT-VALUE})")
     private int ssdValues = 90;
 
     @Option(
             names = "--ssd-reads",
             paramLabel = "PERCENT",
-            description = "of the reads that need the SSD; torc replay --ssd predicts it (default: 20)")
+            description = "share of reads that need the SSD; torc replay --ssd predicts it (default: 20)")
     private double ssdReads = 20;
 
-    @Option(names = "--machines", paramLabel = "N", description = "compute what so many machines serve")
+    @Option(names = "--machines", paramLabel = "N", description = "compute the capacity of this many machines")
     private int machines;
 
     @Option(
             names = "--primaries",
             paramLabel = "N",
-            description =
-                    "on each machine (default: as few as allow for the loss of a machine and for a shard's ceiling)")
+            description = "primaries per machine (default: the fewest that allow for a failover and a shard's ceiling)")
     private int primaries;
 
     @Option(names = "--json", description = "for programs")
@@ -225,7 +219,7 @@ public final class PlanCommand extends TerminalCommand {
         Machine machine = plan.machine();
         out.printf(
                 Locale.ROOT,
-                "%s and %s a second; %s with values of %s (%s); %s of each.%n%n",
+                "%s and %s per second; %s with values of %s (%s); %s of each.%n%n",
                 rounded(demand.reads(), "read"),
                 rounded(demand.writes(), "write"),
                 rounded(demand.keys(), "key"),
@@ -262,16 +256,17 @@ public final class PlanCommand extends TerminalCommand {
         Demand most = demand.times(plan.reserve());
         out.printf(
                 Locale.ROOT,
-                "%nThe most that these machines serve of such a load: %s and %s a second, and %s.%n",
+                "%nThe capacity of these machines for this mix: %s and %s per second, and %s.%n",
                 rounded(most.reads(), "read"),
                 rounded(most.writes(), "write"),
                 rounded(most.keys(), "key"));
         if (plan.demand().replicas() > 0 && plan.afterLoss() * plan.reserve() > 1) {
-            out.println("With that much to do they could not bear the loss of one of them.");
+            out.println("At that load they could not survive the loss of one machine.");
         }
         out.printf(
                 Locale.ROOT,
-                "One shard serves at most %s a second, however many cores it has. That is computed, not measured.%n",
+                "One shard serves at most %s per second, however many cores it has. That is computed,"
+                        + " not measured.%n",
                 rounded(roughly(plan.shardCeiling()), "request"));
         plan.warnings().forEach(warning -> out.println("WARNING: " + warning));
     }

@@ -23,25 +23,25 @@ import picocli.CommandLine.Option;
 /** {@code torc replay}: plays a workload against a server as a cache-aside client, and prints the hit ratio. */
 @Command(
         name = "replay",
-        description =
-                "Play a workload as a cache-aside client (GET; on a miss SET), and print hit ratios and latencies.",
+        description = "Replay a cache-aside workload, and report the hit ratio.",
         footer = {
             "",
             "Examples:",
-            "  torc replay --server localhost:7000                a million requests, made from a seed",
+            "  torc replay --server localhost:7000                a million generated requests",
             "  torc replay --keys 1000000 -n 10000000 --seed 7    more of them, for ten times as many keys",
             "  zstd -dc P6.lis.zst | torc replay -                a recorded trace",
-            "  torc replay --ssd 200gb --maxmemory 8gb TRACE      what an SSD would bring; no server is asked",
+            "  torc replay --ssd 200gb --maxmemory 8gb TRACE      predict an SSD's benefit, offline",
             "bench/traces/README.md in Torc's sources says where to get traces.",
             "",
-            "Each request of a key sees what the key's last request left, in the order of the workload. Within a batch,",
-            "evictions may come a few requests later than one by one; --batch 1 excludes even that.",
+            "Each miss is followed by a SET, and requests for one key keep their order. Within a batch,",
+            "evictions may happen a few requests late; --batch 1 prevents that.",
             "",
-            "Redis's LRU clock ticks once a second and its LFU decays once a minute, so a workload played flat out",
+            "Redis's LRU clock ticks once per second and its LFU decays once per minute, so an" + " unthrottled replay",
             "understates both: give --rate, or quote both figures.",
             "",
-            "Exit code: 0 after a complete replay, also if replies were errors (they are counted and shown);",
-            "1 if the trace is malformed or the server cannot be reached or stops answering; 2 for a wrong option."
+            "Exit code: 0 after a complete replay, even with error replies, which are counted;",
+            "1 if the trace is malformed, or the server is unreachable or stops responding; 2 for an"
+                    + " invalid option."
         })
 public final class ReplayCommand extends TerminalCommand {
     private static final int MAX_CONNECTIONS = 10_000;
@@ -60,8 +60,7 @@ public final class ReplayCommand extends TerminalCommand {
     @Option(
             names = {"-P", "--batch", "--pipeline"},
             paramLabel = "N",
-            description =
-                    "requests for different keys that a connection sends before it waits (default: ${DEFAULT-VALUE})")
+            description = "pipeline depth, for distinct keys (default: ${DEFAULT-VALUE})")
     private int batch = 16;
 
     @Option(
@@ -70,16 +69,13 @@ public final class ReplayCommand extends TerminalCommand {
             description = "connections, over which the keys are spread (default: ${DEFAULT-VALUE})")
     private int connections = 1;
 
-    @Option(
-            names = "--rate",
-            paramLabel = "PER-SECOND",
-            description = "so many requests of the workload a second (default: as fast as the server answers)")
+    @Option(names = "--rate", paramLabel = "PER-SECOND", description = "requests per second (default: unthrottled)")
     private double rate;
 
     @Option(
             names = {"-n", "--limit"},
             paramLabel = "N",
-            description = "end after N requests (default: 1000000; with a trace at its end)")
+            description = "stop after N requests (default: 1000000, or the end of the trace)")
     private @Nullable Long limit;
 
     @Option(
@@ -88,12 +84,10 @@ public final class ReplayCommand extends TerminalCommand {
             description = "multiply all sizes (default: ${DEFAULT-VALUE})")
     private double sizeScale = 1;
 
-    @Option(names = "--key-prefix", paramLabel = "TEXT", description = "put before every key")
+    @Option(names = "--key-prefix", paramLabel = "TEXT", description = "prefix for every key")
     private String keyPrefix = "";
 
-    @Option(
-            names = "--flush",
-            description = "empty the server first (FLUSHALL: everything in it is lost), or the address's database")
+    @Option(names = "--flush", description = "first delete ALL data on the server, or in the address's database")
     private boolean flush;
 
     @Option(names = "--json", description = "print one JSON object instead of the tables")

@@ -33,15 +33,13 @@ final class WorkloadOptions {
             arity = "0..1",
             paramLabel = "TRACE",
             description =
-                    "a recorded trace, plain or gzip; - for the standard input. Without it a workload is made from"
-                            + " --seed")
+                    "a trace file, plain or gzip, or - for standard input (default: generate a workload from --seed)")
     private @Nullable Path trace;
 
     @Option(
             names = "--format",
             paramLabel = "NAME",
-            description =
-                    "format of the trace: plain (key size ttl), twitter, csv or arc (default: told by the first line)")
+            description = "trace format: plain (key size ttl), twitter, csv or arc (default: detected)")
     private @Nullable String format;
 
     @Option(
@@ -54,46 +52,43 @@ final class WorkloadOptions {
     @Option(
             names = {"-k", "--keys"},
             paramLabel = "N",
-            description = "popular keys at the same time (default: ${DEFAULT-VALUE})")
+            description = "size of the popular key set (default: ${DEFAULT-VALUE})")
     private long keys = 100_000;
 
     @Option(
             names = "--distribution",
             paramLabel = "NAME",
-            description = "how often each popular key is asked for: uniform, zipf[:THETA], sequential,"
-                    + " hotspot[:KEYS%%:REQUESTS%%] (default: ${DEFAULT-VALUE})")
+            description = "popularity distribution: uniform, zipf[:THETA], sequential, hotspot[:KEYS%%:REQUESTS%%]"
+                    + " (default: ${DEFAULT-VALUE})")
     private String distribution = "zipf:0.9";
 
     @Option(
             names = "--drift",
             paramLabel = "PERCENT",
-            description = "of the popular keys that new ones replace in a million requests (default: ${DEFAULT-VALUE})")
+            description = "share of popular keys replaced per million requests (default: ${DEFAULT-VALUE})")
     private double driftPercent = 20;
 
     @Option(
             names = "--scans",
             paramLabel = "PERCENT",
-            description = "of the requests that read keys once, as a crawler does; a scan ends every 100,000 requests"
-                    + " (default: ${DEFAULT-VALUE})")
+            description = "share of requests that read a key only once, like a crawler; a scan ends every 100,000"
+                    + " requests (default: ${DEFAULT-VALUE})")
     private double scanPercent = 10;
 
     @Option(
             names = "--value-size",
             paramLabel = "SIZE[-SIZE][:WEIGHT],…",
-            description =
-                    "bytes of the values; with a trace only where it has none (default: 32-128:60,128-512:30,512-4k:10;"
-                            + " with a trace 0)")
+            description = "value sizes in bytes, unless the trace has them (default:"
+                    + " 32-128:60,128-512:30,512-4k:10; with a trace 0)")
     private @Nullable String valueSize;
 
     @Option(
             names = "--ttl",
             paramLabel = "SECONDS[-SECONDS]",
-            description =
-                    "time to live of the values, 0 for none; with a trace only where it has none (default: 3600-86400;"
-                            + " with a trace 0)")
+            description = "TTLs, or 0 for none, unless the trace has them (default: 3600-86400; with a trace 0)")
     private @Nullable String ttl;
 
-    @Option(names = "--seed", paramLabel = "N", description = "of everything random (default: ${DEFAULT-VALUE})")
+    @Option(names = "--seed", paramLabel = "N", description = "random seed (default: ${DEFAULT-VALUE})")
     private long seed = 1;
 
     boolean generated() {

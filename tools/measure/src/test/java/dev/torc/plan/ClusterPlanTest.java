@@ -13,7 +13,7 @@ import picocli.CommandLine;
 class ClusterPlanTest {
     private static final double GB = 1L << 30;
 
-    /** A shard takes four million writes a second of any size, and a replica applies one million. */
+    /** A shard takes four million writes per second of any size, and a replica applies one million. */
     private static final Ceilings CEILINGS = new Ceilings(1e8, new Writes(4e6, 4e6), new Writes(1e6, 1e6));
 
     /** Ten µs a packet and one a request; nothing else costs. */
@@ -118,7 +118,7 @@ class ClusterPlanTest {
     @Test
     void theCommandUsesTheMeasuredCosts() {
         assertThat(run("--reads", "5m", "--writes", "500k", "--data", "10tb", "--value-size", "1kb", "--replicas", "2"))
-                .contains("5,000,000 reads and 500,000 writes a second")
+                .contains("5,000,000 reads and 500,000 writes per second")
                 .contains("(10 TB); 2 replicas of each")
                 .contains("the limit")
                 .contains("That is computed, not measured.");

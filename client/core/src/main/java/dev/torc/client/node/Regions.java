@@ -50,7 +50,7 @@ public final class Regions implements AutoCloseable {
         for (Discovery other : isLost ? all : all.subList(0, all.indexOf(used))) {
             RegionHealth health = other.health();
             if (isLost ? health.answers() : health.isBack(used.health().name())) {
-                LOG.warn("Calls go to the region of {} now: {}", other, isLost ? used + " is lost" : "it is back");
+                LOG.warn("Switched to the region of {}: {}", other, isLost ? used + " is lost" : "it is back");
                 current = other;
                 changed.run();
                 return;

@@ -62,13 +62,13 @@ final class Replica {
     void avoid(TorcException why) {
         trialNanos.set(System.nanoTime() + TRIAL_NANOS);
         if (avoided.compareAndSet(false, true)) {
-            LOG.info("Reads avoid the replica {}:{}: {}", uri.getHost(), uri.getPort(), why.getMessage());
+            LOG.info("Not reading from replica {}:{}: {}", uri.getHost(), uri.getPort(), why.getMessage());
         }
     }
 
     private void servesAgain() {
         if (avoided.compareAndSet(true, false)) {
-            LOG.info("Reads go to the replica {}:{} again", uri.getHost(), uri.getPort());
+            LOG.info("Reading from replica {}:{} again", uri.getHost(), uri.getPort());
         }
     }
 

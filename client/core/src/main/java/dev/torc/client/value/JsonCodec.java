@@ -36,7 +36,7 @@ final class JsonCodec<V> implements ValueCodec<V> {
             throw new IllegalArgumentException(
                     "type, " + type.getTypeName() + " (expected: one that can be read from JSON). "
                             + e.getOriginalMessage().lines().findFirst().orElse("")
-                            + ". Name a class that can be made, or use a codec of your own: ValueCodec.of",
+                            + ". Use a class that can be instantiated, or a custom codec: ValueCodec.of",
                     e);
         } catch (JacksonException e) {
             // An object without properties is not a value of this type. This proves nothing about real values.

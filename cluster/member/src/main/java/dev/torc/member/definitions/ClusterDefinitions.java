@@ -102,7 +102,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
                         gate.stopHolding();
                     }
                 } catch (RuntimeException e) {
-                    server.log().error("Following the cluster's users and functions failed; it goes on", e);
+                    server.log().error("Cannot update the cluster's users and functions; will retry", e);
                 } finally {
                     turn.unlock();
                 }
@@ -132,7 +132,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
                     && gate.isOpen()
                     && !Thread.currentThread().isInterrupted()) {
                 lastProblem = problem;
-                server.log().warn("This node keeps the users and functions that it has: {}", problem);
+                server.log().warn("Keeping this node's current users and functions: {}", problem);
             }
         }
     }
@@ -191,7 +191,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
                 }
                 refusal = managers == null ? refusal : "TRYAGAIN nothing was changed: other changes came first";
             } catch (DefinitionTree.UncertainException e) {
-                return new Failure("UNCERTAIN the change may have been made, or not: " + e.getMessage());
+                return new Failure("UNCERTAIN the change may or may not have been made: " + e.getMessage());
             } catch (IOException e) {
                 refusal = "CLUSTERDOWN nothing was changed: " + e.getMessage();
             }
@@ -230,7 +230,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         return new Failure(
                 "PARTIAL the managers have the change, but " + nodes.size() + " nodes did not confirm it in time"
                         + (first == null ? "" : ", among them " + first.address())
-                        + ". It holds there as soon as they reach the managers");
+                        + ". It applies there as soon as they reach the managers");
     }
 
     private boolean isGone(String id) {

@@ -54,7 +54,7 @@ final class DefinitionImport {
             }
             if (!first.equals(Definitions.NONE) && !first.equals(text)) {
                 log.warn(
-                        "The shards differ about {} '{}'. {}",
+                        "The shards disagree about {} '{}'. {}",
                         key.kind().name().toLowerCase(Locale.ROOT),
                         key.name(),
                         deletes ? "It is deleted" : "Another shard's counts");
@@ -78,7 +78,7 @@ final class DefinitionImport {
             }
         }
         if (tree.change(Map.of(), true, new Deadline(COMMIT_MS))) {
-            log.info("The managers keep the cluster's users and functions from now on");
+            log.info("The managers now store the cluster's users and functions");
         }
     }
 }

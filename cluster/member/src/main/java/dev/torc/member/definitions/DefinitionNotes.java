@@ -139,7 +139,8 @@ final class DefinitionNotes {
             if (!key.equals(DEFAULT_USER)
                     && !ClusterUsers.rulesIn(edition.get(key)).equals(ClusterUsers.rulesIn(text))) {
                 log.warn(
-                        "An older version has left user '{}' differently in this shard. The managers' counts",
+                        "An older version left a different definition of user '{}' in this shard. Using the"
+                                + " managers' definition",
                         key.name());
             }
         });

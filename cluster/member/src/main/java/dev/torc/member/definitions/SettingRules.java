@@ -63,8 +63,7 @@ final class SettingRules {
         boolean isDue =
                 limit.level() < FormatLevel.SHIELD && !Shield.of(server).rules().isEmpty();
         if (isDue && !hasWarned) {
-            server.log()
-                    .warn("The shield's rules do not hold on {}, which runs an older version of Torc", limit.server());
+            server.log().warn("Shield rules do not apply on {}, which runs an older version of Torc", limit.server());
         }
         hasWarned = isDue;
     }

@@ -88,7 +88,7 @@ final class WaitingCoordination {
             throw away();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("this server ends", e);
+            throw new IOException("this server is shutting down", e);
         }
     }
 }

@@ -291,7 +291,7 @@ class ClusterDefinitionsTest {
                 }
                 ask(client, "FUNCTION", "LOAD", "REPLACE", library("jobs", "count", 8));
                 ask(client, "FCALL count 0");
-                assertThat(ask(client, "EXEC")).startsWith("EXECABORT").contains("(expected: ahead of MULTI)");
+                assertThat(ask(client, "EXEC")).startsWith("EXECABORT").contains("(expected: before MULTI)");
             }
         }
         assertThat(a.ask("FCALL count 0")).isEqualTo("7");

@@ -72,7 +72,7 @@ final class FeedScope {
                     + " database)";
         }
         if (hasUsers && !may("acl|list")) {
-            return "TRYAGAIN the rights of this user have changed";
+            return "TRYAGAIN the permissions of this user have changed";
         }
         if (!isOnReplica && !leads.test(server.wallMs())) {
             return "TRYAGAIN this node is not the primary now";

@@ -56,7 +56,7 @@ public final class ToolFeeds implements AutoCloseable {
 
     private synchronized @Nullable String start(Client client, ToolRequest request, FeedScope scope) {
         if (closed) {
-            return "TRYAGAIN the server ends";
+            return "TRYAGAIN the server is shutting down";
         }
         if (links.size() >= MAX) {
             return "TRYAGAIN too many feeds (expected: at most " + MAX + ")";
@@ -70,14 +70,14 @@ public final class ToolFeeds implements AutoCloseable {
     private void run(Client client, ToolRequest request, FeedScope scope, Outbox out) {
         String tool = client.connection().remoteAddress();
         try (out) {
-            server.log().info("A tool at {} reads the feed", tool);
+            server.log().info("A tool at {} is reading the replication stream", tool);
             String error = send(request, scope, out);
-            server.log().info("The feed to {} ends: {}", tool, error.substring(error.indexOf(' ') + 1));
+            server.log().info("The replication stream to {} closed: {}", tool, error.substring(error.indexOf(' ') + 1));
             out.refuse(error);
         } catch (IOException e) {
             server.log().debug("The tool at {} does not hear why its feed ends: {}", tool, e.getMessage());
         } catch (RuntimeException | Error e) {
-            server.log().error("The feed to {} failed", tool, e);
+            server.log().error("The replication stream to {} failed", tool, e);
         } finally {
             remove(client, request);
         }

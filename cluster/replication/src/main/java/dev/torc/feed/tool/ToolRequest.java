@@ -42,7 +42,7 @@ record ToolRequest(@Nullable SlotSet slots, @Nullable ToolPosition from, long ma
 
     private static long rate(String text) {
         if (!text.matches("[0-9]{1,18}")) {
-            throw new IllegalArgumentException("MAXRATE (expected: bytes a second, or 0 for no limit)");
+            throw new IllegalArgumentException("MAXRATE (expected: bytes per second, or 0 for no limit)");
         }
         return Long.parseLong(text);
     }

@@ -167,8 +167,7 @@ final class ToolSender implements AutoCloseable {
         if (request.deadKeys() && !invalidatesNothing(frame)) {
             if (scope.isOnReplica()) {
                 throw new Refusal(
-                        "READONLY a replica cannot tell which keys an invalidation has ended (expected: a feed"
-                                + " from its primary)");
+                        "READONLY a replica cannot tell which keys were invalidated (expected: a feed from its primary)");
             }
             owed.add(position);
         }

@@ -52,7 +52,7 @@ final class MessageLink implements AutoCloseable {
             } catch (IOException | RuntimeException e) {
                 String next = String.valueOf(e.getMessage());
                 if (!closed && !next.equals(problem)) {
-                    server.log().info("No messages from {}:{} for now: {}", peer.host(), peer.port(), next);
+                    server.log().info("Message link to {}:{} is down: {}", peer.host(), peer.port(), next);
                 }
                 problem = next;
             }

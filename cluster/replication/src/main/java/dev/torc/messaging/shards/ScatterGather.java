@@ -152,7 +152,7 @@ final class ScatterGather extends Rounds {
         if (answer.line().startsWith("$") && strings.containsKey(shard.id())) {
             super.confirmed(shard, answer);
         } else {
-            refused(shard, "its answer is no string");
+            refused(shard, "its reply is not a string");
         }
     }
 

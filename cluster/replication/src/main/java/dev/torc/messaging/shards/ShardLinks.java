@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  * <p>Searches and their hints have other links, so that no invalidation waits behind them. Thread-safe.
  */
 final class ShardLinks {
-    private static final String SERVER_ENDS = "this server ends";
-    private static final String DEPOSED = "it is no primary any more";
+    private static final String SERVER_ENDS = "this server is shutting down";
+    private static final String DEPOSED = "it is no longer a primary";
 
     /** Most links of all nodes to one database of a primary. A larger cluster has one for each node. */
     private static final int LINKS_MAX = 256;

@@ -92,7 +92,7 @@ public final class ConnectedReplicas {
      */
     public synchronized @Nullable String serve(Client client, FollowRequest request, int formatLevel) {
         if (closed) {
-            return "ERR the server ends";
+            return "ERR the server is shutting down";
         }
         if (client.replica()) {
             return "ERR this connection is a link already";
@@ -134,7 +134,7 @@ public final class ConnectedReplicas {
         } catch (PositionGoneException e) {
             server.log()
                     .warn(
-                            "Replica {} needs changes that are gone ({}); it has to begin again",
+                            "Replica {} needs changes that are no longer in the backlog ({}); it must do a full sync",
                             replica,
                             e.getMessage());
         } catch (BeyondLevelException e) {
@@ -145,7 +145,7 @@ public final class ConnectedReplicas {
             }
             lastRefusal = refusal;
         } catch (IOException e) {
-            server.log().info("The link to replica {} ends: {}", replica, e.getMessage());
+            server.log().info("The link to replica {} closed: {}", replica, e.getMessage());
         } catch (RuntimeException | Error e) {
             server.log().error("Sending to replica {} failed", replica, e);
         } finally {
@@ -282,10 +282,7 @@ public final class ConnectedReplicas {
         for (ConnectedReplica replica : all) {
             if (server.nanoTime() - replica.heardNs > TimeUnit.SECONDS.toNanos(seconds)) {
                 server.log()
-                        .warn(
-                                "The link to replica {} ends: it has said nothing for {} s (repl-timeout)",
-                                replica,
-                                seconds);
+                        .warn("The link to replica {} closed after {} s of silence (repl-timeout)", replica, seconds);
                 end(replica);
             }
         }

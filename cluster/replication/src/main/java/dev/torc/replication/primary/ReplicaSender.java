@@ -149,13 +149,13 @@ final class ReplicaSender implements AutoCloseable {
         if (request.copy().process() == nameOf(begun) && canSendFrom(request.position())) {
             order = begun;
             connectedReplicas.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + replica);
-            server.log().info("Replica {} goes on with its copy", replica);
+            server.log().info("Replica {} is resuming its full sync", replica);
             return start(Mode.RESUME, request.position(), keys);
         }
         long common = EpochTable.commonPosition(epochs, end, request.epochs(), request.position());
         if (common != EpochTable.GONE && canSendFrom(common)) {
             connectedReplicas.countContinued();
-            server.log().info("Replica {} goes on from position {}", replica, common);
+            server.log().info("Replica {} is resuming from position {}", replica, common);
             return start(Mode.CONTINUE, common, keys);
         }
         connectedReplicas.obstacles().requireNone(downgrade, HashRange.of(SlotSet.ALL), out, "replica " + replica);
@@ -163,13 +163,10 @@ final class ReplicaSender implements AutoCloseable {
         long delayNs = connectedReplicas.copyDelayNs(replica);
         if (delayNs > 0) {
             server.log()
-                    .warn(
-                            "Replica {} wants one full copy after the other: it waits {} ms",
-                            replica,
-                            delayNs / 1_000_000);
+                    .warn("Replica {} keeps requesting full syncs; delaying it by {} ms", replica, delayNs / 1_000_000);
             out.pause(delayNs);
         }
-        server.log().info("Replica {} copies everything, {}", replica, Plural.of(keys, "key"));
+        server.log().info("Replica {} is starting a full sync, {}", replica, Plural.of(keys, "key"));
         if (replica.formatLevel() < FormatLevel.SPREAD_COPIES
                 || keyspace.memory().usedBytesNow() < SPREAD_BYTES_MIN) {
             return start(Mode.COPY, journal.endIfOpen(), keys);
@@ -207,7 +204,8 @@ final class ReplicaSender implements AutoCloseable {
         send(MessageType.COPIED, body);
         out.flush();
         long tookMs = (System.nanoTime() - startNs) / 1_000_000;
-        server.log().info("Replica {} has everything: {} in {} ms", replica, Plural.of(copiedKeys, "key"), tookMs);
+        server.log()
+                .info("Replica {} finished its full sync: {} in {} ms", replica, Plural.of(copiedKeys, "key"), tookMs);
     }
 
     /** Returns the workers that read a copy. They start with their first task, so a copy of one stripe has none. */
@@ -228,7 +226,7 @@ final class ReplicaSender implements AutoCloseable {
         copiedKeys = keys;
         if (System.nanoTime() - nextProgressNs >= 0) {
             nextProgressNs = System.nanoTime() + PROGRESS_NS;
-            server.log().info("Replica {} copies: {} so far", replica, Plural.of(keys, "key"));
+            server.log().info("Replica {} is syncing: {} so far", replica, Plural.of(keys, "key"));
         }
     }
 

@@ -122,7 +122,8 @@ public final class MissLink implements AutoCloseable {
         long nowMs = server.bootTimeMs();
         long nextMs = nextWarningMs.get();
         if (nowMs >= nextMs && nextWarningMs.compareAndSet(nextMs, nowMs + WARNING_PAUSE_MS)) {
-            server.log().warn("The primary does not learn of misses of shielded keys, so old values may stay: {}", why);
+            server.log()
+                    .warn("Cannot report misses of shielded keys to the primary, so stale values may remain: {}", why);
         }
     }
 

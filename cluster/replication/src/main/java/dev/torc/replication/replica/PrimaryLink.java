@@ -205,7 +205,7 @@ public final class PrimaryLink {
         }
         Socket open = socket;
         if (state == State.FOLLOWING && open != null && server.nanoTime() - seenBytesNs >= ns) {
-            silence = "it has said nothing for " + limit;
+            silence = "it has been silent for " + limit;
             Connector.close(open);
         }
     }
@@ -302,14 +302,14 @@ public final class PrimaryLink {
             try {
                 follow();
             } catch (BadFrameException | LinkException e) {
-                fail("it sent what no primary sends: " + e.getMessage());
+                fail("it sent an unexpected message: " + e.getMessage());
             } catch (SocketTimeoutException e) {
-                fail("it has said nothing for " + settings.timeout.longValue() + " s (repl-timeout)");
+                fail(state == State.CONNECTING ? "the connection attempt timed out" : "it has been silent for " + settings.timeout.longValue() + " s (repl-timeout)");
             } catch (ConnectException e) {
                 primarysProcess.connectFailed(e);
                 fail(String.valueOf(e.getMessage()));
             } catch (UnknownHostException e) {
-                fail("no address is known for this host name");
+                fail("the host name does not resolve");
             } catch (IOException | PositionGoneException e) {
                 primarysProcess.linkBroke(e);
                 fail(Objects.requireNonNullElse(silence, String.valueOf(e.getMessage())));

@@ -165,12 +165,13 @@ final class ReplicaData {
             case CONTINUE -> goOn(start, primary);
             case RESUME -> {
                 required(copy, "the rest of a copy that nobody began");
-                server.log().info("Copying from primary {} goes on", primary);
+                server.log().info("Resuming the full sync from primary {}", primary);
             }
             case COPY, SPREAD_COPY -> {
                 if (start.keys() == 0 && wasComplete && hasKeys()) {
-                    throw new IOException("it has lost its data, and this server keeps what it has (expected: REPLICAOF"
-                            + " again to be empty too, or REPLICAOF NO ONE to go on from here)");
+                    throw new IOException(
+                            "it has lost its data, and this server keeps what it has. Repeat REPLICAOF to discard"
+                                    + " it, or use REPLICAOF NO ONE to continue from here");
                 }
                 copyFrom(start, primary);
             }
@@ -202,7 +203,7 @@ final class ReplicaData {
         }
         if (start.position() < mine) {
             enter(State.FOREIGN); // the copy first saves the changes that only this server has
-            throw new IOException("it does not have all that was written here: everything is copied");
+            throw new IOException("it lacks some of this server's writes, so a full sync is needed");
         }
         next.epochs(start.epochs());
         follow(next);
@@ -294,7 +295,7 @@ final class ReplicaData {
     private void tell(Replication.Copy progress) {
         server.log()
                 .info(
-                        "Copying from the primary: {} %, {} MB so far, {} s left",
+                        "Copying from the primary: {}%, {} MB so far, {} s left",
                         (int) progress.percent(), progress.readBytes() >> 20, progress.secondsLeft());
     }
 

@@ -67,7 +67,7 @@ final class FormatCensus {
         if (!next.equals(known)) {
             draft.add(
                     next.lowest() == NodeFormats.UNKNOWN
-                            ? "some nodes have yet to tell their format level"
+                            ? "some nodes have yet to report their format level"
                             : "the nodes' lowest format level is " + next.lowest(),
                     Change.write(Paths.FORMATS, next.encode(), told.version()));
         }

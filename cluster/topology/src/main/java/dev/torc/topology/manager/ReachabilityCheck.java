@@ -21,10 +21,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a manager that is not active whether it reaches the cluster better than the active one does.
+ * Tells a standby manager whether it reaches the cluster better than the active one does.
  *
- * <p>The active manager publishes the nodes that do not answer it. This check asks only these. If one answers, it asks
- * all nodes, and compares whom each of the two managers misses. The first difference in this order decides:
+ * <p>The active manager publishes the nodes that do not answer it. This check probes only those. If one answers, it
+ * probes all nodes, and compares what each manager cannot reach. The first difference in this order decides:
  *
  * <ol>
  *   <li>listed replicas of the shards that need a failover;
@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>all nodes.
  * </ol>
  *
- * <p>Both managers would come to the same result, and a tie changes nothing. So they do not take turns for ever, and a
- * node that nobody reaches causes no change at all.
+ * <p>Both managers would come to the same result, and a tie changes nothing, so leadership does not flap, even when a
+ * node is unreachable for both.
  */
 final class ReachabilityCheck {
     private final Coordination coordination;

@@ -145,7 +145,7 @@ final class KnownTopology {
                 onNew.accept(read);
             }
         } catch (MalformedException e) {
-            log.accept("The topology cannot be read, the last one stays: " + e.getMessage());
+            log.accept("Cannot read the topology; keeping the previous one: " + e.getMessage());
         }
     }
 }

@@ -101,7 +101,7 @@ final class Registration {
             }
         } else if (there.start() > written.start()) {
             problem = "Another process runs as this node, at " + there.host() + ":" + there.port()
-                    + ". This one serves nobody any more";
+                    + ". This one has stopped serving";
         } else if (!there.equals(wanted) || found.version() != version) {
             put(wanted, found);
         }
@@ -116,7 +116,7 @@ final class Registration {
     private boolean hasNotAnswered(Node there, Versioned found, Timing timing) {
         if (version < 0) {
             log.accept("This node was last seen at " + there.host() + ":" + there.port()
-                    + ": waiting whether it still runs there");
+                    + ": checking whether it is still running there");
             askedNanos = clocks.nanos();
             write(new Change.Put(Paths.node(there.id()), found.value(), found.version()), null);
             return false;

@@ -65,7 +65,7 @@ public final class Draining {
             throw new IllegalArgumentException("the new node is drained: torc cluster drain --undo uses it again");
         }
         if (topology.shardOf(next) != null) {
-            throw new IllegalArgumentException("the new node is no spare. torc cluster nodes shows those");
+            throw new IllegalArgumentException("the new node is not a spare. torc cluster nodes lists the spares");
         }
         Set<String> drained = new HashSet<>(topology.drained());
         drained.add(old);

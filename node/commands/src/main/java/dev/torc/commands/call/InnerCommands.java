@@ -5,9 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands in the course of another one, as scripts do: under the locks of the outer command, so nobody sees a
- * part of what they do, and the journal has all of it or nothing. For handlers attached by
- * {@link CommandRegistry.Builder#onScript}.
+ * Runs nested commands, as scripts do. They use the outer command's locks and journal group, so they are isolated and
+ * atomic. For handlers attached by {@link CommandRegistry.Builder#onScript}.
  */
 public interface InnerCommands {
     enum Permission {

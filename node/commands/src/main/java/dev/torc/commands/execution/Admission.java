@@ -45,9 +45,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a command may run now. Checks its arguments, the client's rights, slots, memory, disk, role and
- * pauses, in Redis's order. Evicts entries to make room for what the command stores. Holds no locks. One per event
- * loop.
+ * Decides whether a command may run now. It checks arguments, permissions, slots, memory, disk, role and pauses in
+ * Redis's order, and evicts to make room for the write. Holds no locks. One per event loop.
  */
 final class Admission {
     /** The decision about a command. */

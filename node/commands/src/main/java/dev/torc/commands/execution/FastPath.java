@@ -4,14 +4,14 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.spec.CommandSpec;
 
 /**
- * Knows which commands may skip checks in the running batch. One per event loop.
+ * Tracks which commands may skip checks in the running batch. One per event loop.
  *
  * <p>Most checks do not depend on a command's arguments: the server's role, its disk, the client's modes, the features
- * that watch each command. So a {@linkplain CommandRegistry#isShort short} command that has passed them all opens the
- * fast path for later ones with the same name. Any command that is not short closes it, because it may take long or
- * change those answers. So does the end of the batch.
+ * that watch each command. A {@linkplain CommandRegistry#isShort short} command that has passed them all therefore
+ * opens the fast path for later ones with the same name. Any command that is not short closes it, because it may take
+ * long or change those answers. So does the end of the batch.
  *
- * <p>The commands of a script are such a batch too, with a fast path of their own.
+ * <p>The commands of a script are such a batch too, with their own fast path.
  *
  * <p>Another thread may change an answer meanwhile. That also happens between any command's check and its lock, so
  * whoever needs an exact moment waits for the loops' turns to end. What must hold under a lock is still checked there.

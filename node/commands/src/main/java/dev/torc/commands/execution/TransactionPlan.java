@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The locks that EXEC takes, and the commands that run under them. One per event loop, reused for each transaction.
  *
  * <p>Usually the <i>locked part</i> is the whole transaction. But a command that {@linkplain Trait#WAITS_FOR_THREADS
- * waits for other threads} must hold no lock. So the locked part begins behind the last such command that precedes all
- * commands on keys, and it ends at the first one that follows them all. Those between are <i>moved</i> behind it.
+ * waits for other threads} must hold no lock, so the locked part begins after the last such command that precedes all
+ * commands on keys, and it ends at the first one that follows them all. Those between are <i>moved</i> after it.
  *
  * <pre>
  *   queued   CONFIG SET a   INCR x   CONFIG SET b   INCR y   CONFIG GET b   PING
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>After WATCH the locked part begins with the first command, because nothing may run if a watched key has changed. A
  * cluster's change of functions moves ahead of the locked part if a command there uses the functions afterwards.
  *
- * <p>A moved command keeps the place of its reply. To run it in its turn, EXEC would have to release its locks, and
+ * <p>A moved command keeps its position in the reply. To run it in order, EXEC would have to release its locks, and
  * other clients could write in between: updates would be lost.
  */
 final class TransactionPlan {
@@ -37,9 +37,10 @@ final class TransactionPlan {
     private static final int MOVED_MAX = 100;
 
     private static final String TOO_MANY_MOVED = "too many commands like CONFIG between commands on keys (expected: at"
-            + " most " + MOVED_MAX + ", and any number ahead of them or behind them)";
-    private static final String FUNCTIONS_OUT_OF_ORDER = "a cluster cannot change functions between two of their uses,"
-            + " or between WATCH and a use (expected: ahead of MULTI)";
+            + " most " + MOVED_MAX + ", and any number before or after them)";
+    private static final String FUNCTIONS_OUT_OF_ORDER =
+            "a cluster cannot change functions between two of their uses, or between WATCH and a use"
+                    + " (expected: before MULTI)";
 
     private final CommandRegistry registry;
     private final Call call;

@@ -123,7 +123,7 @@ final class Metrics {
         boolean refusesReads = get != null && server.replication().refusal(get, server.wallMs()) != null;
         out.gauge(
                 "torc_reads_refused",
-                "Whether this member of a shard refuses reads: it copies, or cannot show how old its data is",
+                "Whether this node refuses reads because it is syncing or cannot bound its staleness",
                 refusesReads && cluster.view().myShard() != null ? 1 : 0);
     }
 
@@ -132,7 +132,7 @@ final class Metrics {
         for (String source : clocks.outside()) {
             out.gauge(
                     "torc_source_behind_seconds",
-                    "How old changes of a source that is no region may be that are missing here",
+                    "Staleness bound for a followed database or other source",
                     clocks.behindMs(source, nowMs) / MILLIS_A_SECOND,
                     "source",
                     source);
@@ -140,7 +140,7 @@ final class Metrics {
         for (String region : clocks.others()) {
             out.gauge(
                     "torc_region_behind_seconds",
-                    "How old changes of another region may be that are missing here",
+                    "Staleness bound for another region's changes",
                     clocks.behindMs(region, nowMs) / MILLIS_A_SECOND,
                     "region",
                     region);
@@ -151,7 +151,7 @@ final class Metrics {
         for (String region : clocks.others()) {
             out.gauge(
                     "torc_region_unconfirmed_seconds",
-                    "How old changes made here may be that another region lacks",
+                    "How long another region may have been missing local changes",
                     clocks.unconfirmedMs(region, nowMs) / MILLIS_A_SECOND,
                     "region",
                     region);
@@ -298,7 +298,7 @@ final class Metrics {
             out.gauge("torc_replica_lag_bytes", "Bytes that a replica has yet to apply", replica.lagBytes(), labels);
             out.gauge(
                     "torc_replica_lag_seconds",
-                    "For how long a replica has not had everything",
+                    "A replica's lag in seconds",
                     replica.lagMs() / MILLIS_A_SECOND,
                     labels);
         }
@@ -306,7 +306,7 @@ final class Metrics {
         if (primary != null) {
             String[] labels = {"master_host", primary.host(), "master_port", Integer.toString(primary.port())};
             boolean up = primary.link() == Replication.Link.CONNECTED;
-            out.gauge("redis_master_link_up", "Whether the link to the primary stands", up ? 1 : 0, labels);
+            out.gauge("redis_master_link_up", "Whether the link to the primary is up", up ? 1 : 0, labels);
             out.gauge("torc_primary_lag_bytes", "Bytes that this replica has yet to get", primary.lagBytes(), labels);
             out.gauge(
                     "torc_primary_lag_seconds",
@@ -319,9 +319,9 @@ final class Metrics {
     private void objectives(long nowMs, Exposition out) {
         for (Objectives one : Objectives.of(server, nowMs)) {
             String[] label = {"objective", one.name()};
-            out.gauge("torc_objective_target_ratio", "Promised share of good events", one.target(), label);
+            out.gauge("torc_objective_target_ratio", "Target share of good events", one.target(), label);
             out.counter("torc_objective_events_total", "Commands or look-ups that count", one.events(), label);
-            out.counter("torc_objective_bad_events_total", "Those that broke the promise", one.bad(), label);
+            out.counter("torc_objective_bad_events_total", "Events that missed the objective", one.bad(), label);
             out.gauge(
                     "torc_error_budget_left_ratio",
                     "What is left of the error budget of 30 days, as far as this process has seen them",
@@ -339,7 +339,7 @@ final class Metrics {
         out.gauge("torc_memory_bytes", help, keyspace.memory().usedBytes(Heap.STRUCTURES), "kind", "structures");
         out.gauge(
                 "torc_memory_held_bytes",
-                "Bytes of the pages that data lies in",
+                "Bytes in pages that hold data",
                 keyspace.memory().heldBytes());
         out.gauge("torc_network_memory_bytes", "Bytes of clients' buffers", process.networkBytes());
         out.gauge("torc_network_memory_max_bytes", "Bytes that clients' buffers may take", process.networkBytesMax());

@@ -64,7 +64,7 @@ final class BusyLoops implements LongWait {
                 LockSupport.parkNanos(ROUND_NS);
             }
         } catch (RuntimeException e) {
-            server.log().error("Clients get no answer while a script runs", e);
+            server.log().error("Cannot answer clients while a script runs", e);
             synchronized (this) {
                 running = false;
             }

@@ -138,7 +138,7 @@ final class BusyResponder implements BusyHandler {
     private void shutdown(Client client, CommandSpec spec) {
         boolean loggedIn = client.authenticated() || !server.requiresPassword();
         if (RunningScripts.hasNoSave(call) && loggedIn && dispatcher.permits(client, spec, server.wallMs())) {
-            server.log().warn("Received SHUTDOWN NOSAVE while a script runs: the process ends at once");
+            server.log().warn("Received SHUTDOWN NOSAVE while a script runs; exiting immediately");
             ServerProcess process = server.process();
             process.halt();
         } else {

@@ -157,7 +157,7 @@ public final class ClientEviction {
             Candidate largest = candidates.get(i);
             server.log()
                     .info(
-                            "Closing a client, since all together use more than {}: {}",
+                            "Closing a client, because total client memory exceeds {}: {}",
                             limit < networkLimit ? "maxmemory-clients" : "network-memory allows",
                             ClientList.describe(largest.client(), server.wallMs(), false));
             server.clients().countEvicted();

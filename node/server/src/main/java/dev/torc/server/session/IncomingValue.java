@@ -10,11 +10,11 @@ import dev.torc.store.Record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A large argument that is received where it can stay. It lies apart from its request, in a chunk that has room for a
- * record's header and key before it. If the command stores it as a string under its first key, the store takes the
- * chunk over ({@link Offers}). To any other command it is an argument like the others.
+ * Receives a large argument directly into its final location: a chunk with room for a record's header and key in front.
+ * If the command stores it as a string under its first key, the store adopts the chunk ({@link Offers}). Other commands
+ * see an ordinary argument.
  *
- * <p>The request has an empty argument in its place, so the parser knows nothing of this.
+ * <p>The request holds an empty placeholder, so the parser is unaware of this.
  */
 final class IncomingValue {
     /** Most bytes of a request before its value. */

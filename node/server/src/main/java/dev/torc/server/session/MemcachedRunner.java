@@ -369,7 +369,7 @@ final class MemcachedRunner {
         if (result == Users.LogIn.DONE) {
             reply("STORED");
         } else if (result == Users.LogIn.TOO_MANY) {
-            reply("CLIENT_ERROR this user has as many connections as it may have");
+            reply("CLIENT_ERROR this user has reached its connection limit");
         } else {
             state.count(Counter.AUTH_ERRORS);
             reply("CLIENT_ERROR authentication failure");

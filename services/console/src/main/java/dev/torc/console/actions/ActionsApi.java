@@ -55,7 +55,7 @@ public final class ActionsApi {
         Action action = Action.of(exchange.json());
         boolean isPreview = exchange.isPreview();
         if (!isPreview) {
-            LOG.info("{} asks at the console for: {}", user.name(), action.command());
+            LOG.info("Console action by {}: {}", user.name(), action.command());
         }
         List<String> lines;
         try {
@@ -75,8 +75,8 @@ public final class ActionsApi {
 
     private List<String> previewBackup() {
         return List.of(
-                "All keys are saved while the servers go on.",
-                "A new folder in " + backups + " gets a file for each shard.",
+                "All keys are saved while the servers keep running.",
+                "A new directory in " + backups + " gets a file for each shard.",
                 backups.startsWith("s3:") ? "" : "It is on the machine where this console runs.");
     }
 
@@ -101,7 +101,7 @@ public final class ActionsApi {
         try {
             return task.get(WAIT_S, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            return List.of("The backup goes on. The console's log will say how it ended.");
+            return List.of("The backup is still running. The console's log will show the result.");
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(e.getMessage()).replaceFirst("^[a-zA-Z.]+: ", ""), e);
         } catch (InterruptedException e) {

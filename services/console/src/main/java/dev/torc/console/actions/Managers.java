@@ -75,7 +75,7 @@ public final class Managers implements AutoCloseable {
     /** @throws IOException if there are no managers, or the nodes do not say where */
     private synchronized ClusterControl control() throws IOException {
         if (closed) {
-            throw new IOException("the console ends");
+            throw new IOException("the console is shutting down");
         }
         ClusterControl open = control;
         if (open == null) {

@@ -72,7 +72,7 @@ public final class Bytes {
             try {
                 return Base64.getDecoder().decode(encoded);
             } catch (IllegalArgumentException e) {
-                throw Problem.badRequest(what + " is no base64: " + e.getMessage());
+                throw Problem.badRequest(what + " is not base64: " + e.getMessage());
             }
         }
         throw Problem.badRequest(what + " (expected: a string, a number, or {\"base64\": \"...\"})");

@@ -37,8 +37,8 @@ public final class Guard {
         if (host == null || !isOurs(host)) {
             throw new Problem(
                     Problem.FORBIDDEN,
-                    "the console does not know itself as '" + host + "' (expected: an IP address, localhost, or a name"
-                            + " given by --host)");
+                    "the console does not accept the host name '" + host
+                            + "' (expected: an IP address, localhost, or a name" + " given by --host)");
         }
         String origin = exchange.header("Origin");
         String site = exchange.header("Sec-Fetch-Site");

@@ -99,7 +99,7 @@ public final class JsonReader {
 
     private Problem wrong(String expected) {
         long at = Math.max(1, parser.currentLocation().getCharOffset());
-        return Problem.badRequest("the JSON is wrong at character " + at + " (expected: " + expected + ")");
+        return Problem.badRequest("invalid JSON at character " + at + " (expected: " + expected + ")");
     }
 
     private @Nullable Object value(@Nullable JsonToken token) throws IOException {

@@ -134,7 +134,7 @@ final class Documents {
             source.add(text);
             new JsonParser().parse(source, parsed.begin(JsonType.TYPE.number()));
         } catch (JsonException e) {
-            throw Problem.badRequest("the value is no JSON document: " + e.getMessage());
+            throw Problem.badRequest("the value is not a JSON document: " + e.getMessage());
         }
         return words("JSON.SET", key, "$", text);
     }

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class Watcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Watcher.class);
     private static final Pattern LOGIN = Pattern.compile("WRONGPASS|NOAUTH|NOPERM");
-    private static final String NO_LOGIN = "nobody has logged in who may see how the nodes are";
+    private static final String NO_LOGIN = "no user with permission to monitor the nodes has logged in";
     static final long PERIOD_MS = 2_000;
 
     private static final long UNWATCHED_NS = TimeUnit.MILLISECONDS.toNanos(Timeline.KEPT_MS);
@@ -139,7 +139,7 @@ public final class Watcher implements AutoCloseable {
         } catch (InterruptedException e) {
             // it is closed
         } catch (RuntimeException e) {
-            LOG.warn("the console does not watch the nodes any more", e);
+            LOG.warn("The console has stopped polling the nodes", e);
             fail("the console did not understand the nodes: see its log");
         } finally {
             forget();

@@ -36,7 +36,7 @@ final class LocalOnly {
             throw new Problem(
                     Problem.FORBIDDEN,
                     "this command is closed to other machines (expected: '" + setting
-                            + " yes' at the server, and the right to run CONFIG GET)");
+                            + " yes' at the server, and permission to run CONFIG GET)");
         }
     }
 

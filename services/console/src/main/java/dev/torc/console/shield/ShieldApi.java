@@ -84,7 +84,7 @@ public final class ShieldApi {
         } catch (IOException e) {
             String problem = String.valueOf(e.getMessage());
             String prefix = problem.contains(node.address()) ? "" : node.address() + ": ";
-            return new Answer(rules, List.of(), "The figures lack a node. " + prefix + problem);
+            return new Answer(rules, List.of(), "The totals exclude a node. " + prefix + problem);
         }
     }
 

@@ -101,7 +101,7 @@ public final class Logins implements AutoCloseable {
             case Claim.Token token -> {
                 Tokens.Session session = tokens.find(token.text());
                 if (session == null) {
-                    throw new Problem(Problem.UNAUTHORIZED, "the login has ended: log in again");
+                    throw new Problem(Problem.UNAUTHORIZED, "the session has expired: log in again");
                 }
                 yield confirmed(exchange, session.credentials(), session.looks());
             }
@@ -130,7 +130,7 @@ public final class Logins implements AutoCloseable {
         }
         if (isNobody && !isOpen) {
             tokens.endAll(credentials);
-            throw new Problem(Problem.UNAUTHORIZED, "the server wants a name and a password");
+            throw new Problem(Problem.UNAUTHORIZED, "a user name and password are required");
         }
         return new User(credentials, looks || isReadOnly, isLocal, isNobody ? commands : logIn(exchange, credentials));
     }
@@ -159,7 +159,7 @@ public final class Logins implements AutoCloseable {
         }
         tokens.endAll(credentials);
         connections.closeOf(commands.access());
-        throw new Problem(Problem.UNAUTHORIZED, "the server refuses this name and password");
+        throw new Problem(Problem.UNAUTHORIZED, "wrong user name or password");
     }
 
     /** Takes the turn before the password is tried, so that a refusal for too many trials says nothing about it. */
@@ -186,7 +186,7 @@ public final class Logins implements AutoCloseable {
     public String begin(Exchange exchange, User user) {
         String token = tokens.begin(user.credentials(), user.isReadOnly());
         Claim.setCookie(exchange, token);
-        LOG.info("{} has logged in at the console{}", user.name(), user.isReadOnly() ? ", only to look" : "");
+        LOG.info("{} logged in to the console{}", user.name(), user.isReadOnly() ? ", read-only" : "");
         return token;
     }
 

@@ -48,14 +48,14 @@ public record User(Credentials credentials, boolean isReadOnly, boolean isLocal,
         }
         throw new Problem(
                 Problem.FORBIDDEN,
-                "the user '" + name() + "' may not do this at the servers (expected: the right to run " + right.probe()
+                "the user '" + name() + "' may not do this at the servers (expected: permission to run " + right.probe()
                         + ")");
     }
 
     /** @throws Problem if the user logged in only to look */
     public void requireChanges() throws Problem {
         if (isReadOnly) {
-            throw new Problem(Problem.FORBIDDEN, "this login only looks, and changes nothing");
+            throw new Problem(Problem.FORBIDDEN, "this session is read-only");
         }
     }
 }

@@ -17,7 +17,7 @@ class JsonReaderTest {
     void whatIsNotOneValueIsABadRequest(String text) {
         assertThatThrownBy(() -> JsonReader.read(text))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("wrong at character");
+                .hasMessageContaining("invalid JSON at character");
     }
 
     @Test

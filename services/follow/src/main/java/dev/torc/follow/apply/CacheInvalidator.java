@@ -110,8 +110,7 @@ final class CacheInvalidator {
         if (shards.all().stream().noneMatch(Shard::isWalking)) {
             idleNs = System.nanoTime();
         } else if (System.nanoTime() - idleNs > COMPLAIN_NS && status.problem() == null) {
-            status.stoppedBy(
-                    "the nodes are deleting a table's keys by pattern. INVALIDATE STATUS shows how far they are");
+            status.stoppedBy("the nodes are deleting a table's keys by pattern. INVALIDATE STATUS shows the progress");
         }
     }
 

@@ -15,17 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The consumer of change data capture: invalidates what a source's changes name, and tells the shards how far that is
- * done. It keeps no state: how far each shard is lies in the shard, as its {@link Marks}.
+ * The change data capture consumer: invalidates what a source's changes affect, and records its progress in each
+ * shard's {@link Marks}. It keeps no state itself.
  *
- * <p><b>Why no old value stays.</b> A source's position passes a change only if it has handed the change over when all
- * readers of the database saw it. The invalidation then removes stored values and voids the leases of running loads.
- * Any later load reads the new row. The marks rise after the invalidations, in the same journal, and only if the shard
- * has lost nothing in between.
+ * <p><b>Why no stale value survives.</b> A source advances past a change only after delivering it at a time when it was
+ * visible to all database readers. The invalidation then removes stored values and voids the leases of loads in flight,
+ * and any later load reads the new row. The offsets advance after the invalidations, in the same journal, and only if
+ * the shard has lost nothing in between.
  *
- * <p>Each failure has the same cure: read the marks again, and read the log from the lowest on. Where the log cannot
- * tell what has changed since then, whole tables are invalidated. A shard that fails is left out until it answers
- * again, and the others go on: see {@link Shards}.
+ * <p>Recovery is always the same: reread the offsets, and replay the log from the lowest. If the log cannot say what
+ * changed, whole tables are invalidated. A failing shard is skipped until it responds again; see {@link Shards}.
  */
 public final class DatabaseFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseFollower.class);
@@ -101,7 +100,7 @@ public final class DatabaseFollower implements AutoCloseable {
                 standsBy = false;
                 follow();
             } else if (!standsBy) {
-                LOG.info("Another follower reads {}. This one stands by", status.source());
+                LOG.info("Another follower is reading {}. Standing by", status.source());
                 standsBy = true;
             } else {
                 status.standsBy();
@@ -193,7 +192,8 @@ public final class DatabaseFollower implements AutoCloseable {
     /** Returns the tables of which the log cannot tell what has changed since some marks, and says why. */
     private List<Rule> outdated(ChangeSource.Reading reading, Marks heard) {
         if (heard.equals(Marks.NONE)) {
-            LOG.info("The cache has no marks of {} yet. All its tables are invalidated once", status.source());
+            LOG.info(
+                    "The cache has no source offsets for {} yet. All its tables are invalidated once", status.source());
             return rules;
         }
         if (reading.hasGap()) {

@@ -43,7 +43,7 @@ public final class FollowStatus {
     /** Notes what keeps the watermark from rising. The log gets it once a minute. */
     public synchronized void stoppedBy(String what) {
         if (!what.equals(problem) || System.nanoTime() - toldNs > REMINDER_NS) {
-            LOG.warn("The watermark of {} stands still: {}", source, VisibleText.ofLines(what));
+            LOG.warn("The watermark of {} is stalled: {}", source, VisibleText.ofLines(what));
             toldNs = System.nanoTime();
         }
         problem = what;
@@ -56,7 +56,7 @@ public final class FollowStatus {
      */
     public synchronized void advise(@Nullable String what) {
         if (what != null && !what.equals(advice)) {
-            LOG.warn("The set-up of {} needs attention:\n{}", source, VisibleText.ofLines(what));
+            LOG.warn("The setup of {} needs attention:\n{}", source, VisibleText.ofLines(what));
         }
         advice = what;
     }
@@ -69,7 +69,7 @@ public final class FollowStatus {
     synchronized void heard(long timeMs) {
         heardMs = timeMs;
         if (problem != null) {
-            LOG.info("The watermark of {} rises again", source);
+            LOG.info("The watermark of {} is advancing again", source);
             problem = null;
         }
     }
@@ -130,7 +130,7 @@ public final class FollowStatus {
                         label)
                 .gauge(
                         "torc_follow_advice",
-                        "1 while the set-up needs attention, although the watermark rises.",
+                        "1 while the setup needs attention, although the watermark advances.",
                         advice() == null ? 0 : 1,
                         label)
                 .counter("torc_follow_rows_total", "Changed rows that were read.", rows.get(), label)

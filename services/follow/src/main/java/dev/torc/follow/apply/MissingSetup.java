@@ -73,10 +73,10 @@ public final class MissingSetup {
         List<String> lines = new ArrayList<>();
         list(problems, lines);
         if (!dangers.isEmpty()) {
-            lines.add("\nThe usual SQL could make PostgreSQL refuse your updates. Mend this first, and start again:\n");
+            lines.add("\nThe usual SQL could make PostgreSQL refuse your updates. Fix this first, and start again:\n");
             list(dangers, lines);
         } else if (!statements.isEmpty()) {
-            lines.add("\nAn administrator runs this, in this order:\n");
+            lines.add("\nRun this as an administrator, in this order:\n");
             sql().forEach(statement -> lines.add("  " + statement));
         }
         return String.join("\n", lines);

@@ -86,7 +86,7 @@ final class MissingShards {
 
     /** Says for people why shards are missing. */
     String problem() {
-        return "only at " + Plural.of(reasons.size(), "shard") + ", while the others go on: "
+        return "only at " + Plural.of(reasons.size(), "shard") + ", while the others continue: "
                 + Problem.of(reasons.values().iterator().next());
     }
 

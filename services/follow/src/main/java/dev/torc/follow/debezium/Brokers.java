@@ -71,8 +71,9 @@ final class Brokers implements AutoCloseable {
                 .filter(name -> (name + ".").startsWith(prefix + "."))
                 .toList();
         if (names.stream().allMatch(prefix::equals)) {
-            throw new IOException(this + " shows no topic that begins with '" + prefix + ".' (expected: the"
-                    + " topic.prefix of a connector that has sent an event, and the right to describe its topics)");
+            throw new IOException(this + " shows no topic that begins with '" + prefix
+                    + ".' (expected: the topic.prefix of a connector that has sent an event, and permission to"
+                    + " describe its topics)");
         }
         SortedMap<String, TopicLayout.Topic> topics = new TreeMap<>();
         Set<TopicPartition> leaderless = new HashSet<>();
@@ -214,14 +215,14 @@ final class Brokers implements AutoCloseable {
 
     IOException failure(Throwable e) {
         if (e instanceof UnknownTopicOrPartitionException) {
-            return new ChangedException("a topic has just come or gone");
+            return new ChangedException("a topic was just created or deleted");
         }
         String what = switch (e) {
             case TimeoutException _ ->
                 " does not answer (expected: running brokers, and their security.protocol in --kafka-config)";
             case AuthenticationException _ -> " denies the login of --kafka-config: " + e.getMessage();
             case AuthorizationException _ ->
-                ": " + e.getMessage() + " (expected: the right to read the topics and the follower's group)";
+                ": " + e.getMessage() + " (expected: permission to read the topics and the follower's group)";
             default ->
                 ": " + e.getMessage()
                         + (e.getCause() == null ? "" : ": " + e.getCause().getMessage());

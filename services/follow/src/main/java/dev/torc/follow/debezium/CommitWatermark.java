@@ -77,8 +77,8 @@ final class CommitWatermark {
             return null;
         }
         return isClockAhead
-                ? "the events' source.ts_ms lies in the future (expected: the same clock and the right time zone in"
-                        + " the database, in Kafka Connect and here)"
+                ? "the events' source.ts_ms is in the future (expected: the same clock and the right time"
+                        + " zone in the database, in Kafka Connect and here)"
                 : "no commit has come for " + QUIET_SECONDS
                         + " seconds (expected: a running connector, and a heartbeat that"
                         + " commits: heartbeat.action.query, or in MySQL an EVENT that updates a captured table)";

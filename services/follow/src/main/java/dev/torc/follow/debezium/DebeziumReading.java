@@ -131,7 +131,7 @@ final class DebeziumReading implements ChangeSource.Reading {
         }
         return refused.isEmpty()
                 ? watermark.problem(System.currentTimeMillis())
-                : brokers + " refuses the topics " + refused + " (expected: the right to read them)";
+                : brokers + " refuses the topics " + refused + " (expected: permission to read them)";
     }
 
     /** Pauses refused topics until the next look. The others go on, and the watermark waits for the unread records. */

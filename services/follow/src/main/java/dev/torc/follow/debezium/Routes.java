@@ -183,8 +183,8 @@ final class Routes {
     @Nullable String problem() {
         if (needsSchema && isMysql && !undefined.isEmpty()) {
             return "the foreign keys of " + undefined.getFirst() + " are not known, since the topic " + layout.prefix()
-                    + " shows no CREATE TABLE for it (expected: include.schema.changes=true, the right to read that"
-                    + " topic, retention.ms=-1 for it, and then a new snapshot; or --assume-no-cascades)";
+                    + " shows no CREATE TABLE for it (expected: include.schema.changes=true, permission to"
+                    + " read that topic, retention.ms=-1 for it, and then a new snapshot; or --assume-no-cascades)";
         }
         return tables.stream()
                 .map(TableEvents::problem)

@@ -65,7 +65,7 @@ final class TableEvents {
                             + " a transformation such as ExtractNewRecordState)");
                 case NOT_JSON ->
                     throw new UnusableException(
-                            "is no JSON object (expected: value.converter=org.apache.kafka.connect.json.JsonConverter)");
+                            "is not a JSON object (expected: value.converter=org.apache.kafka.connect.json.JsonConverter)");
             }
         } catch (UnusableException e) {
             addUnusable(e, writtenMs, batch);
@@ -80,8 +80,8 @@ final class TableEvents {
         if (!hasToldOfPartitions) {
             hasToldOfPartitions = true;
             LOG.warn(
-                    "{} is taken for a partition of {}, by its name. Partitions with other names are missed, unless"
-                            + " the publication has publish_via_partition_root",
+                    "{} is assumed to be a partition of {}, based on its name. Partitions with other names"
+                            + " are missed, unless the publication has publish_via_partition_root",
                     VisibleText.ofLines(event.table()),
                     rule.table());
         }

@@ -33,7 +33,7 @@ final class TopicCheck {
             }
         }
         List<String> warnings = new ArrayList<>();
-        String advice = "the connector's table.include.list, and the rights in Kafka";
+        String advice = "the connector's table.include.list, and the permissions in Kafka";
         if (!withoutTopic.isEmpty()) {
             warnings.add("These tables have no topic yet, and count as unchanged: " + withoutTopic
                     + ". Check their names, " + advice);

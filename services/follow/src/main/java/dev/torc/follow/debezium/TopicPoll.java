@@ -22,7 +22,7 @@ final class TopicPoll {
         this.seenMs = seenMs;
         this.task = new FutureTask<>(() -> {
             if (!brokers.layout().equals(expected)) {
-                throw new ChangedException("topics or partitions have come or gone");
+                throw new ChangedException("topics or partitions were added or removed");
             }
             return brokers.ends(expected.partitions(), IsolationLevel.READ_UNCOMMITTED);
         });
@@ -46,7 +46,7 @@ final class TopicPoll {
                 switch (task.exceptionNow()) {
                     case IOException e -> throw e;
                     case KafkaException e -> throw e;
-                    case Throwable e -> throw new IllegalStateException("a look at the topics has failed", e);
+                    case Throwable e -> throw new IllegalStateException("listing the topics failed", e);
                 }
             }
         };

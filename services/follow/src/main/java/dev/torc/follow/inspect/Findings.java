@@ -75,7 +75,7 @@ public final class Findings {
     /** Returns the report for people. A terminal obeys nothing in it. */
     public List<String> lines(boolean withValues) {
         List<String> lines = new ArrayList<>();
-        lines.add(table + ": " + sampled() + " sampled, " + right + " right, " + tooOld + " too old, " + changed
+        lines.add(table + ": " + sampled() + " sampled, " + right + " correct, " + tooOld + " stale, " + changed
                 + " changed meanwhile, " + notComparable() + " not comparable");
         if (!isOfAll) {
             lines.add("  The scan has seen only a part of the cache.");
@@ -84,11 +84,12 @@ public final class Findings {
             lines.add("  " + sentence(waited));
         }
         if (!sawWrites) {
-            lines.add("  A server refuses CLIENT TRACKING, so a value that changed and changed back may count as old.");
+            lines.add(
+                    "  A server refuses CLIENT TRACKING, so a value that changed and changed back may count as stale.");
         }
         for (Example example : examples) {
             Verdict.Different how = example.difference;
-            lines.add("  too old: " + example.key + ": " + how.what()
+            lines.add("  stale: " + example.key + ": " + how.what()
                     + (withValues ? " (cache: " + how.cached() + ", database: " + how.stored() + ")" : ""));
         }
         reasons.forEach((reason, count) -> lines.add("  " + count + " not comparable: " + reason));
@@ -101,7 +102,7 @@ public final class Findings {
         return switch (end) {
             case FIGURE -> "Differences were read again after the " + watermark + " had passed them.";
             case NO_FIGURE -> grace + "the cache shows no " + watermark + ".";
-            case STALLED_FIGURE -> grace + "the " + watermark + " stands still or lags.";
+            case STALLED_FIGURE -> grace + "the " + watermark + " is stalled or lagging.";
         };
     }
 

@@ -26,7 +26,7 @@ sealed interface KeyColumns {
     static KeyColumns of(byte[] bytes, Rule rule, List<Rule> allRules) {
         String key = bytes.length > KEY_BYTES_MAX ? null : CachedValue.utf8(bytes);
         if (key == null) {
-            return new Unknown("the key is no UTF-8, or has more than " + KEY_BYTES_MAX + " bytes");
+            return new Unknown("the key is not UTF-8, or has more than " + KEY_BYTES_MAX + " bytes");
         }
         List<Template> fitting = allRules.stream()
                 .flatMap(each -> each.keys().stream())

@@ -38,7 +38,7 @@ final class MysqlQuery implements Query {
     @Override
     public void check() throws SQLException {
         if (!READING.matcher(sql).lookingAt()) {
-            throw new SQLException("it is no query (expected: SELECT or WITH at its beginning)");
+            throw new SQLException("it is not a query (expected: SELECT or WITH at its beginning)");
         }
         try {
             session.limitQueries(SECONDS_MAX);

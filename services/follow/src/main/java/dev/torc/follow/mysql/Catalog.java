@@ -105,7 +105,7 @@ final class Catalog implements Tables {
             unseen.add(table);
             needs.add(
                     "there is no table " + table.name
-                            + ", or the user lacks the right REFERENCES to see its definition",
+                            + ", or the user lacks the REFERENCES privilege to see its definition",
                     "GRANT REFERENCES ON " + Session.quoted(table.name.schema()) + ".* TO "
                             + ServerCheck.account(session) + ";");
         } else if (type.contains("VIEW")) {

@@ -79,7 +79,7 @@ final class Events implements AutoCloseable {
         if (first == Session.ERROR) {
             throw Session.refusal(message.readAllBytes());
         } else if (first != 0) {
-            throw new EOFException("the server has ended the stream of changes");
+            throw new EOFException("the server closed the change stream");
         }
         byte[] header = message.readNBytes(HEADER_BYTES);
         if (typeOf(header) == COMPRESSED_TRANSACTION) {

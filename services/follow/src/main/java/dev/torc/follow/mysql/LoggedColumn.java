@@ -65,7 +65,7 @@ record LoggedColumn(int type, int meta, List<byte[]> labels) {
             case VARCHAR, COMPRESSED_VARCHAR, BIT, DECIMAL -> 2;
             default ->
                 throw new IOException("it has a column of the old or unknown type " + type
-                        + " (expected: a table that ALTER TABLE … FORCE has written anew)");
+                        + " (expected: a table rebuilt with ALTER TABLE … FORCE)");
         };
         return new LoggedColumn(type, (int) metadata.number(size), new ArrayList<>());
     }

@@ -36,7 +36,7 @@ public final class MysqlSource implements ChangeSource {
 
         void report(FollowStatus status) {
             if (!isWhole()) {
-                status.stoppedBy("the database is not as the rules need it:\n" + needs);
+                status.stoppedBy("the database does not meet the rules' requirements:\n" + needs);
             }
         }
     }
@@ -97,9 +97,9 @@ public final class MysqlSource implements ChangeSource {
         }
         if (!catalog.caseTraps().isEmpty()) {
             LOG.warn(
-                    "The collation of {} ignores case. Keys and tags are invalidated as the row spells them, and in"
-                            + " small letters. If the application makes them from what users type, let it lower"
-                            + " the case, and write {column|lower}",
+                    "The collation of {} ignores case. Keys and tags are invalidated as the row spells them,"
+                            + " and in lowercase. If the application builds them from user input, lowercase it there"
+                            + " and use {column|lower}",
                     VisibleText.of(String.join(", ", catalog.caseTraps())));
         }
     }

@@ -53,7 +53,7 @@ public final class LocalPostgres implements AutoCloseable {
         if (found == null) {
             throw new IOException(
                     "PostgreSQL 14 or later is not installed. On Debian: apt install postgresql. Elsewhere,"
-                            + " put the folder with initdb and postgres on the PATH");
+                            + " put the directory with initdb and postgres on the PATH");
         }
         // The PATH may have links to only some of the programs.
         this.programs =

@@ -162,7 +162,7 @@ final class PostgresReading implements ChangeSource.Reading {
         try {
             ByteBuffer message = mayWait ? stream().read() : stream().readPending();
             if (message == null && mayWait) {
-                throw new SQLException("the stream of changes has ended");
+                throw new SQLException("the change stream was closed");
             }
             return message;
         } catch (SQLException e) {

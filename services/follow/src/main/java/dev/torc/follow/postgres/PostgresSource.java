@@ -196,7 +196,7 @@ public final class PostgresSource implements ChangeSource {
                         Quantity.written(state.backlogBytes()),
                         isBounded
                                 ? "At " + Quantity.written(state.limitBytes())
-                                        + " PostgreSQL gives it up, and all tables are invalidated"
+                                        + " PostgreSQL drops it, and all tables are invalidated"
                                 : "It has no limit, and may fill the database's disk");
             }
             isBacklogHigh = isHigh;
@@ -224,7 +224,7 @@ public final class PostgresSource implements ChangeSource {
             reading.stream(options.slot, options.publication, settled);
             ReplicationSlot.State state = watch(control()); // nobody else can confirm a position now
             if (state == null || !state.isInUse()) {
-                throw new IOException(options.database + " has ended the stream of changes");
+                throw new IOException(options.database + " closed the change stream");
             }
             reading.begin(settled, isSameLog ? read : 0, state.confirmed());
             boolean isWhole = tableProblems.isEmpty();
@@ -295,7 +295,7 @@ public final class PostgresSource implements ChangeSource {
     private void requireUnchanged(Catalog catalog, int reader, Connection connection) throws SQLException, IOException {
         ReplicationSlot.State state = watch(connection);
         if (state == null || state.reader() != reader) {
-            throw new IOException(options.database + " has ended the stream of changes");
+            throw new IOException(options.database + " closed the change stream");
         }
         leftovers.primaryIsAt(state.confirmed());
         if (ServerCheck.waitsForFollower(connection)) {

@@ -63,7 +63,7 @@ record ReplicationSlot(String name) {
      * @param ifSlow runs on another thread if that takes some seconds
      */
     void create(Database database, Runnable ifSlow) throws SQLException, InterruptedIOException {
-        LOG.info("Making the replication slot {}. That waits for the transactions that are writing now", name);
+        LOG.info("Creating replication slot {}, which waits for open write transactions", name);
         Future<?> complaint =
                 CompletableFuture.runAsync(ifSlow, CompletableFuture.delayedExecutor(SLOW_SECONDS, TimeUnit.SECONDS));
         try (Connection connection = database.connectPatiently()) {

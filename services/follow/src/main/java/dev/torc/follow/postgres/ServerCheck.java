@@ -34,7 +34,7 @@ final class ServerCheck {
             hosting.needLogicalLog("wal_level is " + level + " (expected: logical)", needs);
         }
         if (is(connection, "current_setting('server_encoding') = 'SQL_ASCII'")) {
-            needs.add("the encoding is SQL_ASCII, so a row may have bytes that are no text (expected: any other)");
+            needs.add("the encoding is SQL_ASCII, so rows may contain invalid text (expected: any other)");
         }
         if (waitsForFollower(connection)) {
             needs.add("by synchronous_standby_names, commits would wait for the follower"

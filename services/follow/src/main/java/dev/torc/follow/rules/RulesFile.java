@@ -149,7 +149,7 @@ public final class RulesFile {
                 && number.getValue().matches("[0-9]{1,9}")) {
             return Integer.parseInt(number.getValue());
         }
-        throw wrong(field.getValueNode(), "no number (expected: the cache's database, as in database: 1)");
+        throw wrong(field.getValueNode(), "not a number (expected: the cache's database, as in database: 1)");
     }
 
     private List<String> patternsOf(List<Template> keys, Node rule) throws IOException {
@@ -244,7 +244,7 @@ public final class RulesFile {
         for (NodeTuple entry : mapping.getValue()) {
             String name = text(entry.getKeyNode());
             if (entries.put(name, entry) != null) {
-                throw wrong(entry.getKeyNode(), "'" + name + "' stands twice (expected: once)");
+                throw wrong(entry.getKeyNode(), "'" + name + "' appears twice");
             }
         }
         return entries;
@@ -253,7 +253,7 @@ public final class RulesFile {
     /** A word processor's quotes and spaces are no syntax to YAML. They would become a part of each key. */
     private String text(Node node) throws IOException {
         if (!(node instanceof ScalarNode scalar) || scalar.getValue().isEmpty() || Tag.NULL.equals(node.getTag())) {
-            throw wrong(node, "no text (expected: text in \"quotes\")");
+            throw wrong(node, "not a string (expected: text in \"quotes\")");
         }
         String text = scalar.getValue();
         characters += text.length();

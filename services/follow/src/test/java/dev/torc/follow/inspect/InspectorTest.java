@@ -35,7 +35,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which keys the inspector samples, and when it calls a difference too old. */
+/** Which keys the inspector samples, and when it calls a difference stale. */
 @Large
 class InspectorTest {
     private static final String SOURCE = "database:shop";
@@ -103,8 +103,8 @@ class InspectorTest {
 
         assertThat(findings.lines(false))
                 .contains(
-                        "prices: 6 sampled, 0 right, 1 too old, 5 changed meanwhile, 0 not comparable",
-                        "  too old: price:6: price differs");
+                        "prices: 6 sampled, 0 correct, 1 stale, 5 changed meanwhile, 0 not comparable",
+                        "  stale: price:6: price differs");
     }
 
     @Test
@@ -117,8 +117,8 @@ class InspectorTest {
 
         assertThat(report(RULES))
                 .contains(
-                        "prices: 5 sampled, 2 right, 1 too old, 0 changed meanwhile, 2 not comparable",
-                        "  too old: price:3: price differs",
+                        "prices: 5 sampled, 2 correct, 1 stale, 0 changed meanwhile, 2 not comparable",
+                        "  stale: price:3: price differs",
                         "  1 not comparable: the value is a Bloom filter",
                         "  1 not comparable: the value is too large");
     }
@@ -133,7 +133,7 @@ class InspectorTest {
         }));
 
         assertThat(findings.lines(false))
-                .contains("prices: 1 sampled, 0 right, 0 too old, 1 changed meanwhile, 0 not comparable");
+                .contains("prices: 1 sampled, 0 correct, 0 stale, 1 changed meanwhile, 0 not comparable");
     }
 
     @ParameterizedTest
@@ -163,7 +163,7 @@ class InspectorTest {
         cache.call("SET", "price:1", "10");
 
         assertThat(report(RULES.replace("{id}\"\n", "{id} AND price::text <> '; x'; \"\n")))
-                .contains("prices: 1 sampled, 1 right, 0 too old, 0 changed meanwhile, 0 not comparable");
+                .contains("prices: 1 sampled, 1 correct, 0 stale, 0 changed meanwhile, 0 not comparable");
     }
 
     @Test
@@ -186,8 +186,8 @@ class InspectorTest {
         postgres.run("UPDATE prices SET price = 11 WHERE id = 1");
         assertThat(report(RULES))
                 .contains(
-                        "  Differences had a grace of 150 ms, since the watermark database:shop stands still or lags.",
-                        "  too old: price:1: price differs");
+                        "  Differences had a grace of 150 ms, since the watermark database:shop is stalled or lagging.",
+                        "  stale: price:1: price differs");
 
         List<DatabaseFollower> started = new ArrayList<>();
         Inspector.Options patient = new Inspector.Options(100, 0, SOURCE, TestCache.PATIENCE);
@@ -199,7 +199,7 @@ class InspectorTest {
             assertThat(inspect(RULES, patient, _ -> {}).lines(false))
                     .contains(
                             "  Differences were read again after the watermark database:shop had passed them.",
-                            "  too old: price:2: price differs");
+                            "  stale: price:2: price differs");
         } finally {
             started.forEach(DatabaseFollower::close);
         }
@@ -232,9 +232,9 @@ class InspectorTest {
                   query: "SELECT price FROM pairs WHERE a = {a} AND b = {b}"
                 """))
                 .contains(
-                        "pairs: 5 sampled, 1 right, 2 too old, 0 changed meanwhile, 2 not comparable",
-                        "  too old: pair:g:h:i: price differs",
-                        "  too old: pair:no:such:row: there is no row",
+                        "pairs: 5 sampled, 1 correct, 2 stale, 0 changed meanwhile, 2 not comparable",
+                        "  stale: pair:g:h:i: price differs",
+                        "  stale: pair:no:such:row: there is no row",
                         "  2 not comparable: the key can be read in several ways");
     }
 
@@ -275,10 +275,10 @@ class InspectorTest {
                   keys: ["price:{id}:reviews", "price:{price_id}"]
                 """))
                 .containsExactly(
-                        "prices: 8 sampled, 4 right, 0 too old, 0 changed meanwhile, 4 not comparable",
+                        "prices: 8 sampled, 4 correct, 0 stale, 0 changed meanwhile, 4 not comparable",
                         "  1 not comparable: the key does not fit its template",
                         "  1 not comparable: the key does not fit the query's types (SQL state 22P02)",
-                        "  1 not comparable: the key is no UTF-8, or has more than 1024 bytes",
+                        "  1 not comparable: the key is not UTF-8, or has more than 1024 bytes",
                         "  1 not comparable: the query needs id, which the key lacks");
         assertThat(report(RULES.replace("id = ", "id >= ")))
                 .contains("  1 not comparable: the query returns several rows");

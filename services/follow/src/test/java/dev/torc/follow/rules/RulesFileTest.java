@@ -75,15 +75,15 @@ class RulesFileTest {
     /** A slash in the text stands for a line break. */
     @ParameterizedTest
     @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
-            t:/  keys: a/  database: -1         ! 3 ! no number (expected: the cache's database
+            t:/  keys: a/  database: -1         ! 3 ! not a number (expected: the cache's database
             t:/  key: a                         ! 2 ! 'key' (expected: one of keys,
             t:/keys: a                          ! 1 ! indented below t
             - t                                 ! 1 ! tables, each with its rule
-            t:/  keys: a/t:/  keys: b           ! 3 ! 't' stands twice
-            t:/  keys: a/  keys: b              ! 3 ! 'keys' stands twice
+            t:/  keys: a/t:/  keys: b           ! 3 ! 't' appears twice
+            t:/  keys: a/  keys: b              ! 3 ! 'keys' appears twice
             t:/  keys: []                       ! 2 ! invalidates nothing
-            t:/  keys: a/  tags: null           ! 3 ! no text
-            t:/  keys: {id}                     ! 2 ! no text
+            t:/  keys: a/  tags: null           ! 3 ! not a string
+            t:/  keys: {id}                     ! 2 ! not a string
             t:/  keys: [a:{id}]                 ! 2 ! "quotes"
             t:/  keys: "a/  tags: b/            ! 4 ! from line 2
             t:/\tkeys: a                        ! 2 ! indented by spaces

@@ -61,8 +61,8 @@ final class AcknowledgedWrites {
                         !primaries.contains(each.getKey()) || client.links().breaks(each.getKey()) != each.getValue());
         if (lost) {
             forget();
-            return client.refuse("UNCERTAIN a node that had writes of this client was lost, or is no primary any "
-                    + "more: its replicas may have them or not");
+            return client.refuse("UNCERTAIN a node that had writes of this client was lost or demoted, and its replicas"
+                    + " may not have them");
         }
         List<NodeAddress> asked = nodes.isEmpty()
                 ? List.of(primaries.get((int) (client.id() % primaries.size())))

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * A client's connection. Finds the requests in the input, and sends the replies.
  *
  * <p>All memory is bounded. The proxy stops reading while too many requests are unanswered or too many bytes of replies
- * are unread. Replies to requests already taken still find room, or the connection ends.
+ * are unread. If there is no room for the replies to accepted requests, the connection is closed.
  */
 class Client implements ConnectionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Client.class);

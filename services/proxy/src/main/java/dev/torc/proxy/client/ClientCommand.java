@@ -33,8 +33,7 @@ final class ClientCommand {
             case "pause", "unpause" ->
                 loop.settings().tenants().all().stream().allMatch(state::sees)
                         ? pause(loop, words)
-                        : Answer.error(
-                                "ERR a pause holds the commands of other tenants too (expected: sent by the user default)");
+                        : Answer.error("ERR a pause would affect other tenants, so only the default user can send it");
             case "reply" -> reply(client, words);
             // The proxy sends no notices: its clients keep their connections, and it sends their commands again.
             case "maint_notifications" ->
@@ -44,8 +43,7 @@ final class ClientCommand {
             case "getredir" ->
                 new Answer(false).integer(client.tracking().isOn() ? 0 : -1).bytes();
             default ->
-                Answer.error(
-                        "ERR 'client " + subcommand + "' is not served by the proxy (expected: sent to a node itself)");
+                Answer.error("ERR 'client " + subcommand + "' is not served by the proxy; send it directly to a node");
         };
     }
 

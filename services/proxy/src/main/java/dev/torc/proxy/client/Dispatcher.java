@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Sends each command of a client to the nodes that it concerns. One object serves a loop. */
+/** Routes each command to the nodes that own its keys. One per event loop. */
 final class Dispatcher {
     /**
      * Settings that clients may read by CONFIG GET, because libraries and tools ask for them. Others may hold the
@@ -98,7 +98,7 @@ final class Dispatcher {
                     + String.join(", ", new TreeSet<>(SETTINGS_SHOWN)) + ")";
         }
         if (refusal == null && route == Route.SEARCH && hasUnconnectedServers()) {
-            refusal = "ERR no search through a proxy for pools or routes, as their servers know nothing of each other"
+            refusal = "ERR search is not supported for pools or routes, because their servers are independent"
                     + " (expected: a proxy for one server or one cluster)";
         }
         User user = client.user();
@@ -192,7 +192,7 @@ final class Dispatcher {
                     client.state().debugsNextScript = !words.is(2, "no"); // redis-cli --ldb ignores the error
                 }
                 yield client.refuse("ERR '" + spec.fullName().replace('|', ' ')
-                        + "' is not served by the proxy (expected: sent to a node itself)");
+                        + "' is not served by the proxy; send it directly to a node");
             }
         };
     }

@@ -67,12 +67,12 @@ final class Logins {
         boolean changes = client.state().tenant() != tenant && (tenant.user() != null || client.user() != null);
         if (changes
                 && (client.transaction().isWatching() || client.subscriptions().areThere())) {
-            return "ERR another user while keys are watched or channels are subscribed to (expected: AUTH ahead of it)";
+            return "ERR cannot change the user while keys are watched or channels are subscribed; send AUTH first";
         }
         if (!client.state().enter(tenant)) {
             return tenant.user() == null
                     ? "ERR max number of clients reached for user '" + user + "'"
-                    : "QUOTA user '" + user + "' has as many connections as it may have";
+                    : "QUOTA user '" + user + "' has reached its connection limit";
         }
         if (changes) {
             client.tracking().restart();

@@ -26,7 +26,7 @@ final class Monitor {
     void begin(Encoder encoder) {
         ClientLoop loop = client.loop();
         if (!loop.settings().tenants().all().stream().allMatch(client.state()::sees)) {
-            client.refuse("ERR MONITOR would show the commands of other tenants (expected: sent to a node itself)");
+            client.refuse("ERR MONITOR would show the commands of other tenants; send it directly to a node");
         } else if (loop.placement().shards().isEmpty()) {
             client.refuse(Errors.CLUSTER_DOWN);
         } else if (!isOn()) {

@@ -40,7 +40,7 @@ record PassingError(String text, @Nullable NodeAddress elsewhere, boolean asking
     /** Returns the error for a client, if the reason has not gone in time. The client knows only one server. */
     String forClient() {
         return switch (text.split(" ", 2)[0]) {
-            case "MOVED", "ASK" -> "ERR not executed: its key changes its node";
+            case "MOVED", "ASK" -> "ERR not executed: its key is moving to another node";
             case "TRYAGAIN", "UNBLOCKED" -> "ERR not executed:" + text.substring(Math.max(0, text.indexOf(' ')));
             default -> text;
         };

@@ -22,7 +22,7 @@ public record ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, LongS
             page.gauge(
                     "torc_proxy_tenant_clients", "Connections by tenant.", tenant.clients(), "tenant", tenant.name());
         }
-        page.gauge("torc_proxy_memory_bytes", "Memory of requests and replies on their way.", usedBytes.getAsLong());
+        page.gauge("torc_proxy_memory_bytes", "Memory of requests and replies in flight.", usedBytes.getAsLong());
         long links = loops.stream().mapToLong(ClientLoop::connectionsToNodes).sum();
         page.gauge("torc_proxy_node_connections", "Connections to nodes.", links);
         page.gauge(
@@ -30,13 +30,9 @@ public record ProxyMetrics(ProxyState state, Collection<ClientLoop> loops, LongS
                 "Shards that are known.",
                 state.placement().shards().size());
         page.counter("torc_proxy_requests_total", "Requests answered by nodes.", sum(stats -> stats.requests));
-        page.counter(
-                "torc_proxy_hot_replies_total", "GETs of hot keys that no node was asked for.", state.hotReplies());
+        page.counter("torc_proxy_hot_replies_total", "GETs served from the hot-key cache.", state.hotReplies());
         page.counter("torc_proxy_repeated_total", "Times that a request was sent again.", sum(stats -> stats.repeated));
-        page.counter(
-                "torc_proxy_uncertain_total",
-                "Writes of which nobody knows whether they were executed.",
-                sum(stats -> stats.uncertain));
+        page.counter("torc_proxy_uncertain_total", "Writes with an unknown outcome.", sum(stats -> stats.uncertain));
         page.counter("torc_proxy_given_up_total", "Requests that were not executed.", sum(stats -> stats.notExecuted));
         page.counter(
                 "torc_proxy_slow_requests_total",

@@ -80,7 +80,7 @@ final class ReplicaReads {
         protected void replied(long address, int replyLength) {
             release();
             if (Memory.getByte(address) != '-' && avoided.remove(replica) != null) {
-                LOG.info("Reads go to the replica {} again", replica);
+                LOG.info("Reading from replica {} again", replica);
             }
         }
     }
@@ -89,7 +89,7 @@ final class ReplicaReads {
     void failed(ClientRequest request, String why, long nowNs) {
         NodeAddress replica = request.replica;
         if (replica != null && avoided.putIfAbsent(replica, nowNs + TRIAL_NS) == null) {
-            LOG.info("Reads go to the primary instead of the replica {}: {}", replica, why);
+            LOG.info("Reading from the primary instead of replica {}: {}", replica, why);
         }
     }
 

@@ -17,12 +17,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unanswered requests of one client. Replies leave in the order of the requests, whichever node answers first.
+ * One client's pending requests. Replies are returned in request order, whichever node answers first.
  *
- * <p><b>Requests that are sent again.</b> A node may redirect a request or refuse it for the moment, or its connection
- * may be lost. If the command was surely not executed or changes nothing, the client does not notice: the request is
- * sent again. That happens once nothing else of this client is on the way, and new requests wait until all is answered.
- * So two commands on one key are never reordered.
+ * <p><b>Retries.</b> After a redirect, a temporary refusal or a lost connection, a request is retried transparently if
+ * it is read-only or was certainly not executed. The retry waits until the client has nothing else in flight, and new
+ * requests wait for it, so two commands on one key are never reordered.
  */
 final class RequestQueue {
     private static final long MS = 1_000_000;
@@ -32,8 +31,9 @@ final class RequestQueue {
 
     private static final long PAUSE_MAX_NS = 100 * MS;
 
-    private static final String PLACE_UNKNOWN = "ERR not executed: the stream changes its node, and entries might be"
-            + " missed (expected: an id instead of $, or the right to run XREVRANGE)";
+    private static final String PLACE_UNKNOWN =
+            "ERR not executed: the stream is moving to another node, and entries might be missed"
+                    + " (expected: an id instead of $, or permission to run XREVRANGE)";
 
     /** Most requests and messages that may wait for their turn. */
     private static final int PUSHES_MAX = 1 << 17;
@@ -265,7 +265,7 @@ final class RequestQueue {
     void push(byte[] message) {
         mute(false);
         if (size > PUSHES_MAX) {
-            client.breakOff("more messages came than it can be sent");
+            client.breakOff("messages arrive faster than it reads them");
         } else if (blocked && size == 1) {
             client.message(message); // no request is unanswered
         } else {
@@ -422,7 +422,7 @@ final class RequestQueue {
             goOn();
         } else {
             loop.stats().uncertain++;
-            finish(request, "UNCERTAIN the command may have been executed or not: " + why);
+            finish(request, "UNCERTAIN the command may or may not have been executed: " + why);
             goOn();
         }
     }

@@ -116,7 +116,7 @@ final class SelectCommand {
             if (Memory.getByte(address) == '-') {
                 answer(Answer.error(Memory.toLatin1(address + 1, replyLength - 3)));
             } else if (refusal != null) {
-                answer(Answer.error("ERR the proxy cannot ask whether the database is whole: " + refusal));
+                answer(Answer.error("ERR the proxy cannot ask whether the database is pinned: " + refusal));
             } else {
                 loop.proxy().hasDatabase(database);
                 enter(client, database);

@@ -84,7 +84,7 @@ final class Tracking {
                     "ERR REDIRECT is not served by the proxy (expected: HELLO 3, and messages on this connection)");
         }
         if (!client.state().resp3) {
-            return client.refuse("ERR CLIENT TRACKING through the proxy needs RESP3 (expected: HELLO 3 ahead of it)");
+            return client.refuse("ERR CLIENT TRACKING through the proxy needs RESP3; send HELLO 3 first");
         }
         if (loop.placement().shards().isEmpty()) {
             return client.refuse(Errors.CLUSTER_DOWN);

@@ -148,13 +148,13 @@ final class Transaction {
         if (route == Route.REFUSED || route == Route.SUBSCRIBE || spec.has(CommandFlag.NO_MULTI)) {
             error = Errors.NOT_INSIDE_MULTI.text();
         } else if (route == Route.LOCAL && !HARMLESS.contains(spec.name())) {
-            error = "ERR '" + spec.fullName().replace('|', ' ') + "' inside MULTI (expected: ahead of MULTI)";
+            error = "ERR '" + spec.fullName().replace('|', ' ') + "' inside MULTI (expected: before MULTI)";
         } else if ((route == Route.ALL || route == Route.SCAN)
                 && loop.placement().shards().size() > 1) {
             error = "ERR '" + spec.name() + "' inside MULTI (expected: commands on keys of one hash slot)";
         } else if (isForOtherServers(spec)) {
             error = "ERR '" + spec.fullName().replace('|', ' ')
-                    + "' inside MULTI (expected: outside of it, as the servers know nothing of each other)";
+                    + "' inside MULTI (expected: outside of it, because the servers are independent)";
         } else if (keys == KeyGroups.SEVERAL || spans && (watch != null || isKeyless || hasCommandWithoutKeys)) {
             // A command without keys belongs to no part, and may count on all before it.
             error = KeyGroups.crossSlot(loop.placement());

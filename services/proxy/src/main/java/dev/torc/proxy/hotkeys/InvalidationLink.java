@@ -64,7 +64,10 @@ final class InvalidationLink {
         Consumer<String> onReply = reply -> {
             if (reply.startsWith("-")) {
                 if (!refused) {
-                    LOG.warn("Hot keys of {} are not kept, as it does not track keys: {}", node, Resp.error(reply));
+                    LOG.warn(
+                            "Not caching hot keys of {}, because it does not support tracking: {}",
+                            node,
+                            Resp.error(reply));
                 }
                 refused = true;
                 on.close();

@@ -111,7 +111,7 @@ public final class Merges {
         for (int i = 1; i < replies.parts(); i++) {
             boolean same = Memory.getByte(replies.address(i)) == Memory.getByte(replies.address(0));
             if (!same || array && number(replies.address(i)) != count) {
-                return output.append(Answer.error("ERR the nodes' replies do not fit together"));
+                return output.append(Answer.error("ERR the nodes' replies are inconsistent"));
             }
         }
         boolean written = !array || writeLine(output, '*', count);

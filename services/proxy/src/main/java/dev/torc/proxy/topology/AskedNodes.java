@@ -142,7 +142,7 @@ public final class AskedNodes implements TopologySource {
         }
         if (!problem.equals(lastProblem)) {
             lastProblem = problem;
-            LOG.warn("No node tells the topology: {}", problem);
+            LOG.warn("Cannot get the topology from any node: {}", problem);
         }
         return before == null ? new OneServer(seeds.getFirst()) : before;
     }

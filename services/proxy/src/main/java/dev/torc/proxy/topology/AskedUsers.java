@@ -117,8 +117,8 @@ public final class AskedUsers implements AutoCloseable {
                     disconnect();
                     continue;
                 }
-                tell("Users of the nodes cannot log in at the proxy, as " + node + " does not allow its user to ask"
-                        + " for them and to go on as one of them: " + e.text());
+                tell("Users of the nodes cannot log in at the proxy, as " + node
+                        + " does not allow its user to list and act as them: " + e.text());
                 disconnect();
                 return List.of();
             } catch (IOException e) {
@@ -126,7 +126,7 @@ public final class AskedUsers implements AutoCloseable {
                 disconnect();
             }
         }
-        tell("No node tells its users: " + problem);
+        tell("Cannot get the users from any node: " + problem);
         return null;
     }
 

@@ -91,7 +91,7 @@ public final class RegionChoice implements TopologySource {
             return; // a reload has replaced this source
         }
         LOG.warn(
-                "Requests go to the region of {} now: {}",
+                "Switched to the region of {}: {}",
                 placement(region).shards().getFirst().primary(),
                 why);
         used = region;

@@ -92,7 +92,7 @@ public final class Engine {
             return message + " Patterns and names that SQL reserves need double quotes: \"user:*\", \"count\".";
         }
         if (cause instanceof NumberFormatException) {
-            return "a text is no number (" + message + "): TRY_CAST makes NULL of such texts";
+            return "a value is not a number (" + message + "): TRY_CAST makes NULL of such texts";
         }
         return message.startsWith("Object '")
                 ? message + " (expected: keys, or a pattern such as \"user:*\")"

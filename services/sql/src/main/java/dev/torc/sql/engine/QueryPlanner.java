@@ -56,7 +56,7 @@ final class QueryPlanner extends CalcitePrepareImpl {
             SqlNode statement = SqlParser.create(text, config).parseStmt();
             if (!(statement instanceof SqlExplain explain ? explain.getExplicandum() : statement).isA(SqlKind.QUERY)) {
                 throw new IllegalArgumentException(
-                        "SQL only reads here (expected: SELECT, WITH, VALUES or EXPLAIN PLAN FOR)");
+                        "SQL is read-only here (expected: SELECT, WITH, VALUES or EXPLAIN PLAN FOR)");
             }
         } catch (SqlParseException e) {
             throw new IllegalArgumentException(Engine.reason(e));

@@ -17,12 +17,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search indexes of a server. Any thread.
+ * The search indexes of a server. Thread-safe.
  *
- * <h2>Why a search is right</h2>
+ * <h2>Why a search is correct</h2>
  *
- * <p><b>The store is the truth, and an index only proposes.</b> An index describes records, whatever the time is. It
- * also has those that have ended but are not freed yet, because on a replica such an entry can come back.
+ * <p><b>The store is authoritative, and an index only proposes candidates.</b> An index describes records regardless of
+ * the time. It includes dead ones that are not yet freed, because on a replica such an entry can come back.
  *
  * <p><b>No change is missed.</b> The store reports each change of a key under its partition's lock, and the key goes
  * into that partition's {@link KeyQueue}. A {@link Batch} later reads the entry as it is then, so only the key matters
@@ -33,19 +33,19 @@ import org.jspecify.annotations.Nullable;
  * <p><b>An acknowledged write is found.</b> Each queue counts its changes. A search reads these counts, and indexes
  * keys itself until all of them are reached. Only then does it take the read lock.
  *
- * <p><b>An entry that has ended is not found.</b> A delete and an eviction are changes. Time, tags, patterns and a
- * failing SSD end entries without one. So the {@link DocumentTable} has each entry's earliest expiry time, and whether
- * it has tags. A {@link IndexSearch} asks the store wherever that leaves a doubt, and for every entry that it reads. If
- * the entry may have changed since it was indexed, it is tested against the query again.
+ * <p><b>A dead entry is not found.</b> A delete and an eviction are changes. Expiry, tags, patterns and SSD errors
+ * remove entries without one, so the {@link DocumentTable} has each entry's earliest expiry time, and whether it has
+ * tags. An {@link IndexSearch} asks the store wherever that leaves a doubt, and for every entry that it reads. If the
+ * entry may have changed since it was indexed, it is tested against the query again.
  *
- * <p><b>An index is whole, or it is not used.</b> FLUSHDB, SWAPDB and any failure in the middle of an update end the
- * index's {@link Generation}, and a new one is built. Until then a search waits or fails, but never gets a shorter
- * list.
+ * <p><b>An index is complete, or it is not used.</b> FLUSHDB, SWAPDB and any failure in the middle of an update discard
+ * the index's {@link Generation}, and a new one is built. Until then a search waits or fails, but never returns partial
+ * results.
  *
  * <h2>Locks</h2>
  *
  * <p>The order is: a queue's turn, an index's read-write lock, a partition. A write takes only the last, so no search
- * holds it up. The read-write lock is fair, so searches and upkeep take turns.
+ * blocks it. The read-write lock is fair, so searches and maintenance take turns.
  */
 public final class Indexes implements AutoCloseable {
     private record Defined(Map<String, LiveIndex> byName, Prefixes<LiveIndex> prefixes) {

@@ -162,7 +162,7 @@ final class LiveIndex implements SearchIndex {
 
     private void refuseForAWhile(Throwable cause) {
         String why = cause.toString().replaceAll("\\s+", " ");
-        refusal = "ERR the index " + schema.name() + " has failed and is built anew, try again later: " + why;
+        refusal = "ERR the index " + schema.name() + " has failed and is being rebuilt, try again later: " + why;
         host.upkeep().after(RETRY_NS, this::retry);
     }
 

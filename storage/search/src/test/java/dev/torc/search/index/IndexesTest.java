@@ -389,7 +389,7 @@ class IndexesTest {
                     .isInstanceOf(MemoryExhaustedException.class);
             for (int i = 0; i < 2; i++) {
                 assertThatThrownBy(() -> store.count("i", "*"))
-                        .hasMessageStartingWith("ERR the index i has failed and is built anew");
+                        .hasMessageStartingWith("ERR the index i has failed and is being rebuilt");
             }
         }
         upkeep.settle();

@@ -9,12 +9,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a sample of a keyspace's keys, and makes the {@link HitCurve} of it.
+ * Estimates the {@link HitCurve} from a sample of the keys.
  *
- * <p>A key is in the sample if its hash ends in enough zeros. So the sample sees every request for its keys, and one
- * key in n behaves in an n-th of the memory as all keys do in all of it. The sample begins with all keys. It is halved
+ * <p>A key is in the sample if its hash ends in enough zeros, so the sample sees every request for its keys, and one
+ * key in n behaves in 1/n of the memory as all keys do in all of it. The sample begins with all keys. It is halved
  * whenever it takes too much memory or work ({@link SampleRate}). If it has become much smaller than necessary, it
- * begins anew.
+ * restarts.
  *
  * <p>{@link #samples} needs no lock. All other methods take this object's monitor, and no other lock. The caller may
  * hold partitions.

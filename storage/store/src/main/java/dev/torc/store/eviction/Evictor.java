@@ -8,7 +8,7 @@ import dev.torc.store.eviction.EvictionPolicy.Family;
  *
  * <h2>State</h2>
  *
- * Bit 9 says under every policy whether the entry has an expiry time. So volatile policies and the crawler need not
+ * Bit 9 says under every policy whether the entry has an expiry time, so volatile policies and the crawler need not
  * read records. Bits 0 to 8 belong to the policy's family ({@link RecencyStamps}, {@link FrequencyCounter},
  * {@link TinyLfu}). Every value is valid in every family, so the policy may change at any time. Until their next use,
  * entries then count as what their bits happen to mean, as in Redis. {@link #neutral} gives them a fair state.
@@ -26,10 +26,10 @@ import dev.torc.store.eviction.EvictionPolicy.Family;
  * long slot = evictor.victim();                    // 0: no candidate seen
  * </pre>
  *
- * Reading a bucket costs one cache miss and shows about six candidates. Three buckets come within a few tenths of a per
- * cent of the hit ratio that an exact order of all entries would give. The choice of the partition matters more: the
+ * Reading a bucket costs one cache miss and shows about six candidates. Three buckets come within a few tenths of a
+ * percent of the hit ratio that an exact order of all entries would give. The choice of the partition matters more: the
  * fuller a partition is, the likelier it must be chosen. If each partition evicted only for its own new entries, their
- * sizes would drift apart as soon as values differ in size. That would cost up to nine per cent of the hit ratio.
+ * sizes would drift apart as soon as values differ in size. That would cost up to 9% of the hit ratio.
  * {@code KeyspaceMemory} chooses it.
  *
  * <p>A hit touches only the state that it is given and fields of this object. Only {@link #configure} allocates on the

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The databases of a cluster whose keys all stay on one shard. Immutable.
+ * Pinned (whole) databases, whose keys all stay on one shard. Immutable.
  *
  * <p>Each key has a <em>home slot</em>, and the shard that owns this slot serves the key, moves it and backs it up. The
  * home slot is the key's hash slot, except in a whole database: there all keys have the same one, the slot of the
  * database's number. A key keeps its name, its hash and its partition, so only code that asks who owns a key needs this
  * class.
  *
- * <p>Whole databases are numbered from 16 on. A server has none of these by default. So they are empty when they are
+ * <p>Whole databases are numbered from 16 on. A server has none of these by default, so they are empty when they are
  * added, and a node that does not know of them refuses their data.
  */
 public final class WholeDatabases {

@@ -8,12 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far some data has heard a source of changes, such as another region. A source writes a log with partitions, and
- * each partition has a mark. Immutable.
+ * Source offsets: how far a shard has applied each partition of a source's log. Immutable.
  *
- * @param log identifies the log in which the offsets count
- * @param partitions the highest number of partitions that the source has said it writes to
- * @param byPartition a partition that is missing has heard nothing
+ * @param log the log that the offsets refer to
+ * @param partitions the highest partition count that the source has announced
+ * @param byPartition the offsets; nothing has been applied from a missing partition
  */
 public record Marks(String log, int partitions, SortedMap<Integer, Mark> byPartition) {
     public static final int PARTITIONS_MAX = 10_000;

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small texts that are kept in addition to the data, each with a number. Replicas, snapshots and restarts keep them.
- * Examples are libraries of functions, and tasks that continue after a failover. The first word of a text names its
+ * Metadata records: small strings stored alongside the data, each with a number. Replicas, snapshots and restarts keep
+ * them. Examples are function libraries, and tasks that continue after a failover. The first word of a text names its
  * owner. The store does not interpret the texts.
  *
  * <p>Anybody may read them. The keyspace changes them through its {@link NotesEditor}, with all partitions locked.

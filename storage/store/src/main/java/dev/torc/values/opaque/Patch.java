@@ -5,8 +5,8 @@ import dev.torc.memory.PageHeap;
 import dev.torc.values.Varints;
 
 /**
- * A change of an opaque value: it may make the value longer, and overwrites some of its bytes. The journal gets these
- * bytes as they are. A value gets shorter only by being stored anew.
+ * A partial update of an opaque value, which may extend it and overwrites some of its bytes. It is journaled verbatim.
+ * A value shrinks only by being replaced.
  *
  * <pre>
  * 4   the value's length afterwards; new bytes are zero at first. The top bit marks a value's last piece

@@ -135,7 +135,7 @@ class ProxyUsersTest {
         assertThat(ask(client, "SET other 1")).startsWith("-NOPERM ");
         assertThat(ask(client, "EXEC")).startsWith("-EXECABORT ");
         ask(client, "WATCH shop:a");
-        assertThat(ask(client, "AUTH default x")).startsWith("-ERR another user while keys are watched");
+        assertThat(ask(client, "AUTH default x")).startsWith("-ERR cannot change the user while keys are watched");
         ask(client, "MULTI");
         ask(client, "EVAL return(redis.call('set','{shop:a}','1')) 0");
         ask(client, "SET shop:a 5");
@@ -190,7 +190,7 @@ class ProxyUsersTest {
                 .isEqualTo("+OK");
         RespConnection client = client(0, "shop", "secret");
         assertThat(ask(connect(PROXIES.getFirst().port()), "AUTH shop secret"))
-                .isEqualTo("-QUOTA user 'shop' has as many connections as it may have");
+                .isEqualTo("-QUOTA user 'shop' has reached its connection limit");
         await().until(() -> ask(client, "GET shop:a").startsWith("-QUOTA "));
         assertThat(ask(admin, "CLIENT LIST")).contains(" user=shop ").contains(" user=admin ");
         assertThat(ask(admin, "ACL DELUSER shop nobody")).isEqualTo(":1");

@@ -26,14 +26,14 @@ class FailoverTimesTest {
     private static final int MAX_SECONDS = Integer.getInteger("torc.seconds", 86_400);
 
     private static final String TEXT = """
-            Written by this command, on %s:
+            Generated, on %s:
 
             ```
             ./torc test FailoverTimesTest -Dtorc.failovers=%d -Dtorc.seconds=%d
             ```
 
-            One manager, one shard and its replicas run on one machine, each in a process of its own. Four connections
-            write all the time, each time to a new key. The pause is the longest time without an acknowledged write, from
+            One manager, one shard and its replicas run on one machine, as separate processes. Four connections
+            continuously write new keys. The pause is the longest time without an acknowledged write, from
             the fault on. Afterwards every acknowledged key is read again.
 
             | fault | runs | median pause | longest pause | errors | outcome unknown | acknowledged | lost | lost within |
@@ -41,9 +41,9 @@ class FailoverTimesTest {
             %s
 
             - *Errors* are replies other than redirects. Redirects (MOVED) are followed by every cluster client.
-            - *Outcome unknown*: the connection ended before the reply came, or the server said that it cannot tell.
+            - *Outcome unknown*: the connection closed before the reply, or the server said that it cannot tell.
             - *Lost within*: the longest span of time from which one failover lost acknowledged writes, as far as the
-              client can tell. The promise is 1,000 ms, and 0 writes where replies wait for a replica.
+              client can tell. The guarantee is 1,000 ms, and 0 writes where replies wait for a replica.
 
             Machine: %d cores, with %.1f to %.1f runnable processes, the cluster's own among them%s.
             """;

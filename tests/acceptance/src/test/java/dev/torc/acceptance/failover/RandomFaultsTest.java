@@ -26,7 +26,7 @@ class RandomFaultsTest {
     private static final long SHORT_SEED = 3775;
 
     private static final String TEXT = """
-            Written by this command, on %s, with seed %d:
+            Generated, on %s, with seed %d:
 
             ```
             ./torc test RandomFaultsTest -Dtorc.faults=%d
@@ -42,7 +42,7 @@ class RandomFaultsTest {
             digest. What the clients saw is checked for each key: with waiting replicas it must be linearizable. By
             default a failover may lose what was acknowledged within one second.
 
-            | mode | rounds | commands | histories too hard to check | histories that are wrong |
+            | mode | rounds | commands | inconclusive histories | invalid histories |
             |---|---|---|---|---|
             %s
             """;

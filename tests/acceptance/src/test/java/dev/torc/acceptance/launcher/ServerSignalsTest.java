@@ -98,7 +98,7 @@ class ServerSignalsTest {
         byte[] saved = Files.readAllBytes(directory.resolve("dump.rdb"));
         Process second = start("--key-load-delay", "1000");
         try (BufferedReader log = second.inputReader(UTF_8)) {
-            logUpTo(log, " starts, pid");
+            logUpTo(log, " is starting, pid");
             while (!isLoading()) {
                 assertThat(second.isAlive()).isTrue();
             }
@@ -121,7 +121,7 @@ class ServerSignalsTest {
         Files.createDirectory(directory.resolve("dump.rdb"));
         Process process = start();
         assertThat(new String(process.getInputStream().readAllBytes(), UTF_8))
-                .contains("Cannot start: snapshot " + directory.resolve("dump.rdb") + " is a folder");
+                .contains("Cannot start: snapshot " + directory.resolve("dump.rdb") + " is a directory");
         assertThat(process.waitFor()).isEqualTo(1);
     }
 }

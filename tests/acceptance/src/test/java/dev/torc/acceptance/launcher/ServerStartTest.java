@@ -61,7 +61,7 @@ class ServerStartTest {
         try {
             await().until(() -> Files.exists(pid) && Files.readString(pid).equals(process.pid() + "\n"));
             await().until(() -> Files.readString(log).contains("Ready to accept connections"));
-            assertThat(Files.readString(log)).contains("starts, pid " + process.pid());
+            assertThat(Files.readString(log)).contains("is starting, pid " + process.pid());
             Signals.send("TERM", process.pid());
             assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
             assertThat(pid).doesNotExist();
@@ -133,7 +133,7 @@ class ServerStartTest {
             Path pid = directory.resolve("torc.pid");
             Process process = start(taken.getLocalPort(), "--pidfile", pid.toString());
             BufferedReader output = process.inputReader(UTF_8);
-            assertThat(output.readLine()).contains("starts, pid");
+            assertThat(output.readLine()).contains("is starting, pid");
             long startNs = System.nanoTime(); // only now, because a busy machine starts a JVM slowly
 
             assertThat(output.lines())

@@ -20,7 +20,7 @@ class PartitionsTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
 
     private static final String COMMAND = """
-            Written by this command, as root, on %s, with seed %d:
+            Generated, as root, on %s, with seed %d:
 
             ```
             ./torc test PartitionsTest -Dtorc.partitions=%d
@@ -30,7 +30,7 @@ class PartitionsTest {
 
     private static final String CLUSTER = """
             Three managers, two shards with two replicas each, a proxy and an application with the Java client each have a
-            network namespace. A firewall drops their packets, and tells neither end. Each fault comes alone, and then in
+            network namespace. A firewall silently drops their packets. Each fault is injected alone, and then in
             random pairs, with `min-replicas-to-ack 1` or without it. Most last about ten seconds, the black hole 29.
 
             Clients write, invalidate, lock and read at every node, on both sides of each cut. The test fails if:
@@ -45,7 +45,7 @@ class PartitionsTest {
 
     private static final String REGIONS = """
             Two regions of one server, their relays and Kafka each have a network namespace. A firewall drops the packets of
-            the relays. A client changes rows in both regions, and tells the caches by writes, DEL, tags and patterns. The
+            the relays. A client changes rows in both regions, and updates the caches with writes, DEL, tags and patterns. The
             test fails if a value is older than a change in its own region, or than one for which `REGION FRESH` vouches.
             It also fails if a region vouches for its data and lacks a replicated value.
 

@@ -80,7 +80,7 @@ final class SplitRegions implements Regions {
         long gaps = 0;
         for (String region : NAMES) {
             gaps += Files.readAllLines(hosts.log(relay(region))).stream()
-                    .filter(line -> line.contains("Other regions forget"))
+                    .filter(line -> line.contains("Other regions will invalidate"))
                     .count();
         }
         return gaps;

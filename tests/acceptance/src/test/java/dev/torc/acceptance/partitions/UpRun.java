@@ -83,7 +83,7 @@ final class UpRun {
         Time.tell(host + " is cut off");
         hosts.isolate(List.of(host));
         alive.remove(host);
-        machines.awaitLine(host, "cannot show how old its data is");
+        machines.awaitLine(host, "cannot bound its staleness");
         hosts.await("the others go on", () -> alive.contains(primary()));
         awaitWrites();
         hosts.heal();

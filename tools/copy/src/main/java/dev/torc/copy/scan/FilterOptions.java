@@ -10,7 +10,7 @@ public final class FilterOptions {
     @Option(names = "--db", paramLabel = "N", description = "only this database (default: all)")
     private @Nullable Integer database;
 
-    @Option(names = "--match", paramLabel = "PATTERN", description = "only keys like this, as in SCAN")
+    @Option(names = "--match", paramLabel = "PATTERN", description = "only keys that match this pattern, as in SCAN")
     private String pattern = "";
 
     public Filter filter(Terminal terminal) {

@@ -52,8 +52,7 @@ public final class EndpointOptions {
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description = "give up when the server has not connected, or not answered anything, for so long"
-                    + " (default: ${DEFAULT-VALUE})")
+            description = "connect and reply timeout (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 10;
 
     /**

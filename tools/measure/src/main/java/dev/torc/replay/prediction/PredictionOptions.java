@@ -16,7 +16,7 @@ public final class PredictionOptions {
             names = "--ssd",
             paramLabel = "SIZE",
             converter = Quantity.Bytes.class,
-            description = "predict the hit ratio with and without so much SSD; needs no server and no drive")
+            description = "predict the hit ratio with and without an SSD of this size, offline")
     private @Nullable Double ssd;
 
     @Option(

@@ -162,7 +162,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
             try {
                 turn();
             } catch (Throwable e) {
-                LOG.error("Event loop {} goes on after an error", index, e);
+                LOG.error("Error in event loop {}; continuing", index, e);
                 LockSupport.parkNanos(AFTER_FAILURE_NS); // limits the log lines of a failure that persists
             }
         }
@@ -295,7 +295,7 @@ final class EpollLoop extends AbstractLoop implements Runnable {
             }
         } catch (AcceptException e) {
             if (!acceptTroubleLogged) {
-                LOG.warn("Connections are waiting that cannot be accepted: {}", e.getMessage());
+                LOG.warn("Cannot accept pending connections: {}", e.getMessage());
                 acceptTroubleLogged = true;
             }
             pauseAccepting(true);

@@ -144,7 +144,7 @@ final class NettyListener extends ChannelInboundHandlerAdapter implements Listen
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (!acceptTroubleLogged) {
-            LOG.warn("Connections are waiting that cannot be accepted: {}", cause.getMessage());
+            LOG.warn("Cannot accept pending connections: {}", cause.getMessage());
             acceptTroubleLogged = true;
         }
         channel.config().setAutoRead(false);

@@ -68,7 +68,7 @@ final class BoringSsl {
     static @Nullable String obstacle(TlsConfig settings, TlsRules rules, PrivateKey key) {
         if (settings.clientCertificates() != ClientCertificates.NO) {
             if (settings.library() != Library.BORINGSSL) {
-                return "takes only clients' keys of RSA, P-256 and P-384. If yours are such, set tls-library boringssl";
+                return "accepts only client keys of RSA, P-256 and P-384. If yours qualify, set tls-library boringssl";
             }
             if (rules.securityLevel() > 0) {
                 return "cannot hold clients' certificates to the @SECLEVEL of tls-ciphers";
@@ -84,8 +84,8 @@ final class BoringSsl {
             return "cannot leave out a suite of TLS 1.3, as tls-ciphersuites does";
         }
         if (!OpenSsl.isAvailable()) {
-            return "does not load. It needs Linux with glibc on x86-64 or ARM64, and a folder that allows programs:"
-                    + " TORC_JAVA_OPTS=-Dio.netty.native.workdir=DIR";
+            return "does not load. It needs Linux with glibc on x86-64 or ARM64, and a directory that"
+                    + " allows execution: TORC_JAVA_OPTS=-Dio.netty.native.workdir=DIR";
         }
         return rules.protocols().contains(TlsRules.TLS_12) ? missingCipher(rules, key) : null;
     }

@@ -86,7 +86,7 @@ public final class ReloadingTls<T> {
         } catch (IOException | RuntimeException e) {
             if (!found.equals(versionRefused)) {
                 versionRefused = found;
-                LOG.warn("Changed TLS files are refused, and the former ones stay in use: {}", e.getMessage());
+                LOG.warn("Changed TLS files are invalid; keeping the previous ones: {}", e.getMessage());
             }
         }
     }

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
-/** Counts how often clients had to give way, and names them in the log. Any thread. */
+/** Counts how often shared budgets were reclaimed from clients, and logs the clients. Thread-safe. */
 public final class Shortages {
     private static final long QUIET_MS = 60_000;
 

@@ -31,7 +31,7 @@ final class BloomErrors {
             + (BloomFilter.BYTES_MAX >> 20) + " MB. Divide the items among several keys";
     static final String CANNOT_GROW = "ERR problem inserting into filter: it cannot grow beyond "
             + (BloomFilter.BYTES_MAX >> 20) + " MB or " + Sizing.LAYERS_MAX
-            + " layers. Build it anew with the capacity that it needs, or use several keys";
+            + " layers. Recreate it with a larger capacity, or use several keys";
     static final String NO_CHUNKS = "ERR Torc's Bloom filters differ from Redis's, so there are no chunks to exchange."
             + " Use DUMP and RESTORE between Torc servers, or add the items again";
 }

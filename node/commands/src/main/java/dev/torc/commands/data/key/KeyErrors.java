@@ -13,12 +13,12 @@ final class KeyErrors {
             ErrorReply.of("ERR NX and XX, GT or LT options at the same time are not compatible");
     static final ErrorReply EXPIRE_GT_AND_LT =
             ErrorReply.of("ERR GT and LT options at the same time are not compatible");
-    static final ErrorReply FREQ_NEEDS_LFU = ErrorReply.of(
-            "ERR An LFU maxmemory policy is not selected, so nobody counts how often a key is used. CONFIG SET "
-                    + "maxmemory-policy allkeys-lfu begins to count.");
-    static final ErrorReply IDLETIME_NEEDS_LRU = ErrorReply.of(
-            "ERR An LFU maxmemory policy is selected, so nobody notes when a key is used. CONFIG SET maxmemory-policy "
-                    + "allkeys-lru begins to note it.");
+    static final ErrorReply FREQ_NEEDS_LFU =
+            ErrorReply.of("ERR An LFU maxmemory policy is not selected, so access frequency is not tracked. Use"
+                    + " CONFIG SET maxmemory-policy allkeys-lfu.");
+    static final ErrorReply IDLETIME_NEEDS_LRU =
+            ErrorReply.of("ERR An LFU maxmemory policy is selected, so idle time is not tracked. Use CONFIG SET"
+                    + " maxmemory-policy allkeys-lru.");
     static final ErrorReply BAD_DUMP = ErrorReply.of("ERR DUMP payload version or checksum are wrong");
     static final ErrorReply BAD_DATA_FORMAT = ErrorReply.of("ERR Bad data format");
     static final ErrorReply BAD_TTL = ErrorReply.of("ERR Invalid TTL value, must be >= 0");

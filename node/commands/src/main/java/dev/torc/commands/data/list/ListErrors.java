@@ -7,8 +7,8 @@ final class ListErrors {
     static final ErrorReply INDEX_OUT_OF_RANGE = ErrorReply.of("ERR index out of range");
     static final ErrorReply COUNT_NEGATIVE = ErrorReply.of("ERR COUNT can't be negative");
     static final ErrorReply MAXLEN_NEGATIVE = ErrorReply.of("ERR MAXLEN can't be negative");
-    static final ErrorReply RANK_ZERO = ErrorReply.of(
-            "ERR RANK can't be zero: 1 begins with the first match, 2 with the second, -1 with the last one from the end on");
+    static final ErrorReply RANK_ZERO =
+            ErrorReply.of("ERR RANK can't be zero: 1 is the first match, 2 the second, and -1 the last");
 
     private ListErrors() {}
 

@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Load leases on missing and ageing keys, against cache stampedes (single flight). Of many clients that want a value,
- * one gets a lease with a token, loads the value and stores it with the token. The token becomes invalid when another
- * client or region changes or deletes the key, when one of its tags is invalidated, and when its time is over. So the
- * origin is asked once, and a slow loader never replaces a new value by an old one. If the client disconnects, the next
- * one that asks gets the lease.
+ * Load leases on missing and stale keys, which prevent cache stampedes (single flight). Of many clients that want a
+ * value, one gets a lease with a token, loads the value and stores it with the token. The token becomes invalid when
+ * another client or region changes or deletes the key, when one of its tags is invalidated, and when it expires. The
+ * origin is therefore queried once, and a slow loader never overwrites a fresh value with a stale one. If the client
+ * disconnects, the next one that asks gets the lease.
  *
- * <p>When all leases take too much memory, the oldest ones of the {@linkplain QuotaUsage largest holder} end early.
- * Their values are refused, and the clients that wait for them may load. Each partition has room of its own for a few
- * leases, so that the usual lease writes nothing that partitions share.
+ * <p>When all leases take too much memory, the oldest ones of the {@linkplain QuotaUsage largest holder} are revoked.
+ * Their values are refused, and the clients that wait for them may load. Each partition reserves room for a few leases,
+ * so that the usual lease writes nothing that partitions share.
  *
  * <p>Leases are in memory only: after a restart or a failover no token is valid. Callers hold the lock of the key's
  * partition.

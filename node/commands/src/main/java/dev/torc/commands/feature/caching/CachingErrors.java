@@ -9,9 +9,9 @@ final class CachingErrors {
     static final ErrorReply BAD_NUMBER =
             ErrorReply.of("ERR number of an invalidation (expected: from 0 to that of a clock that is a week ahead)");
     static final ErrorReply BAD_TAG_COUNT =
-            ErrorReply.of("ERR number of tags (expected: 1 to 50, and as many tags behind it)");
+            ErrorReply.of("ERR number of tags (expected: 1 to 50, followed by that many tags)");
 
-    static final ErrorReply TOO_MANY_TAGS = ErrorReply.of("ERR too many tags (expected: at most 50 a key)");
+    static final ErrorReply TOO_MANY_TAGS = ErrorReply.of("ERR too many tags (expected: at most 50 per key)");
 
     static final ErrorReply BAD_WAIT = ErrorReply.of("ERR WAIT (expected: 0 to 600000 milliseconds)");
 

@@ -276,8 +276,8 @@ public final class PatternInvalidations implements WaitingPatterns {
         if (!walk.isOverfull && keyspace.notes().spared().room() <= 0) {
             walk.isOverfull = true;
             log.warn(
-                    "More than {} keys were written while INVALIDATE MATCH walks. Further matching keys miss until it"
-                            + " is done",
+                    "More than {} keys were written during an INVALIDATE MATCH scan. Further matching keys"
+                            + " miss until it finishes",
                     SparedNotes.KEYS_MAX);
         }
     }

@@ -27,12 +27,12 @@ public final class TagLosses {
         if (now.replacedNumbers() != replacedNumbers) {
             server.log()
                     .warn(
-                            "{} replaced. Such numbers come with RESTORE,"
-                                    + " a file or another server. If this goes on, check the clocks",
+                            "{} replaced. The source is RESTORE, a file or another server. If this continues, check"
+                                    + " the clocks",
                             Plural.of(
                                     now.replacedNumbers() - replacedNumbers,
-                                    "number of an invalidation lay in the future and was",
-                                    "numbers of invalidations lay in the future and were"));
+                                    "invalidation number was in the future and was",
+                                    "invalidation numbers were in the future and were"));
             replacedNumbers = now.replacedNumbers();
             quietUntilMs = nowMs + PAUSE_MS;
         }

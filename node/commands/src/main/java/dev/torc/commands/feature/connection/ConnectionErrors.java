@@ -21,7 +21,7 @@ final class ConnectionErrors {
     }
 
     static String tooManyConnections(String user) {
-        return "QUOTA user '" + user + "' has as many connections as it may have";
+        return "QUOTA user '" + user + "' has reached its connection limit";
     }
 
     static String noSuchUser(String user) {

@@ -11,11 +11,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who holds how much of one budget. The <em>largest</em> holder is found in three steps: the user with the most, that
- * user's host with the most, and that host's connection with the most. So more connections gain nothing against another
- * host or user. Closed connections count as one, so reconnecting gains nothing either.
+ * Tracks each client's share of one budget. The <em>largest</em> holder is the heaviest connection of the heaviest host
+ * of the heaviest user. Closed connections count as one, so neither extra connections nor reconnecting gains anything.
  *
- * <p>This is hierarchical max-min fairness. Each method locks the object, and takes no other lock.
+ * <p>This is hierarchical max-min fairness. Each method takes only this object's lock.
  */
 public final class QuotaUsage<T extends QuotaItem> {
     /** All holders, a user, a host or a connection. It exists while it holds something. */

@@ -23,7 +23,7 @@ final class MarksCommand {
     static void marks(Call call) {
         String source = call.text(2);
         if (!RegionClocks.isSource(source)) {
-            throw new CommandException("ERR source (expected: the name of a region, or KIND:NAME, in small letters)");
+            throw new CommandException("ERR source (expected: the name of a region, or KIND:NAME, in lowercase)");
         }
         SourceMarks marks = SourceMarks.of(call.server());
         try {

@@ -15,7 +15,7 @@ final class RegionErrors {
     static final String OTHER_MODE =
             "one region replicates this key and the other does not (expected: the same region-replicate in both)";
     static final ErrorReply BAD_PAIRS =
-            ErrorReply.of("ERR a key without its event (expected: key event, and as many more such pairs as you like)");
+            ErrorReply.of("ERR a key without its event (expected: one or more pairs of a key and an event)");
     static final ErrorReply BAD_FORGET = ErrorReply.of(
             "ERR what to forget (expected: TAG and hashes of tags, or SLOTS, the first and last slot, and perhaps TAGGED)");
     static final ErrorReply BAD_INVALIDATION =

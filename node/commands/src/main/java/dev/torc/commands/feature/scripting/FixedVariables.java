@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>a helper function whose own upvalues are all fixed.
  * </ul>
  *
- * <p>Globals are read-only. So a function whose upvalues are all fixed can change nothing that another call sees, and
- * several threads may run it at once.
+ * <p>Globals are read-only, so a function whose upvalues are all fixed can change nothing that another call sees, and
+ * several threads may run it concurrently.
  */
 final class FixedVariables extends SyntaxWalk {
     private final Set<Variable> constants = new HashSet<>();

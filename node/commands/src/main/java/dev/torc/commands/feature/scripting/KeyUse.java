@@ -19,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a script or function only uses the keys that it is called with. Then only these are locked, otherwise
  * all. The answer is yes if each key in each {@code redis.call} comes from the list of keys, if that list is only read,
- * and if {@code redis} is not used in any other way. In doubt the answer is no. Valkey's {@code server} counts as
+ * and if {@code redis} is not used in any other way. The analysis is conservative. Valkey's {@code server} counts as
  * {@code redis}.
  *
  * <p>The list and its keys are followed through variables that are never assigned, through loops over the list, and
  * into the parameters of helper functions. A parameter is a key if every call passes one.
  *
- * <p>A wrong yes would cost an error reply and no more: each command of a script is checked against the held locks.
+ * <p>A false positive would only cause an error reply, because each command of a script is checked against the held
+ * locks.
  */
 final class KeyUse {
     private static final LuaString REDIS = LuaString.of("redis");

@@ -87,7 +87,7 @@ public final class Libraries {
             return Library.load(source, server, new LoadBudget());
         } catch (CommandException e) {
             // The library was valid when it was added, perhaps in another version of Torc.
-            server.log().error("A library of functions cannot be used: {}", e.reply());
+            server.log().error("Cannot load a function library: {}", e.reply());
             return new Library(nameIn(source), source, Map.of(), false);
         }
     }

@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  * A primary's side of a {@link ClusterSearch}: {@code TORC SEARCH user definition milliseconds question index [argument
  * ...]} and {@code TORC USED key [key ...]}.
  *
- * <p><b>Why no entry is missed or doubled.</b> A part has the slots that the shard owns in one version of the topology.
- * So a move's target leaves out its copy, and the source what it has yet to delete. The part counts only if a GET of
- * each of these slots would be answered under that version, both before and after the search:
+ * <p><b>Why no entry is missed or duplicated.</b> A part has the slots that the shard owns in one version of the
+ * topology, so a migration's target omits its copy, and the source omits what it has yet to delete. The part counts
+ * only if a GET of each of these slots would be answered under that version, both before and after the search:
  *
  * <ul>
- *   <li>The primary has its lease. So no successor has acknowledged a write.
- *   <li>None of its slots is frozen. A source freezes slots before it gives them away, until it has the next version.
- *       So no target has acknowledged a write.
+ *   <li>The primary has its lease, so no successor has acknowledged a write.
+ *   <li>None of its slots is frozen. A source freezes slots before it gives them away, until it has the next version,
+ *       so no target has acknowledged a write.
  * </ul>
  */
 final class ShardSearch {

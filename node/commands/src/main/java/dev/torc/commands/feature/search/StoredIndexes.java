@@ -149,7 +149,8 @@ public final class StoredIndexes {
                     call,
                     this::dropAll,
                     answer -> answer instanceof Failure(String error)
-                            ? new Failure("PARTIAL this shard's keys are deleted. To drop the indexes failed: " + error)
+                            ? new Failure(
+                                    "PARTIAL this shard's keys are deleted, but dropping the indexes failed: " + error)
                             : answer);
         } else {
             store.changeLocally(this::dropAll).writeTo(call.reply());

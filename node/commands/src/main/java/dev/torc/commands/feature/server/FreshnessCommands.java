@@ -89,7 +89,7 @@ final class FreshnessCommands {
         if (!named.stream().allMatch(name -> regions.contains(name) || RegionClocks.isOutside(name))) {
             throw new CommandException("ERR regions '" + String.join(" ", named) + "' (expected: "
                     + (known.isEmpty() ? "" : "some of " + String.join(" ", known) + ", or ")
-                    + "KIND:NAME in small letters)");
+                    + "KIND:NAME in lowercase)");
         }
         return named.isEmpty() ? known : named;
     }

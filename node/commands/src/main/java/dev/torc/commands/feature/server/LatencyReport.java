@@ -12,18 +12,17 @@ import java.util.Set;
 /** LATENCY DOCTOR: explains slow events and gives advice. */
 final class LatencyReport {
     private static final String SLOW_COMMANDS =
-            "A slow command keeps the other clients of its event loop waiting. SLOWLOG GET lists the slow ones. Use SCAN "
-                    + "instead of KEYS, and divide values of many megabytes.";
+            "A slow command blocks the other clients of its event loop. SLOWLOG GET lists the slow"
+                    + " ones. Use SCAN instead of KEYS, and split values of many megabytes.";
     private static final String SLOW_LOG =
             "The slow log misses some of these commands. This lets it record them: CONFIG SET slowlog-log-slower-than ";
     private static final String PROCESSOR =
-            "Work that is always short took long, so the server did not get a processor in time. Look for other busy "
-                    + "programs, for swapping, and for an overloaded host if this is a virtual machine. redis-cli "
-                    + "--intrinsic-latency 60 measures the machine alone. Pauses of Java's garbage collector are logged "
-                    + "with TORC_JAVA_OPTS=-Xlog:gc.";
+            "Normally fast work took long, so the server was short of CPU. Check for other busy"
+                    + " programs, swapping, or an overloaded VM host. redis-cli --intrinsic-latency 60"
+                    + " measures the machine alone. Log garbage collection pauses with TORC_JAVA_OPTS=-Xlog:gc.";
     private static final String EVICTION =
-            "A large value that comes into a full cache pushes many small ones out, and its client waits for that. Raise "
-                    + "maxmemory, or store smaller values.";
+            "Writing a large value to a full cache evicts many small ones, and its client waits for"
+                    + " that. Raise maxmemory, or store smaller values.";
 
     private LatencyReport() {}
 

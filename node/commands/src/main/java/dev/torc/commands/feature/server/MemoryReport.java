@@ -22,8 +22,8 @@ final class MemoryReport {
         StringJoiner out = new StringJoiner("\n- ", "- ", "\n").setEmptyValue("Nothing stands out.\n");
         if (memory.peak() > memory.used() * 3 / 2) {
             out.add("Data takes " + mb(memory.used()) + " and took " + mb(memory.peak())
-                    + " at its peak. Pages that are "
-                    + "empty now go back to the system by themselves, and at once with MEMORY PURGE.");
+                    + " at its peak. Empty pages are returned to the system automatically, or immediately with"
+                    + " MEMORY PURGE.");
         }
         if (isMuchMore(memory.held(), memory.used())) {
             out.add("There are gaps of " + mb(memory.held() - memory.used()) + " between values. That is usual after "
@@ -40,9 +40,8 @@ final class MemoryReport {
         }
         if (clients > 0 && memory.network() / clients > CLIENT_BUFFERS_BIG) {
             out.add("Clients' buffers take " + memory.network() / clients / 1024
-                    + " KB each on average. CLIENT LIST shows "
-                    + "in tot-mem whose are large: of clients that send long pipelines, or that read slowly. "
-                    + "maxmemory-clients bounds them all together.");
+                    + " KB each on average. Check tot-mem in CLIENT LIST for clients with deep pipelines or"
+                    + " slow reads. maxmemory-clients limits the total.");
         }
         return out.toString();
     }

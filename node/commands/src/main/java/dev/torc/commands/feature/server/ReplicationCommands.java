@@ -203,7 +203,7 @@ public final class ReplicationCommands {
         }
         Cluster cluster = call.server().cluster();
         if (cluster == null) {
-            throw new CommandException("ERR this server is no node of a cluster (expected: --cluster-managers)");
+            throw new CommandException("ERR this server is not a cluster node (expected: --cluster-managers)");
         }
         String answer = cluster.answer(call.client(), call.text(2));
         if (answer != null && answer.startsWith("ERR ")) {

@@ -6,7 +6,7 @@ import dev.torc.protocol.reply.ErrorReply;
  * Errors of the commands about the server, its files and its replicas. Texts that Redis has too are worded as there.
  */
 final class ServerErrors {
-    static final ErrorReply MIN_NOT_POSITIVE = ErrorReply.of("ERR MIN (expected: 1 or more uses a second)");
+    static final ErrorReply MIN_NOT_POSITIVE = ErrorReply.of("ERR MIN (expected: 1 or more accesses per second)");
     static final ErrorReply NO_PRIMARY_HERE = ErrorReply.of(
             "ERR this server does not act as primary now, so it cannot say what has changed (expected: the primary)");
     static final ErrorReply SAVE_RUNNING = ErrorReply.of("ERR Background save already in progress");

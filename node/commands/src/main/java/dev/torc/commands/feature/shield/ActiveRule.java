@@ -17,7 +17,7 @@ public final class ActiveRule {
         DROPPED_SETS("SETs that were not kept, because their value may be older than a delete"),
         EARLY_REFRESHES("Readers that got a miss before the key expired"),
         SAVED_LOADS("Readers that waited, and got the value of another client's load"),
-        VAIN_WAITS("Readers that waited, and had to load all the same"),
+        VAIN_WAITS("Readers that waited, and still had to load"),
 
         FORGOTTEN_KEYS("Keys whose loads were forgotten for lack of room"),
         PROVISIONAL_SETS("Values that were stored shortly after a change, and expire when the window closes"),

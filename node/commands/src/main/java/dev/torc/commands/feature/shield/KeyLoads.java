@@ -2,18 +2,18 @@ package dev.torc.commands.feature.shield;
 
 /**
  * Counts the open loads of one key, and decides which SETs are suspect. A rule with options drops all of these, and an
- * adaptive rule asks its {@link DropBudget}. Times are milliseconds of a clock that cannot be set. Guarded by the lock
- * of the key's partition.
+ * adaptive rule asks its {@link DropBudget}. Times are milliseconds of a monotonic clock. Guarded by the lock of the
+ * key's partition.
  *
- * <p>A miss opens a load, which ends with a SET or when the rule's time is over. A delete makes all open loads
- * <em>outdated</em>: they may have read the database before its change. Nobody knows whose SET arrives, so the counts
- * are upper bounds, and no SET is kept while an outdated load may be open. That ends in one of three ways:
+ * <p>A miss opens a load, which ends with a SET or when the rule's window closes. A delete makes all open loads
+ * <em>outdated</em>: they may have read the database before its change. A SET cannot be attributed to a load, so the
+ * counts are upper bounds, and no SET is kept while an outdated load may be open. That ends in one of three ways:
  *
  * <ol>
- *   <li>All open loads have sent their SET. This is soon if later readers wait instead of loading.
- *   <li>The same value has come more often than there are outdated loads. Then a later load has read it too. This ends
- *       it for readers that cannot wait, and after misses that no SET follows.
- *   <li>The time of the last outdated load is over.
+ *   <li>All open loads have sent their SET. This happens quickly if later readers wait instead of loading.
+ *   <li>With N outdated loads, the same value has arrived N+1 times, so a later load has read it too. This covers
+ *       readers that cannot wait, and misses that no SET follows.
+ *   <li>The last outdated load has timed out.
  * </ol>
  *
  * <p>A writer's SET that follows no miss looks like the end of a load, whose own SET is then one too many. So if a load

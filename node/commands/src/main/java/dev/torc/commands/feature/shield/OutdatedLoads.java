@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
  * The recent deletes that may have overtaken a load, for the server that takes their keys over. A client may send the
  * load's SET there, where nobody has counted its miss. Thread-safe.
  *
- * <p>Such a delete leaves a {@linkplain PassingNotes passing note} in the journal, ahead of its reply. So replicas, the
- * target of a slot move and a restart learn of it. A note counts only during a rule's time after {@link Takeovers}. Its
+ * <p>Such a delete leaves a {@linkplain PassingNotes passing note} in the journal, before its reply, so replicas, a
+ * migration's target and a restart learn of it. A note counts only during a rule's window after {@link Takeovers}. Its
  * text has its end in Unix milliseconds, how many milliseconds are left until then, and one of these:
  *
  * <pre>

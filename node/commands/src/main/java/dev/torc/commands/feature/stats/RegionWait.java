@@ -53,7 +53,7 @@ public final class RegionWait {
         String lacking = clocks.lacking(sinceMs);
         return lacking == null
                 ? ""
-                : "PARTIAL region " + lacking + " did not confirm it in time. It will have it when it is reached"
-                        + " again: INFO regions shows how far it is";
+                : "PARTIAL region " + lacking
+                        + " did not confirm it in time. It gets the change once it is reachable; INFO regions shows its lag";
     }
 }

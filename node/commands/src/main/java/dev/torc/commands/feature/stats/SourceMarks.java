@@ -152,7 +152,7 @@ public final class SourceMarks {
             }
         }
         if (!write(now, now.marks, arrivals)) {
-            server.log().warn("There is no room to note how far slots {} have heard. All marks are dropped", slots);
+            server.log().warn("No room to record the source offsets of slots {}. All offsets are dropped", slots);
             write(now, new TreeMap<>(), List.of());
             voidToken();
         }

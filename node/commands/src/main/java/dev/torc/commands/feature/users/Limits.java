@@ -39,7 +39,7 @@ final class Limits {
             number = -1;
         }
         if (number < 0) {
-            throw new RuleException("not a number (expected: at most so many; 0: no limit)");
+            throw new RuleException("not a number (expected: a limit, or 0 for none)");
         }
         return rule.startsWith(CONNECTIONS) ? new Limits(number, requests) : new Limits(connections, number);
     }

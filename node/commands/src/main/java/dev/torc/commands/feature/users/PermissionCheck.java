@@ -10,7 +10,7 @@ import dev.torc.memory.Memory;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses commands for which the client's user has no right. Clients of an unrestricted default user need no check. */
+/** Refuses commands that the client's user has no permission to run. An unrestricted default user skips the check. */
 public final class PermissionCheck implements AdmissionCheck {
     private final ServerState server;
     private final Users users;
@@ -56,7 +56,7 @@ public final class PermissionCheck implements AdmissionCheck {
                 && !spec.isNoAuth()
                 && !spec.name().equals("exec")
                 && isOverLimit(user)) {
-            return "QUOTA user '" + user.name() + "' may send " + user.limits().requests() + " requests a second";
+            return "QUOTA user '" + user.name() + "' may send " + user.limits().requests() + " requests per second";
         }
         if (user != null && client.proxied() && spec.name().equals("ping")) {
             return null; // the proxy itself checks whether this server answers

@@ -20,7 +20,7 @@ final class ProxiedUser {
                 || new PermissionCheck(call.server(), unlogged -> "")
                                 .refusal(client, needed, call, AdmissionCheck.Context.QUESTION)
                         != null) {
-            throw new CommandException("NOPERM only a user that may run ACL SETUSER may go on as another one");
+            throw new CommandException("NOPERM only a user that may run ACL SETUSER may act as another one");
         }
         if (!Users.of(call.server()).become(client, call.text(2))) {
             throw new CommandException("ERR User '" + call.text(2) + "' not found");

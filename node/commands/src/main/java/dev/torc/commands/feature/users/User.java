@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A user with passwords, rights and limits. Must not be changed after it was published. A change makes a copy. */
+/** A user with passwords, permissions and limits. Immutable once published; a change makes a copy. */
 public final class User {
     public static final String DEFAULT = "default";
 

@@ -126,7 +126,7 @@ class TagsTest {
 
     @Test
     void wrongNumbersOfTagsAreRefused() {
-        String error = "-ERR number of tags (expected: 1 to 50, and as many tags behind it)\r\n";
+        String error = "-ERR number of tags (expected: 1 to 50, followed by that many tags)\r\n";
         for (String tags : new String[] {"tags", "tags 0", "tags x y", "tags 2 a", "tags 51 a", "tags -1 a"}) {
             assertThat(run("set k v " + tags)).as(tags).isEqualTo(error);
         }

@@ -130,7 +130,7 @@ class LimitedUsersTest {
             for (int i = 0; i < 3; i++) {
                 assertThat(run("INCR n")).isEqualTo(":" + (3 * second + i + 1) + "\r\n");
             }
-            assertThat(run("INCR n")).isEqualTo("-QUOTA user 'shop' may send 3 requests a second\r\n");
+            assertThat(run("INCR n")).isEqualTo("-QUOTA user 'shop' may send 3 requests per second\r\n");
             assertThat(run("INCR n")).startsWith("-QUOTA ");
             assertThat(commands.run("GET", "n")).as("others go on").endsWith("\r\n" + 3 * (second + 1) + "\r\n");
             commands.advance(1_000);
@@ -148,7 +148,7 @@ class LimitedUsersTest {
         Client third = commands.newClient();
         assertThat(logIn(second)).isEqualTo(OK);
         assertThat(logIn(second)).as("again").isEqualTo(OK);
-        assertThat(logIn(third)).isEqualTo("-QUOTA user 'shop' has as many connections as it may have\r\n");
+        assertThat(logIn(third)).isEqualTo("-QUOTA user 'shop' has reached its connection limit\r\n");
         assertThat(commands.run(third, "ACL", "WHOAMI")).contains("default");
         commands.disconnect(second);
         assertThat(commands.run(third, "HELLO", "3", "AUTH", "shop", "secret")).startsWith("%7\r\n");

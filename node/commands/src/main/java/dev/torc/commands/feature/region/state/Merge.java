@@ -7,11 +7,11 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins what two regions know of a key. The result is the least upper bound of both: it does not matter in which order
- * states are merged, or how often. So regions agree as soon as each has heard of the other's last state.
+ * Merges two regions' states of a key into their least upper bound. The merge is commutative, associative and
+ * idempotent, so regions converge once each has the other's latest state.
  *
- * <p>The higher {@link KeyState#base} wins as a whole. Two states with the same one have seen the same SET or DEL. Then
- * each region's newer part of a counter counts, each element's newer state, and the newer expiry time.
+ * <p>The higher {@link KeyState#base} wins entirely. States with the same base have seen the same SET or DEL, and take
+ * the newer of each region's counter part, each element's state, and the expiry time.
  */
 public final class Merge {
     private Merge() {}
