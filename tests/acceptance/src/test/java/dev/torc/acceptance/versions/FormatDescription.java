@@ -127,7 +127,10 @@ final class FormatDescription {
 
     private void base(Path folder) throws IOException, ReflectiveOperationException {
         section("base", new String(read(folder, "base-*"), 0, 9, StandardCharsets.US_ASCII));
-        constants("snapshot.EntryFile", ".*");
+        String ofVersion2 = "SIGNATURE_2|DICTIONARIES|COMPRESSED|DICTIONARY";
+        constants("snapshot.EntryFile", "(?!(" + ofVersion2 + ")$).*");
+        section("base", field("snapshot.EntryFile", "SIGNATURE_2"));
+        constants("snapshot.EntryFile", ofVersion2);
         section("dump", field("snapshot.rdb.Rdb", "VERSION"));
         constants("snapshot.rdb.Rdb", "(?!.*_(MAX|BYTES)$).*");
     }
