@@ -313,7 +313,10 @@ class SyncCommandTest {
                     await().atMost(Duration.ofMinutes(1))
                             .until(() -> sentinel.text("SENTINEL", "FAILOVER", "group")
                                     .equals("OK"));
+                    // Sentinel closes the replica's clients as it promotes it.
                     await().atMost(Duration.ofMinutes(1))
+                            .ignoreExceptionsMatching(
+                                    e -> String.valueOf(e.getMessage()).contains("(connection closed)"))
                             .until(() -> ask(replica, "INFO", "replication").contains("role:master"));
                     assertThat(ask(replica, "INCR", "n")).isEqualTo("3");
                     await().atMost(Duration.ofMinutes(1))
