@@ -73,7 +73,7 @@ class FailuresTest {
             replay --server=HOST --columns=odd DIR/file | 'odd' (expected
             backup --server=HOST --to=ftp://x | --to 'ftp://x' (expected
             restore --server=HOST --from=ftp://x | --from 'ftp://x' (expected
-            cache policy prices --server=HOST --ttl=x | 'x' is no time
+            cache policy prices --server=HOST --ttl=x | 'x' is not a duration
             relay --server=HOST --kafka=HOST --region=e/u | 'e/u' (expected
             relay --server=HOST --kafka=HOST --region=eu --mend-rate=x | --mend-rate x (expected
             follow DIR/file --server=HOST --database=x | a database's address (expected

@@ -135,7 +135,7 @@ class ConsolePageTest {
                     .isEqualTo(true);
             browser.press("What helps …");
             browser.until("document.querySelector('.remedies')");
-            assertThat(texts(".remedies h3")).containsSubsequence("proxy", "clients", "replicas", "copies");
+            assertThat(texts(".remedies h3")).containsSubsequence("proxy", "near cache", "replicas", "copies");
             browser.press("Make copies");
             browser.until("document.querySelector('#toasts')?.textContent.includes('8 copies now, for a day')");
             await().atMost(Duration.ofMinutes(2))

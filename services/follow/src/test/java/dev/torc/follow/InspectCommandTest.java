@@ -124,7 +124,7 @@ class InspectCommandTest {
         };
         DriverManager.registerDriver(other);
         try {
-            assertThat(inspect("jdbc:other:shop", RULES).out()).contains("1 sampled, 1 right");
+            assertThat(inspect("jdbc:other:shop", RULES).out()).contains("1 sampled, 1 correct");
         } finally {
             DriverManager.deregisterDriver(other);
         }

@@ -55,7 +55,7 @@ class MysqlCommandsTest {
             Path rules = Files.writeString(folder.resolve("rules.yml"), init.out());
             String[] inspect = {"inspect", "--database", url, "--server", cache.address(), rules.toString()};
             assertThat(Printed.by(inspect).out())
-                    .contains("offers: 1 sampled, 1 right", "tokens: 1 sampled, 1 right")
+                    .contains("offers: 1 sampled, 1 correct", "tokens: 1 sampled, 1 correct")
                     .contains("products: 3 sampled, 1 correct, 1 stale, 0 changed meanwhile, 1 not comparable")
                     .contains("stale: product:1: price differs");
 

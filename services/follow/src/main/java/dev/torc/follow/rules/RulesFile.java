@@ -244,7 +244,7 @@ public final class RulesFile {
         for (NodeTuple entry : mapping.getValue()) {
             String name = text(entry.getKeyNode());
             if (entries.put(name, entry) != null) {
-                throw wrong(entry.getKeyNode(), "'" + name + "' appears twice");
+                throw wrong(entry.getKeyNode(), "'" + name + "' appears twice (expected: once)");
             }
         }
         return entries;

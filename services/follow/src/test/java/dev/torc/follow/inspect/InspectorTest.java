@@ -256,7 +256,7 @@ class InspectorTest {
         assertThat(List.of(
                         report(rules.formatted("name:{name|lower}", "lower(name) = {name|lower}")),
                         report(rules.formatted("hashed:{(a{b}c)|md5}", "md5(lower(name)) = {(a{b}c)|md5}"))))
-                .allSatisfy(lines -> assertThat(lines.getFirst()).startsWith("names: 1 sampled, 1 right"));
+                .allSatisfy(lines -> assertThat(lines.getFirst()).startsWith("names: 1 sampled, 1 correct"));
         assertThat(report(rules.formatted("name:{name|lower}", "name = {name}")))
                 .contains("  1 not comparable: the query needs name, which the key lacks");
     }

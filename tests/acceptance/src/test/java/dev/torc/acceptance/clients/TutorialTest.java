@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/tutorial.md, on free ports. In their output, … stands for any text. */
+/**
+ * Runs the commands of docs/tutorial.md, on free ports. In their output, … stands for any text, and progress lines on
+ * standard error are ignored.
+ */
 @Large
 @Timeout(600)
 class TutorialTest {
@@ -85,8 +88,9 @@ class TutorialTest {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", "exec " + line).directory(home.toFile());
         builder.environment().merge("PATH", Project.ROOT.toString(), (old, own) -> own + ":" + old);
         builder.environment().put("TORC_MANAGERS", "127.0.0.1:" + (clusterPort + 10_000));
-        started.add(
-                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start());
+        started.add(builder.redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectOutput(log.toFile())
+                .start());
         return started.getLast();
     }
 

@@ -70,7 +70,7 @@ class FullDisksTest {
                         return !manager.isRunning();
                     });
                 }
-                assertThat(Files.readString(log)).contains("No space left on device. This manager ends");
+                assertThat(Files.readString(log)).contains("No space left on device. This manager is exiting");
                 long lines = Files.readAllLines(log).size();
 
                 manager.restart(arguments);

@@ -203,7 +203,7 @@ class ThreeRegionsTest {
         assertThat(refusal("eu", SecuredKafka.PASSWORD, stranger)).contains("SSL handshake failed");
         assertThat(refusal("eu", SecuredKafka.PASSWORD, home.resolve("missing.pem")))
                 .contains("--kafka-config", "missing.pem");
-        assertThat(refusal("observer", SecuredKafka.PASSWORD, authority)).contains("the relay ends");
+        assertThat(refusal("observer", SecuredKafka.PASSWORD, authority)).contains("the relay is exiting");
         assertThat(refusal("guest", SecuredKafka.PASSWORD, authority))
                 .contains("kafka-topics.sh", "--topic torc-region-eu", "--topic torc-relay-eu");
     }
