@@ -178,9 +178,9 @@ class QueriesTest extends WithShop {
 
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
-            delete from keys => only reads
-            alter system set a = 1 => only reads
-            call prefix('a') => only reads
+            delete from keys => is read-only
+            alter system set a = 1 => is read-only
+            call prefix('a') => is read-only
             create function f as 'java.lang.Math' => Encountered "create"
             select java.lang.Math."abs"(1) => No match found
             select xmltransform('<a/>', '<b/>') => No match found
