@@ -19,6 +19,7 @@ import dev.torc.store.notes.Notes;
 import dev.torc.text.Plural;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -56,6 +57,7 @@ final class ReplicaData {
     private final ReplicationJournal log;
     private final GroupApplier applier;
     private final FrameBatch.OneByOne oneByOne = this::applyOneByOne;
+    private final Runnable append = () -> Objects.requireNonNull(this.appender).append();
     private final BooleanSupplier isStopped;
     private final FrameCheck check;
     private final AtomicLong divergedWrites = new AtomicLong();
@@ -360,7 +362,6 @@ final class ReplicaData {
         long at = frames;
         long end = frames + length;
         long nowMs = server.wallMs();
-        Runnable append = to::append;
         while (at < end) {
             long bytes = to.check(at, end - at);
             while (!to.hasRoom()) {
