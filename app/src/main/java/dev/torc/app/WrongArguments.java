@@ -42,7 +42,7 @@ final class WrongArguments implements IParameterExceptionHandler {
             err.println(name + ": " + withoutLogins(String.valueOf(wrong.getMessage())));
             err.print(command.getHelp().fullSynopsis());
         }
-        err.println("All about it: " + name + " --help");
+        err.println("For details: " + name + " --help");
         err.flush();
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }

@@ -31,7 +31,7 @@ class MainTest {
     void saysWhatIsWrongWithoutAllOfTheHelp() {
         assertThat(errorsOf("cluster", "weight", "shard-1", "two"))
                 .contains("'two' (expected: a whole number)", "torc cluster weight [OPTIONS] SHARD N")
-                .contains("All about it: torc cluster weight --help")
+                .contains("For details: torc cluster weight --help")
                 .doesNotContain("--managers");
         assertThat(errorsOf("cluster", "statu")).contains("torc cluster: unknown: statu", "cluster status");
         assertThat(errorsOf("status")).contains("Did you mean: torc cluster status?");

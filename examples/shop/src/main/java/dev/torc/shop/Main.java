@@ -89,33 +89,33 @@ final class Main {
     private static void print(List<Result> results) {
         System.out.println();
         head("plain cache-aside", "the same, shielded", "Torc's client");
-        row("pages seen", results, it -> it.customers().pages());
+        row("page views", results, it -> it.customers().pages());
         row(
-                "queries that the database got for 1,000 pages",
+                "database queries per 1,000 page views",
                 results,
                 it -> 1000 * it.database().queries() / it.customers().pages());
-        row("most of them at the same time", results, it -> it.database().atOnce());
+        row("peak concurrent queries", results, it -> it.database().atOnce());
         row(
-                "most for the same product at the same time",
+                "peak concurrent queries for one product",
                 results,
                 it -> it.database().sameAtOnce());
-        row("99 % of pages within, ms", results, it -> it.customers().p99());
+        row("p99 page latency, ms", results, it -> it.customers().p99());
         row("slowest page, ms", results, it -> it.customers().slowest());
         row("errors that customers saw", results, it -> it.customers().failures());
     }
 
     private static void printPrices(List<OldPrices.Result> results) {
         System.out.println();
-        System.out.println("A job changed prices with plain SQL. A price is old if the commit that replaced it had");
+        System.out.println("A job changed prices with plain SQL. A price is stale if the commit that replaced it had");
         System.out.println("returned before the page was asked for. Both shops use Torc's client with its near cache.");
         System.out.println();
         head("a TTL of " + EXPIRY.toSeconds() + " s alone", "with torc follow");
         row("prices changed", results, OldPrices.Result::changes);
-        row("pages seen", results, OldPrices.Result::pages);
-        row("pages with an old price", results, OldPrices.Result::old);
+        row("page views", results, OldPrices.Result::pages);
+        row("pages with a stale price", results, OldPrices.Result::old);
         row("of them more than " + OldPrices.LATE.toMillis() + " ms after the commit", results, OldPrices.Result::late);
         row("oldest price, ms after the commit", results, OldPrices.Result::oldestMs);
-        row("old prices left in the cache after the job", results, OldPrices.Result::left);
+        row("stale prices left in the cache after the job", results, OldPrices.Result::left);
     }
 
     private static void head(String... columns) {

@@ -39,7 +39,10 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
         }
 
         String title() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ').replace("ssd", "SSD");
+            return name().toLowerCase(Locale.ROOT)
+                    .replace('_', ' ')
+                    .replace("ssd", "SSD")
+                    .replace("processor", "CPU");
         }
     }
 
