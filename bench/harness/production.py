@@ -23,6 +23,7 @@ DEPTH = 16
 FULL_CACHE = {"maxmemory": "200mb", "maxmemory-policy": "allkeys-lru"}
 FILL_KEYS = 240_000
 PATIENCE_S = 120
+LAST_WRITES_S = 0.035  # for a round's last writes to reach the replica and the AOF
 
 
 class Workload:
@@ -107,12 +108,19 @@ class Deployment:
         self.servers.sort(key=lambda server: server.info()["role"] != "master")
         _await(lambda: self.primary.call("SETEX", "key:ready", 1, ""))
 
-    def settle(self) -> None:
-        """Waits until the replica has caught up and AOF rewrites have ended, so that their CPU time is counted."""
-        if len(self.servers) > 1:
-            offset = int(self.primary.info()["master_repl_offset"])
-            _await(lambda: int(self.servers[1].info()["master_repl_offset"]) >= offset)
-            _await(lambda: all(server.info()["aof_rewrite_in_progress"] == "0" for server in self.servers))
+    def settled_cpu_times_s(self) -> list[tuple[float, float]]:
+        """Includes the time to catch up and to finish AOF rewrites, but not that of the last INFO commands."""
+        times = []
+
+        def is_settled() -> bool:
+            times[:] = map(cpu_times_s, self.servers)
+            infos = [server.info("replication", "persistence") for server in self.servers]
+            has_caught_up = int(infos[-1]["master_repl_offset"]) >= int(infos[0]["master_repl_offset"])
+            return has_caught_up and all(info["aof_rewrite_in_progress"] == "0" for info in infos)
+
+        time.sleep(LAST_WRITES_S)
+        _await(is_settled)
+        return times
 
 
 def _start_manager(stack: ExitStack, kind: Kind, core: str) -> str:

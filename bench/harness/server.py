@@ -234,7 +234,7 @@ class Server:
         with Connection(self.port) as connection:
             return connection.call(*words)
 
-    def info(self):
+    def info(self, *sections):
         """INFO as a dictionary."""
-        lines = self.call("INFO").splitlines()
+        lines = self.call("INFO", *sections).splitlines()
         return dict(line.split(":", 1) for line in lines if ":" in line)
