@@ -4,4 +4,7 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>${revision}</version></parent>
   <artifactId>torc-common</artifactId>
   <name>Torc common</name>
+  <dependencies>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+  </dependencies>
 </project>

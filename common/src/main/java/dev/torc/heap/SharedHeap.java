@@ -44,7 +44,10 @@ public final class SharedHeap {
 
     private final Jvm jvm;
     private final long maxBytes;
-    private final Map<Thread, Grant> grants = new HashMap<>();
+
+    /** By thread ID, because a terminated thread still references its task, which may be a whole server. */
+    private final Map<Long, Grant> grants = new HashMap<>();
+
     private final LongAdder refusals = new LongAdder();
     private long nextCollectionNs;
 
@@ -97,7 +100,7 @@ public final class SharedHeap {
 
     private synchronized boolean grant(long bytes, long limit) {
         long nowNs = jvm.nanoTime();
-        grants.remove(Thread.currentThread());
+        grants.remove(Thread.currentThread().threadId());
         grants.values().removeIf(grant -> nowNs - grant.untilNs > 0);
         long room = limit - grants.values().stream().mapToLong(Grant::bytes).sum();
         if (bytes <= room && bytes > room - jvm.usedBytes() && nowNs - nextCollectionNs >= 0) {
@@ -108,7 +111,7 @@ public final class SharedHeap {
             return false;
         }
         if (bytes >= SMALL_BYTES) {
-            grants.put(Thread.currentThread(), new Grant(bytes, jvm.nanoTime() + GRANT_NS));
+            grants.put(Thread.currentThread().threadId(), new Grant(bytes, jvm.nanoTime() + GRANT_NS));
         }
         return true;
     }

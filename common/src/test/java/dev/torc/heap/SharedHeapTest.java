@@ -2,7 +2,9 @@ package dev.torc.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import java.lang.ref.WeakReference;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,17 @@ class SharedHeapTest implements SharedHeap.Jvm {
         assertThat(heap.hasRoom(200 * MB, 0)).isFalse();
         nowNs += PAUSE_NS;
         assertThat(heap.hasRoom(200 * MB, 0)).isTrue();
+    }
+
+    @Test
+    void aGrantDoesNotRetainItsThread() {
+        WeakReference<Thread> thread = new WeakReference<>(Thread.ofPlatform().start(() -> heap.require(200 * MB, 0)));
+
+        await().until(() -> {
+            System.gc();
+            return thread.refersTo(null);
+        });
+        assertThat(heap.hasRoom(200 * MB, 0)).isFalse();
     }
 
     @Test
