@@ -121,8 +121,9 @@ final class Backpressure {
         }
     }
 
+    /** Writes also wait while deletions are held, because they could not evict. */
     boolean holdsWrites() {
-        return writesHeld;
+        return writesHeld || keyspace.isHeld(Keyspace.Hold.JOURNAL);
     }
 
     /** Whether the last snapshot has been taken. */

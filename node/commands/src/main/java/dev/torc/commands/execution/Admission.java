@@ -624,7 +624,17 @@ final class Admission {
         return keyspace.memory().hasRoomAtHand(bytes) || hasRoom(bytes, partitionOf(spec, hash), nowMs);
     }
 
+    /**
+     * A full journal prevents eviction, but is no reason for OOM: the write waits for the journal and is then admitted
+     * again. The hold may begin or end during the attempt.
+     */
     private boolean hasRoom(long bytes, @Nullable Partition own, long nowMs) {
+        return keyspace.isHeld(Keyspace.Hold.JOURNAL)
+                || makeRoomTimed(bytes, own, nowMs)
+                || keyspace.isHeld(Keyspace.Hold.JOURNAL);
+    }
+
+    private boolean makeRoomTimed(long bytes, @Nullable Partition own, long nowMs) {
         if (!latencies.isOn() || !keyspace.memory().isShortOf(bytes)) {
             return makeRoom(bytes, own, nowMs);
         }
