@@ -14,14 +14,14 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is not responding"
 
       - alert: TorcProxyDown
         expr: up{job=~".*torc.*-proxy"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Proxy {{ $labels.instance }} does not answer"
+          summary: "Proxy {{ $labels.instance }} is not responding"
 
       - alert: TorcManagerMissing
         expr: |
@@ -31,7 +31,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Manager {{ $labels.instance }} takes no part: without a majority of managers all writes stop"
+          summary: "Manager {{ $labels.instance }} is out of the quorum: writes stop if a majority is lost"
 
       # Managers that are down serve no 0, and pods that are gone have no "up" either. So this lists the jobs that
       # should have an active manager, and takes away those that have one.
@@ -46,28 +46,28 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "No manager decides: a failed primary is not replaced"
+          summary: "No manager is active: a failed primary will not be replaced"
 
       - alert: TorcSlotsWithoutPrimary
         expr: max by (job) (redis_cluster_slots_fail) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} slots of {{ $labels.job }} have no primary: their keys cannot be used"
+          summary: "{{ $value }} slots of {{ $labels.job }} have no primary: their keys are unavailable"
 
       - alert: TorcWritesRefused
         expr: torc_writes_refused == 1
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "Primary {{ $labels.instance }} refuses writes: its log says why"
+          summary: "Primary {{ $labels.instance }} is refusing writes: check its log"
 
       - alert: TorcShardWithoutReplica
         expr: redis_connected_slaves == 0 and on (job, instance) redis_instance_info{role="master"} and on (job, instance) redis_cluster_my_epoch > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "No replica follows {{ $labels.instance }}: the next fault there loses data"
+          summary: "No replica follows {{ $labels.instance }}: its failure would lose data"
 
       - alert: TorcReplicaLags
         expr: torc_primary_lag_seconds > 1
@@ -81,7 +81,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "Changes of region {{ $labels.region }} are missing at {{ $labels.instance }} for {{ $value }} s: look at the relays and at Kafka"
+          summary: "Changes of region {{ $labels.region }} are missing at {{ $labels.instance }} for {{ $value }} s: check the relays and Kafka"
 
       - alert: TorcHitRateLow
         expr: |
@@ -90,7 +90,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Only {{ $value | humanizePercentage }} of the reads of {{ $labels.job }} find their key"
+          summary: "Only {{ $value | humanizePercentage }} of the reads of {{ $labels.job }} are hits"
 
       - alert: TorcMemoryFull
         expr: redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.9 and on (job, instance) redis_instance_info{maxmemory_policy="noeviction"}
@@ -115,14 +115,14 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} uses twice as much processor time as the cluster's average"
+          summary: "{{ $labels.instance }} uses twice as much CPU time as the cluster's average"
 
       - alert: TorcJournalNotWritten
         expr: redis_aof_last_write_status == 0 and on (job, instance) redis_aof_enabled == 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot write its journal: see its log, and the free room on its disk"
+          summary: "{{ $labels.instance }} cannot write its journal: check its log and free disk space"
 
   # The nodes tell how far a database was heard. The other metrics are those of `torc follow --metrics`.
   - name: torc-follow
@@ -132,14 +132,14 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "Commits of {{ $labels.source }} are missing in {{ $labels.job }} for {{ $value }} s: look at torc follow"
+          summary: "Commits of {{ $labels.source }} are missing in {{ $labels.job }} for {{ $value }} s: check torc follow"
 
       - alert: TorcFollowProblem
         expr: torc_follow_problem == 1
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Follower {{ $labels.instance }} of {{ $labels.source }} cannot go on: its log says why"
+          summary: "Follower {{ $labels.instance }} of {{ $labels.source }} is stuck: check its log"
 
       - alert: TorcFollowBacklogNearLimit
         expr: max by (job, source) (torc_follow_slot_backlog_bytes / (torc_follow_slot_limit_bytes > 0)) > 0.7
@@ -183,10 +183,10 @@ groups:
             and torc:objective_bad:ratio5m > 14.4 * torc:objective_budget:ratio / (1 + 13.4 * torc:objective_budget:ratio)
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} breaks its promise of {{ $labels.objective }}: {{ $value | humanizePercentage }} were bad in the last hour"
+          summary: "{{ $labels.job }} is missing its SLO for {{ $labels.objective }}: {{ $value | humanizePercentage }} were bad in the last hour"
 
       - alert: TorcErrorBudgetLostSlowly
         expr: torc:objective_bad:ratio3d > torc:objective_budget:ratio and torc:objective_bad:ratio6h > torc:objective_budget:ratio
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }} will not keep its promise of {{ $labels.objective }}: {{ $value | humanizePercentage }} were bad in three days"
+          summary: "{{ $labels.job }} will miss its SLO for {{ $labels.objective }}: {{ $value | humanizePercentage }} were bad in three days"

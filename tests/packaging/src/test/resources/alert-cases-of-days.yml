@@ -24,9 +24,9 @@ tests:
         alertname: TorcErrorBudgetLostSlowly
         exp_alerts:
           - exp_labels: {severity: warning, job: slow, objective: p99}
-            exp_annotations: {summary: "slow will not keep its promise of p99: 2% were bad in three days"}
+            exp_annotations: {summary: "slow will miss its SLO for p99: 2% were bad in three days"}
       - eval_time: 74h50m
         alertname: TorcErrorBudgetLostFast
         exp_alerts:
           - exp_labels: {severity: critical, job: fast, objective: hit-ratio}
-            exp_annotations: {summary: "fast breaks its promise of hit-ratio: 90% were bad in the last hour"}
+            exp_annotations: {summary: "fast is missing its SLO for hit-ratio: 90% were bad in the last hour"}

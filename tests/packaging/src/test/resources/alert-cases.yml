@@ -19,17 +19,17 @@ tests:
         alertname: TorcNodeDown
         exp_alerts:
           - exp_labels: {severity: warning, job: torc, instance: never-up}
-            exp_annotations: {summary: never-up does not answer}
+            exp_annotations: {summary: never-up is not responding}
           - exp_labels: {severity: warning, job: shop/shop-torc-nodes, instance: pod}
-            exp_annotations: {summary: pod does not answer}
+            exp_annotations: {summary: pod is not responding}
           - exp_labels: {severity: warning, job: kubernetes-pods, instance: known}
-            exp_annotations: {summary: known does not answer}
+            exp_annotations: {summary: known is not responding}
       - {eval_time: 4m, alertname: TorcProxyDown}
       - eval_time: 9m
         alertname: TorcProxyDown
         exp_alerts:
           - exp_labels: {severity: warning, job: torc-proxy, instance: p}
-            exp_annotations: {summary: Proxy p does not answer}
+            exp_annotations: {summary: Proxy p is not responding}
 
   - name: one manager is down, one is cut off, and one decides
     interval: 1m
@@ -46,9 +46,9 @@ tests:
         alertname: TorcManagerMissing
         exp_alerts:
           - exp_labels: {severity: warning, job: any, instance: m2}
-            exp_annotations: {summary: "Manager m2 takes no part: without a majority of managers all writes stop"}
+            exp_annotations: {summary: "Manager m2 is out of the quorum: writes stop if a majority is lost"}
           - exp_labels: {severity: warning, job: any, instance: m3}
-            exp_annotations: {summary: "Manager m3 takes no part: without a majority of managers all writes stop"}
+            exp_annotations: {summary: "Manager m3 is out of the quorum: writes stop if a majority is lost"}
 
   - name: no manager decides
     interval: 1m
@@ -68,7 +68,7 @@ tests:
         exp_alerts:
           - &never
             exp_labels: {severity: critical, job: torc-manager}
-            exp_annotations: &nobody {summary: "No manager decides: a failed primary is not replaced"}
+            exp_annotations: &nobody {summary: "No manager is active: a failed primary will not be replaced"}
           - &undecided {exp_labels: {severity: critical, job: undecided}, exp_annotations: *nobody}
           - &down {exp_labels: {severity: critical, job: down}, exp_annotations: *nobody}
           - &pods {exp_labels: {severity: critical, job: shop/shop-torc-managers}, exp_annotations: *nobody}
@@ -102,12 +102,12 @@ tests:
         alertname: TorcSlotsWithoutPrimary
         exp_alerts:
           - exp_labels: {severity: critical, job: j}
-            exp_annotations: {summary: "5461 slots of j have no primary: their keys cannot be used"}
+            exp_annotations: {summary: "5461 slots of j have no primary: their keys are unavailable"}
       - eval_time: 12m
         alertname: TorcWritesRefused
         exp_alerts:
           - exp_labels: {severity: critical, job: j, instance: a}
-            exp_annotations: {summary: "Primary a refuses writes: its log says why"}
+            exp_annotations: {summary: "Primary a is refusing writes: check its log"}
       - eval_time: 12m
         alertname: TorcReplicaLags
         exp_alerts:
@@ -117,12 +117,12 @@ tests:
         alertname: TorcRegionBehind
         exp_alerts:
           - exp_labels: {severity: warning, job: j, instance: a, region: us}
-            exp_annotations: {summary: "Changes of region us are missing at a for 45 s: look at the relays and at Kafka"}
+            exp_annotations: {summary: "Changes of region us are missing at a for 45 s: check the relays and Kafka"}
       - eval_time: 12m
         alertname: TorcShardWithoutReplica
         exp_alerts:
           - exp_labels: {severity: critical, job: j, instance: a}
-            exp_annotations: {summary: "No replica follows a: the next fault there loses data"}
+            exp_annotations: {summary: "No replica follows a: its failure would lose data"}
 
   - name: a database and its followers
     interval: 1m
@@ -147,12 +147,12 @@ tests:
         alertname: TorcDatabaseBehind
         exp_alerts:
           - exp_labels: {severity: warning, job: j, source: "database:shop"}
-            exp_annotations: {summary: "Commits of database:shop are missing in j for 45 s: look at torc follow"}
+            exp_annotations: {summary: "Commits of database:shop are missing in j for 45 s: check torc follow"}
       - eval_time: 12m
         alertname: TorcFollowProblem
         exp_alerts:
           - exp_labels: {severity: warning, job: f, instance: a, source: "database:shop"}
-            exp_annotations: {summary: "Follower a of database:shop cannot go on: its log says why"}
+            exp_annotations: {summary: "Follower a of database:shop is stuck: check its log"}
       - eval_time: 12m
         alertname: TorcFollowBacklogNearLimit
         exp_alerts:
@@ -202,7 +202,7 @@ tests:
         alertname: TorcJournalNotWritten
         exp_alerts:
           - exp_labels: {severity: critical, job: j, instance: a}
-            exp_annotations: {summary: "a cannot write its journal: see its log, and the free room on its disk"}
+            exp_annotations: {summary: "a cannot write its journal: check its log and free disk space"}
 
   - name: hits and load
     interval: 1m
@@ -228,9 +228,9 @@ tests:
         alertname: TorcHitRateLow
         exp_alerts:
           - exp_labels: {severity: warning, job: cold}
-            exp_annotations: {summary: "Only 50% of the reads of cold find their key"}
+            exp_annotations: {summary: "Only 50% of the reads of cold are hits"}
       - eval_time: 35m
         alertname: TorcUnevenLoad
         exp_alerts:
           - exp_labels: {severity: warning, job: j, instance: hot}
-            exp_annotations: {summary: "hot uses twice as much processor time as the cluster's average"}
+            exp_annotations: {summary: "hot uses twice as much CPU time as the cluster's average"}
