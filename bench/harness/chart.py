@@ -17,6 +17,9 @@ class Panel(NamedTuple):
 
 CPU = "µs per request; lower is better"
 PANELS = [
+    Panel("Capacity", "real records in 200 MB", "bench/compression --parts full", "values held"),
+    Panel("Hit ratio", "real records in 200 MB", "bench/compression --parts full", "hit ratio"),
+    Panel("CPU, real records", CPU, "bench/compression --parts full", "CPU µs per request at"),
     Panel("CPU with TLS", CPU, "bench/production", "TLS"),
     Panel("CPU in a cluster, with TLS and AOF", CPU, "bench/production", "all of these"),
     Panel("Worst result: that cluster's replica", CPU, "bench/production", "the cluster's replica"),
