@@ -304,7 +304,10 @@ public final class PrimaryLink {
             } catch (BadFrameException | LinkException e) {
                 fail("it sent an unexpected message: " + e.getMessage());
             } catch (SocketTimeoutException e) {
-                fail(state == State.CONNECTING ? "the connection attempt timed out" : "it has been silent for " + settings.timeout.longValue() + " s (repl-timeout)");
+                fail(
+                        state == State.CONNECTING
+                                ? "the connection attempt timed out"
+                                : "it has been silent for " + settings.timeout.longValue() + " s (repl-timeout)");
             } catch (ConnectException e) {
                 primarysProcess.connectFailed(e);
                 fail(String.valueOf(e.getMessage()));

@@ -125,7 +125,8 @@ class ServerCommandsTest {
     @Test
     void helpListsTheSubcommandsWithTheirSyntax() {
         assertThat(commands.run("OBJECT", "HELP"))
-                .startsWith("*11\r\n+OBJECT <subcommand> [<argument> ...]\r\n+ENCODING key\r\n+    Returns a value's encoding");
+                .startsWith(
+                        "*11\r\n+OBJECT <subcommand> [<argument> ...]\r\n+ENCODING key\r\n+    Returns a value's encoding");
         assertThat(commands.run("DEBUG", "HELP")).startsWith("-ERR DEBUG command not allowed");
     }
 
