@@ -20,12 +20,12 @@ tests:
         alertname: TorcNodeDown
         exp_alerts:
           - exp_labels: {severity: warning, namespace: default, team: shop, job: default/shop-torc-nodes, instance: n0}
-            exp_annotations: {summary: n0 does not answer}
+            exp_annotations: {summary: n0 is not responding}
       - eval_time: 30m
         alertname: TorcNoActiveManager
         exp_alerts:
           - exp_labels: {severity: critical, namespace: default, team: shop, job: default/shop-torc-managers}
-            exp_annotations: {summary: "No manager decides: a failed primary is not replaced"}
+            exp_annotations: {summary: "No manager is active: a failed primary will not be replaced"}
       - eval_time: 30m
         alertname: TorcPodsMissing
         exp_alerts:
