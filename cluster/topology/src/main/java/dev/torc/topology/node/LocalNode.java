@@ -292,8 +292,11 @@ public final class LocalNode {
                 settingsAreOld = true;
                 return;
             }
+            heardOfCoordination();
             if (found != null) {
                 timing = SharedSettings.decode(found.value()).timing();
+                // At the old interval, this node would seem isolated under a shorter timeout, and not be promoted.
+                nextLookNanos = Math.min(nextLookNanos, clocks.nanos() + timing.renewalNanos());
             }
             if (!settingsAreKnown) {
                 settingsAreKnown = true;

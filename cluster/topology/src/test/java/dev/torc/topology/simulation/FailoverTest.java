@@ -215,6 +215,23 @@ class FailoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
+    void aReplicaCanBePromotedRightAfterTheNodeTimeoutWasLowered(int acks) {
+        play(acks, 1, Timing.of(10_000), (world, primary) -> {
+            SimulatedNode replica = world.running(
+                    world.invariants.topology().shard(SHARD).replicas().getFirst());
+            world.changeNodeTimeout(1_000);
+            world.await(
+                    "the replica has the new timeout",
+                    10 * SECOND,
+                    () -> replica.local.timing().equals(Timing.of(1_000)));
+            world.run(2 * SECOND);
+            world.request(SHARD, new Request(Request.Kind.FAILOVER, replica.id));
+            world.await("the replica leads", 10 * SECOND, replica.replication::leads);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
     void aCopyOfARunningNodeStaysOut(int acks) {
         play(acks, 1, (world, primary) -> {
             int before = world.invariants.promotions();

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
-import dev.torc.topology.Pulse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,11 +46,6 @@ class OldValuesTest {
     void storeAValue(TestInfo test) throws IOException {
         cluster.useNodeTimeout(NODE_TIMEOUT_MS);
         cluster.awaitComplete();
-        await("both nodes have reconnected to the manager")
-                .until(() -> cluster.report().pulses().values().stream()
-                                .filter(Pulse::coordinated)
-                                .count()
-                        == 2);
         primary = cluster.primary();
         replica = 1 - primary;
         awaitReply(primary, "OK", "SET", "k", "old");
