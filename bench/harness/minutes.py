@@ -26,6 +26,7 @@ PHASES = ["GET, SET", "TTLs", "hashes", "sorted sets", "lists", "scripts, stream
 STATES = {
     "started": "just started",
     "idle": f"after {IDLE_S} s without a client",
+    "warm": "after its JIT warm-up",
     "promoted": "a promoted replica that had followed this load",
     "served": "after it had served this load once",
 }
@@ -165,6 +166,8 @@ def _measure(kind, state, load, host, chosen):
 def _prepare(server, state, load, client_core):
     if state == "idle":
         time.sleep(IDLE_S)
+    elif state == "warm":
+        server.await_warm()
     elif state == "served":
         load.play(server)
         server.call("FLUSHALL")

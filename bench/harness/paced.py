@@ -17,7 +17,11 @@ from .resp import ServerError, command
 PATIENCE_S = 60
 
 
-def reply_end(data, at):
+def _fail(error):
+    raise ServerError(error)
+
+
+def reply_end(data, at, on_error=_fail):
     """Where the RESP2 reply that begins at a place ends; -1 if it is incomplete."""
     left = 1
     while left:
@@ -32,13 +36,14 @@ def reply_end(data, at):
         elif kind == 42:  # *
             left += max(0, int(data[at + 1 : end]))
         elif kind == 45:  # -
-            raise ServerError(data[at + 1 : end].decode("utf-8", "replace"))
+            on_error(data[at + 1 : end].decode("utf-8", "replace"))
         at = end + 2
     return at if at <= len(data) else -1
 
 
 class _Link:
-    def __init__(self, port, tls, login):
+    def __init__(self, port, tls, login, on_error):
+        self.on_error = on_error
         self.socket = socket.create_connection(("127.0.0.1", port))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if tls:
@@ -60,7 +65,7 @@ class _Link:
         if not more:
             raise ConnectionError("the server closed a connection")
         data, at, answered = self.rest + more, 0, []
-        while at < len(data) and (end := reply_end(data, at)) > 0:
+        while at < len(data) and (end := reply_end(data, at, self.on_error)) > 0:
             answered.append(self.waiting.popleft())
             at = end
         self.rest = data[at:]
@@ -70,8 +75,8 @@ class _Link:
 class Client:
     """Connections that stay open between rounds. `login` is a user name and a password."""
 
-    def __init__(self, port, connections, tls=None, login=None):
-        self.links = [_Link(port, tls, login) for _ in range(connections)]
+    def __init__(self, port, connections, tls=None, login=None, on_error=_fail):
+        self.links = [_Link(port, tls, login, on_error) for _ in range(connections)]
         self.by_descriptor = {link.socket.fileno(): link for link in self.links}
         self.sockets = select.epoll()
         for descriptor in self.by_descriptor:

@@ -90,7 +90,15 @@ class Deployment:
                 lambda: self.primary.call("ACL", "SETUSER", "shop", "on", ">secret", "~key:*", "+@all", "-@dangerous")
             )
         port = self.settings[self.primary].get("tls-port", self.primary.port)
-        self.client = stack.enter_context(Client(port, CONNECTIONS, certificate.client if setup.tls else None, login))
+        tls = certificate.client if setup.tls else None
+        self.rejected_writes = 0
+        self.client = stack.enter_context(Client(port, CONNECTIONS, tls, login, self._on_error))
+
+    def _on_error(self, error: str) -> None:
+        """Redis 8.8 with a replica sometimes rejects writes during the fill, although it may evict."""
+        if self.kind.is_torc or not error.startswith("OOM "):
+            raise ServerError(f"{self.kind.name}: {error}")
+        self.rejected_writes += 1
 
     @property
     def primary(self) -> Server:
