@@ -22,7 +22,7 @@ PANELS = [
     Panel("CPU, real records", CPU, "bench/compression --parts full", "CPU µs per request at"),
     Panel("CPU with TLS", CPU, "bench/production", "TLS"),
     Panel("CPU in a cluster, with TLS and AOF", CPU, "bench/production", "all of these"),
-    Panel("Worst result: that cluster's replica", CPU, "bench/production", "the cluster's replica"),
+    Panel("Worst setup: CPU of a replica", CPU, "bench/production", "that replica"),
 ]
 
 
