@@ -122,7 +122,9 @@ class RehearsalTest {
                 client.call(line.commands(random::nextInt, blanks).getFirst().toArray(String[]::new));
             }
             List<RespValue> replies = new ArrayList<>();
-            for (Line line : play.requests()) {
+            List<Line> lines = new ArrayList<>(play.round());
+            lines.addAll(play.requests());
+            for (Line line : lines) {
                 List<String> words = line.commands(random::nextInt, blanks).getFirst();
                 if (words.getFirst().matches("EVALSHA|FCALL.*") && words.get(1).matches("\\w{6,}")) {
                     client.send(words.toArray(String[]::new));
