@@ -187,15 +187,19 @@ final class Housekeeping implements LoopTask {
     }
 
     private boolean slice(int number, long nowMs) {
-        boolean more = context.server.activeExpiry()
-                && keyspace.partition(number).hasExpiredKeys(nowMs)
-                && expire(number, nowMs);
+        boolean more = context.server.activeExpiry() && hasKeysToExpire(number, nowMs) && expire(number, nowMs);
         long leftMs = dueMs[number] - nowMs;
         if (leftMs > 0 && leftMs <= RESTING_TICK_MAX_MS) {
-            mayRest &= !keyspace.partition(number).hasExpiredKeys(nowMs + RESTING_TICK_MAX_MS);
+            mayRest &= !hasKeysToExpire(number, nowMs + RESTING_TICK_MAX_MS);
             return more;
         }
         return fullSlice(number, nowMs) || more;
+    }
+
+    /** A replica leaves expiry to its primary, so a partition's earliest expiry time stays in the past there. */
+    private boolean hasKeysToExpire(int number, long atMs) {
+        return !keyspace.isHeld(Keyspace.Hold.REPLICA)
+                && keyspace.partition(number).hasExpiredKeys(atMs);
     }
 
     private boolean fullSlice(int number, long nowMs) {
@@ -214,7 +218,7 @@ final class Housekeeping implements LoopTask {
             leases.tidy(p, nowMs);
             more |= compact(p, nowMs);
             boolean isSweeping = p.sweepAges(AGED_SEGMENTS, nowMs);
-            mayRest &= !isSweeping && !p.hasExpiredKeys(nowMs + RESTING_TICK_MAX_MS);
+            mayRest &= !isSweeping && !hasKeysToExpire(number, nowMs + RESTING_TICK_MAX_MS);
             long phaseMs = RESTING_TICK_MAX_MS * number / dueMs.length;
             dueMs[number] =
                     more || isSweeping ? 0 : nowMs + RESTING_TICK_MAX_MS - (nowMs + phaseMs) % RESTING_TICK_MAX_MS;
