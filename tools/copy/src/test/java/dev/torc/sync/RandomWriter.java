@@ -10,6 +10,12 @@ final class RandomWriter {
     private static final String SCRIPT =
             "redis.call('incr', KEYS[1]); redis.call('sadd', KEYS[2], ARGV[1]); return redis.call('time')[1]";
 
+    /** FLUSHALL aborts a snapshot and drops the replicas that wait for it, so FLUSHDB stands in while one runs. */
+    private static final String FLUSH = """
+            local isSaving = redis.call('info', 'persistence'):find('rdb_bgsave_in_progress:1')
+            return redis.call(isSaving and 'flushdb' or 'flushall')
+            """;
+
     private final RedisServer server;
     private final Random random;
     private boolean fieldsExpire;
@@ -108,7 +114,7 @@ final class RandomWriter {
 
     private List<String> rare() {
         return switch (random.nextInt(100)) {
-            case 0 -> List.of("FLUSHALL");
+            case 0 -> List.of("EVAL", FLUSH, "0");
             case 1, 2 -> List.of("FLUSHDB");
             case 3, 4, 5 -> List.of("SWAPDB", "0", "2");
             default -> List.of("PUBLISH", "channel", "message");

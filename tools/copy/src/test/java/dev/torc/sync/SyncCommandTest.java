@@ -163,6 +163,25 @@ class SyncCommandTest {
     }
 
     @Test
+    void startsOverWhenFlushAllAbortsTheSnapshot() throws IOException {
+        for (int i = 0; i < 1_000; i++) {
+            source.command("SET", "before" + i, "1");
+        }
+        source.command("CONFIG", "SET", "rdb-key-save-delay", "100000"); // microseconds
+        try (RedisServer target = redis("target");
+                Running _ = new Running(target.port(), ALL, true)) {
+            SyncLab.soon().until(() -> source.text("INFO", "persistence").contains("rdb_bgsave_in_progress:1"));
+            source.command("FLUSHALL");
+            source.command("SET", "after", "1");
+            assertEqual(target.port());
+            assertThat(target.list("KEYS", "*")).containsExactly("after");
+            assertThat(messages).hasSize(2);
+            assertThat(messages.getFirst()).endsWith("Trying again");
+            assertThat(messages.getLast()).endsWith("cannot resume: everything is copied again");
+        }
+    }
+
+    @Test
     void continuesAfterAStop() throws IOException {
         RandomWriter writer = new RandomWriter(source, 4);
         writer.write(1_000);
