@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The copy of one primary's slots: what every kind of source does to the target. It outlives the connections to the
@@ -41,6 +42,7 @@ final class Copy implements AutoCloseable {
     private Position position;
     private boolean isTargetEmpty;
     private boolean wasBegun;
+    private @Nullable String restartReason;
     private Phase phase = Phase.COPIES;
 
     /**
@@ -98,6 +100,12 @@ final class Copy implements AutoCloseable {
         position = taken;
     }
 
+    /** Discards the position, so that the next connection copies all keys and reports why. */
+    void startOver(CopyAgainException cause) {
+        position = Position.NONE;
+        restartReason = cause.getMessage();
+    }
+
     /** Returns whether the target has keys of this copy, also from an earlier run. */
     boolean wasBegun() {
         return wasBegun;
@@ -129,7 +137,9 @@ final class Copy implements AutoCloseable {
      */
     void begin(NodeClient source) throws IOException {
         if (wasBegun) {
-            job.messages().accept(source.address() + " cannot resume" + CopyAgainException.AGAIN);
+            String reason = restartReason == null ? "" : " (" + restartReason + ")";
+            job.messages().accept(source.address() + " cannot resume" + reason + CopyAgainException.AGAIN);
+            restartReason = null;
         }
         isTargetEmpty &= !wasBegun;
         if (job.mayEmpty() && !isTargetEmpty && source.databases().isEmpty()) {
@@ -274,12 +284,12 @@ final class Copy implements AutoCloseable {
                     + " (expected: none, while --db, --match or --into-data is given). Start again");
         }
         if (isUnsure || copier.isCluster()) {
-            throw new CopyAgainException("databases were exchanged, which the target has done already, or cannot do");
+            throw new CopyAgainException("SWAPDB cannot be replayed safely on the target");
         }
         try {
             everywhere(0, false, "SWAPDB", one, other);
         } catch (IOException e) {
-            throw new CopyAgainException("the target may have exchanged databases or not: " + e.getMessage());
+            throw new CopyAgainException("the target did not confirm SWAPDB: " + e.getMessage());
         }
         List<DatabaseKey> unsure = new ArrayList<>(stale);
         unsure.addAll(ahead);

@@ -64,7 +64,7 @@ final class SourceSync {
                     progress.ended();
                     return;
                 } catch (CopyAgainException e) {
-                    copy.position(Position.NONE);
+                    copy.startOver(e);
                 } catch (IOException e) {
                     if (!mayPass(e, copy)) {
                         throw e;

@@ -244,7 +244,7 @@ class SyncCommandTest {
             try (Running _ = new Running(target.port(), ALL, true, stored)) {
                 assertEqual(target.port());
             }
-            assertThat(messages).hasSize(1).first().asString().contains("everything is copied again");
+            assertThat(messages).hasSize(1).first().asString().contains("SWAPDB", "everything is copied again");
         }
     }
 
