@@ -107,6 +107,11 @@ public final class CommandFixture implements AutoCloseable {
         return grouping;
     }
 
+    /** Returns the call of the fixture's only event loop. */
+    public Call call() {
+        return call;
+    }
+
     /** Returns how often the server has read its clock of nanoseconds. */
     public long clockReadings() {
         return clockReadings;
@@ -211,7 +216,7 @@ public final class CommandFixture implements AutoCloseable {
         dispatcher.beginBatch();
         for (int i = 0; i < batch.size() && !by.isStopped(); i++) {
             try (Prepared prepared = prepare(by, batch.get(i))) {
-                replies.append(text(prepared.executeInBatch(i == batch.size() - 1)));
+                replies.append(text(prepared.executeInBatch()));
             }
         }
         stats.endBatch(0);
@@ -303,9 +308,9 @@ public final class CommandFixture implements AutoCloseable {
             return output;
         }
 
-        private Output executeInBatch(boolean isLast) {
+        private Output executeInBatch() {
             CommandSpec spec = begin();
-            dispatcher.runInBatch(by, spec, hashOfKey(spec), (int) call.requestBytes(), isLast, nowMs);
+            dispatcher.runInBatch(by, spec, hashOfKey(spec), (int) call.requestBytes(), nowMs);
             return output;
         }
 

@@ -62,6 +62,7 @@ public final class Keyspace {
     private volatile @Nullable LargeValueListener largeValues;
     private volatile @Nullable ChangeSink sink;
     private volatile @Nullable SecondaryIndexes indexes;
+    private volatile Runnable onFeatureSwitch = () -> {};
     private volatile @Nullable PassingNotes passingNotes;
     private @Nullable ChangeSink journal;
     private @Nullable ChangeSink follower;
@@ -225,6 +226,7 @@ public final class Keyspace {
     /** Sets the SSD to which values leave, before there are any keys. */
     public void ssd(SsdTier to) {
         ssd = to;
+        onFeatureSwitch.run();
     }
 
     /** Returns null until {@link #useCompression} is called. */
@@ -242,6 +244,7 @@ public final class Keyspace {
         if (used == null) {
             used = new Compression(this, compressionHost);
             compression = used;
+            onFeatureSwitch.run();
             compressionHost.start(used);
         }
         return used;
@@ -610,6 +613,11 @@ public final class Keyspace {
         }
     }
 
+    /** Sets the task that runs after {@link #ssd()}, {@link #compression()} or {@link #indexes()} has changed. */
+    public void onFeatureSwitch(Runnable task) {
+        onFeatureSwitch = task;
+    }
+
     /** Returns the search indexes, or null while there is none. */
     public @Nullable SecondaryIndexes indexes() {
         return indexes;
@@ -618,6 +626,7 @@ public final class Keyspace {
     /** Needs no lock. A partition reports all changes from the next time on that it is locked. */
     public void indexes(@Nullable SecondaryIndexes to) {
         indexes = to;
+        onFeatureSwitch.run();
     }
 
     private void tellIndexesOfReplaced(int db) {

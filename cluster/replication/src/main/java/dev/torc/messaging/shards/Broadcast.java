@@ -1,6 +1,7 @@
 package dev.torc.messaging.shards;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.ClusterView.Shard;
 import dev.torc.messaging.shards.ShardLink.Answer;
 import dev.torc.protocol.reply.Errors;
@@ -29,9 +30,9 @@ final class Broadcast extends Rounds {
     private final int db;
     private final int carrier;
     private final byte[] command;
-    private final CompletableFuture<String> result = new CompletableFuture<>();
+    private final CompletableFuture<AllShards.Result> result = new CompletableFuture<>();
 
-    private String reply = "+OK";
+    private AllShards.Result reply = new AllShards.Done();
 
     /** Whether all shards have run the command. Some may still have to learn the highest number. */
     private boolean hasRun;
@@ -46,7 +47,7 @@ final class Broadcast extends Rounds {
     }
 
     /** Returns the shards' reply when all have run the command, and otherwise an error. */
-    CompletableFuture<String> result() {
+    CompletableFuture<AllShards.Result> result() {
         return result;
     }
 
@@ -63,16 +64,12 @@ final class Broadcast extends Rounds {
     @Override
     void confirmed(Shard shard, Answer answer) {
         super.confirmed(shard, answer);
-        reply = larger(reply, answer.line());
-    }
-
-    /**
-     * Returns the larger of two numbers. A shard that runs a command for the second time finds nothing to do and
-     * returns 0.
-     */
-    private static String larger(String one, String other) {
-        boolean counts = one.startsWith(":") && other.startsWith(":");
-        return counts && Long.parseLong(one.substring(1)) > Long.parseLong(other.substring(1)) ? one : other;
+        if (answer.line().startsWith(":")) {
+            // The largest number wins, because a shard that runs a command twice finds nothing to do and returns 0.
+            long before = reply instanceof AllShards.Counted(long count) ? count : Long.MIN_VALUE;
+            reply = new AllShards.Counted(
+                    Math.max(before, Long.parseLong(answer.line().substring(1))));
+        }
     }
 
     @Override
@@ -111,7 +108,7 @@ final class Broadcast extends Rounds {
 
     @Override
     synchronized void finish() {
-        result.complete(hasRun ? reply : error());
+        result.complete(hasRun ? reply : new AllShards.Failed(error()));
     }
 
     private String error() {

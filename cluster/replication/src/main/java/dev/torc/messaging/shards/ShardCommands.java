@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs commands on all shards' primaries, each as a {@link Broadcast} or a {@link ScatterGather}. An event loop sends
@@ -46,22 +45,24 @@ public final class ShardCommands implements AllShards, AutoCloseable {
     }
 
     @Override
-    public @Nullable String run(Client client, int db, List<byte[]> words) {
+    public Result run(Client client, int db, List<byte[]> words) {
         byte[] command = RespClient.encode(words);
         int loop = client.connection().loopNumber();
-        return Wait.<String>ask(client, ByteBuffer.wrap(command), asked -> start(loop, db, command, asked::answer));
+        Result result =
+                Wait.<Result>ask(client, ByteBuffer.wrap(command), wait -> start(loop, db, command, wait::answer));
+        return result == null ? new Pending() : result;
     }
 
     @Override
     public void run(int db, List<byte[]> words) {
         start(0, db, RespClient.encode(words), answer -> {
-            if (!AllShards.isDone(answer)) {
-                server.log().warn("{}: {}", new String(words.getFirst(), StandardCharsets.ISO_8859_1), answer);
+            if (answer instanceof Failed(String error)) {
+                server.log().warn("{}: {}", new String(words.getFirst(), StandardCharsets.ISO_8859_1), error);
             }
         });
     }
 
-    private void start(int loop, int db, byte[] command, Consumer<String> then) {
+    private void start(int loop, int db, byte[] command, Consumer<Result> then) {
         Broadcast broadcast = new Broadcast(server, links, loop, db, command);
         underWay.add(broadcast);
         var _ = broadcast.result().thenAccept(answer -> {

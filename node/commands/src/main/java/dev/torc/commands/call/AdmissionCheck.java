@@ -1,74 +1,56 @@
 package dev.torc.commands.call;
 
-import dev.torc.commands.call.client.Client;
-import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Decides for a feature whether a client may run a command. Asked before each command runs or is queued by MULTI, again
- * when EXEC runs it or its wait ends, and for each command of a script. There is one per event loop, so it may reuse
- * objects.
- */
+/** One condition that a command must meet before it runs. {@code AdmissionOrder} lists all of them. */
 @FunctionalInterface
 public interface AdmissionCheck {
-    /** On what occasion a command is checked. */
+    /** The occasion on which a command is checked. */
     enum Context {
-        COMMAND("toplevel"),
-        /** EXEC runs what was allowed when it was queued. */
-        EXEC("multi"),
-        SCRIPT("lua"),
-        /** A command that has waited for a key goes on, possibly on the thread of the client that wrote the key. */
-        WAITED("toplevel"),
-        /** Somebody only wants to know. */
-        QUESTION("");
+        /** A client's request is about to run, or to be queued by MULTI. */
+        COMMAND,
+        /** A client's request is about to be sent to all shards, each of which admits it as a {@link #COMMAND}. */
+        BROADCAST,
+        /** EXEC is being admitted, and this is one of its queued commands. */
+        QUEUED,
+        /** EXEC is about to run this command. */
+        EXEC,
+        /** A script is about to run this command. */
+        SCRIPT,
+        /** Another client has changed the key of this blocked command, and runs it on its own thread. */
+        SERVED,
+        /** A blocked command retries, because its time has come or its key has expired. */
+        RETRY,
+        /** A blocked command has timed out, and uses its key once more. */
+        TIMEOUT,
+        /** The caller only asks whether the client has permission, so a check must have no side effects. */
+        QUESTION;
 
-        private final String logName;
-
-        Context(String logName) {
-            this.logName = logName;
+        /** Whether the client has just sent the command. */
+        public boolean isRequest() {
+            return this == COMMAND || this == BROADCAST;
         }
 
-        /** As ACL LOG shows it. */
-        public String logName() {
-            return logName;
+        /** Whether a check may take locks or return {@link Verdict#WAIT}. */
+        public boolean mayWait() {
+            return isRequest() || this == QUEUED;
         }
     }
 
     /**
-     * Returns the error to reply, or null if the command may run. Partitions may be locked or not; it must not lock.
+     * Checks the command that the call has begun.
      *
-     * @param spec the command, or the subcommand if it has any
-     * @param arguments the command's words; {@link Arguments#keys} tells which are keys
+     * @param hash the hash of its key, if it has exactly one
      */
-    @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context);
+    Verdict check(Call call, long hash, Context context);
 
-    /** Whether a command on one key that this client may run now is allowed again, with any other arguments. */
-    default boolean allowsRepeats(Client client) {
-        return false;
+    /** Whether the check can ever stop this command. The answer is cached. */
+    default boolean appliesTo(CommandSpec spec) {
+        return true;
     }
 
-    /**
-     * Whether a short command, whose only key is at {@link CommandSpec#firstKey}, is certainly allowed. Asked on the
-     * fast path unless the check {@linkplain #allowsRepeats allows repeats}. It has no side effects, and false only
-     * means that {@link #refusal} decides.
-     */
-    default boolean allowsShort(Client client, CommandSpec spec, Arguments arguments) {
-        return false;
-    }
-
-    /** Returns the same check, declared to {@linkplain #allowsRepeats allow repeats} to all clients. */
-    static AdmissionCheck allowingRepeats(AdmissionCheck check) {
-        return new AdmissionCheck() {
-            @Override
-            public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
-                return check.refusal(client, spec, arguments, context);
-            }
-
-            @Override
-            public boolean allowsRepeats(Client client) {
-                return true;
-            }
-        };
+    /** Whether the check's feature is in use. The answer is cached until {@link ServerState#featureSwitched}. */
+    default boolean isOn() {
+        return true;
     }
 }

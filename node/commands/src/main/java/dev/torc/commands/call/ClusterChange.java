@@ -9,7 +9,6 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.protocol.reply.Errors;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -35,18 +34,19 @@ public final class ClusterChange {
      * Returns a check that keeps these commands out of transactions in a cluster, because EXEC cannot wait for all
      * nodes.
      */
-    public static Function<ServerState, AdmissionCheck> outsideOfMulti(String... fullNames) {
-        return server -> {
-            boolean[] changes = new boolean[server.commands().table().indexLimit()];
-            Arrays.stream(fullNames)
-                    .map(server.commands().table()::lookupFullName)
-                    .filter(Objects::nonNull)
-                    .mapToInt(CommandSpec::index)
-                    .forEach(index -> changes[index] = true);
-            return AdmissionCheck.allowingRepeats((client, spec, arguments, context) ->
-                    changes[spec.index()] && client.transaction() != null && isNeeded(server)
-                            ? Errors.NOT_INSIDE_MULTI.text()
-                            : null);
+    public static AdmissionCheck outsideOfMulti(String... fullNames) {
+        return new AdmissionCheck() {
+            @Override
+            public boolean appliesTo(CommandSpec spec) {
+                return Arrays.asList(fullNames).contains(spec.fullName());
+            }
+
+            @Override
+            public Verdict check(Call call, long hash, Context context) {
+                return call.client().transaction() != null && isNeeded(call.server())
+                        ? Verdict.refuse(Errors.NOT_INSIDE_MULTI)
+                        : Verdict.RUN;
+            }
         };
     }
 

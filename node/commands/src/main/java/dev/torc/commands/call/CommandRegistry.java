@@ -3,14 +3,11 @@ package dev.torc.commands.call;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.commands.call.spec.Trait;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,14 +45,9 @@ public final class CommandRegistry {
     private final boolean[] writes;
     private final boolean[] constantTime;
     private final Map<String, Predicate<Call>> waitConditions;
-    private final List<Function<ServerState, AdmissionCheck>> checks;
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // an array of predicates
-    private CommandRegistry(
-            CommandTable<Entry> table,
-            List<Function<ServerState, AdmissionCheck>> checks,
-            Map<String, Predicate<Call>> waitConditions) {
-        this.checks = checks;
+    private CommandRegistry(CommandTable<Entry> table, Map<String, Predicate<Call>> waitConditions) {
         this.waitConditions = waitConditions;
         this.table = table;
         this.specs = new CommandSpec[table.indexLimit()];
@@ -106,7 +98,7 @@ public final class CommandRegistry {
      * @param names new names by the commands' own names, both in lower case; "" removes a command
      */
     public CommandRegistry renamed(Map<String, String> names) {
-        return names.isEmpty() ? this : new CommandRegistry(table.renamed(names), checks, waitConditions);
+        return names.isEmpty() ? this : new CommandRegistry(table.renamed(names), waitConditions);
     }
 
     public CommandTable<?> table() {
@@ -161,6 +153,13 @@ public final class CommandRegistry {
         return writes[spec.index()];
     }
 
+    /** Whether the call's command may change keys. A script may, unless it declares that it does not. */
+    public boolean mayWrite(Call call) {
+        return mayWrite(call.spec())
+                && !(scriptFlags(call.spec(), call) instanceof Set<ScriptFlag> flags
+                        && flags.contains(ScriptFlag.NO_WRITES));
+    }
+
     /** Whether the command's time depends on the size of its request and reply at most. */
     public boolean takesConstantTime(CommandSpec spec) {
         return constantTime[spec.index()];
@@ -173,11 +172,6 @@ public final class CommandRegistry {
                 && (spec.isReadonly() || spec.isWrite())
                 && memoryNeed(spec) == null
                 && !isForAllShards(spec);
-    }
-
-    /** Creates the features' checks for an event loop. */
-    public AdmissionCheck[] newChecks(ServerState server) {
-        return checks.stream().map(check -> check.apply(server)).toArray(AdmissionCheck[]::new);
     }
 
     /** Whether the command runs on all shards of a cluster, whichever node gets it. */
@@ -204,7 +198,6 @@ public final class CommandRegistry {
     public static final class Builder {
         private final CommandTable.Builder<Entry> table = CommandTable.builder();
         private final Set<String> containers = new LinkedHashSet<>();
-        private final List<Function<ServerState, AdmissionCheck>> checks = new ArrayList<>();
         private final Map<String, Predicate<Call>> waitConditions = new HashMap<>();
 
         private Builder() {}
@@ -249,12 +242,6 @@ public final class CommandRegistry {
             return this;
         }
 
-        /** Has a feature asked before each command runs. */
-        public Builder check(Function<ServerState, AdmissionCheck> check) {
-            checks.add(check);
-            return this;
-        }
-
         /** Attaches a handler that may add much more to memory than the bytes of its arguments. */
         public Builder on(String fullName, MemoryNeed need, CommandHandler handler) {
             return add(fullName, new Entry(handler, null, null, need, false, false));
@@ -287,7 +274,7 @@ public final class CommandRegistry {
             for (String container : containers) {
                 table.register(container + "|help", Entry.of(HelpText::reply, null));
             }
-            return new CommandRegistry(table.build(), List.copyOf(checks), Map.copyOf(waitConditions));
+            return new CommandRegistry(table.build(), Map.copyOf(waitConditions));
         }
     }
 }

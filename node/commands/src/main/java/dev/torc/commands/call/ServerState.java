@@ -17,6 +17,7 @@ import dev.torc.store.Keyspace;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,7 @@ public final class ServerState {
     private final LongSupplier random;
     private final States<ServerState> states = new States<>(this);
     private final List<Consumer<Client>> whenForgotten = new CopyOnWriteArrayList<>();
+    private final AtomicLong featureSwitches = new AtomicLong();
     private @Nullable ServerProcess process;
     private volatile boolean activeExpiry = true;
     private volatile boolean requiresLogin;
@@ -71,6 +73,7 @@ public final class ServerState {
 
     public ServerState(Keyspace keyspace, CommandRegistry commands, Settings settings, World world, Logger log) {
         this.keyspace = keyspace;
+        keyspace.onFeatureSwitch(featureSwitches::incrementAndGet);
         this.commands = commands;
         this.settings = settings;
         this.world = world;
@@ -152,6 +155,17 @@ public final class ServerState {
     /** Set once, before the first client connects. */
     public void cluster(@Nullable Cluster to) {
         cluster = to;
+        featureSwitched();
+    }
+
+    /** Must be called after the answer of an {@link AdmissionCheck#isOn} has changed. Any thread may call it. */
+    public void featureSwitched() {
+        featureSwitches.incrementAndGet();
+    }
+
+    /** Returns a number that grows with each {@link #featureSwitched}. */
+    public long featureVersion() {
+        return featureSwitches.get();
     }
 
     /** Returns the mode as INFO and HELLO name it. */

@@ -15,9 +15,7 @@ import dev.torc.commands.data.stream.StreamCommands;
 import dev.torc.commands.data.string.StringCommands;
 import dev.torc.commands.feature.caching.CachingCommands;
 import dev.torc.commands.feature.cluster.ClusterCommands;
-import dev.torc.commands.feature.connection.ClientList;
 import dev.torc.commands.feature.connection.ConnectionCommands;
-import dev.torc.commands.feature.formats.FormatCheck;
 import dev.torc.commands.feature.memcached.MemcachedCommands;
 import dev.torc.commands.feature.pubsub.PubSubCommands;
 import dev.torc.commands.feature.region.RegionCommands;
@@ -57,8 +55,7 @@ public final class CommandGroups {
             ServerCommands::register,
             ModuleCommands::register,
             ClusterCommands::register,
-            commands -> UserCommands.register(commands, (client, nowMs) -> ClientList.describe(client, nowMs, false)),
-            FormatCheck::register,
+            UserCommands::register,
             Transactions::register);
 
     private CommandGroups() {}

@@ -1,10 +1,12 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.AdmissionCheck.Context;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.WriteLog;
@@ -14,7 +16,9 @@ import dev.torc.commands.feature.blocking.BlockedCommand;
 import dev.torc.commands.feature.blocking.Outcome;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.KeySampler;
+import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
+import dev.torc.store.SsdTier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +30,7 @@ public final class Dispatcher {
     private final CommandRegistry registry;
     private final Call call;
     private final Reply reply;
-    private final Checks checks;
+    private final MemoryCheck memory;
     private final Admission admission;
     private final Execution execution;
     private final Transactions transactions;
@@ -42,15 +46,18 @@ public final class Dispatcher {
         this.registry = server.commands();
         this.call = call;
         this.reply = call.reply();
-        this.checks = new Checks(server, call);
+        this.admission = Admission.of(call);
         this.execution = new Execution(server, call, stats, log);
-        this.transactions = new Transactions(server, call, log, execution, checks);
-        this.admission = new Admission(server, call, stats, log, transactions, checks);
-        this.waits = new KeyWaits(server, call, execution, admission);
+        this.transactions = new Transactions(server, call, log, execution);
+        this.waits = new KeyWaits(server, call, execution);
         this.fastPath = new FastPath(registry);
+        Demand demand = new Demand(call);
+        ServerChecks state = new ServerChecks(server, demand, log);
+        this.memory = new MemoryCheck(server, demand, state);
+        ScriptRules script = new ScriptRules(call, execution, state, memory);
+        AdmissionOrder.install(call, demand, state, memory, script);
         call.waits(waits);
-        call.inner(new ScriptedCommands(
-                call, execution, admission, new ScriptAdmission(call, execution, admission, checks)));
+        call.inner(new ScriptedCommands(call, execution, script));
     }
 
     /** Returns the command or subcommand that the call's arguments name, or null. */
@@ -72,38 +79,24 @@ public final class Dispatcher {
      * Runs a command like {@link #run}, on the {@link FastPath} if that is open for it.
      *
      * @param bytes the size of its request
-     * @param isLast whether the batch ends with it
      */
-    public void runInBatch(
-            Client client, @Nullable CommandSpec spec, long hash, int bytes, boolean isLast, long nowMs) {
-        if (spec != null
-                && fastPath.isOpenFor(spec)
-                && spec.allowsArguments(call.count())
-                && bytes < KeySampler.LARGE_REQUEST
-                && !client.isKilled()) {
-            execution.begin();
-            call.begin(client, spec, nowMs);
-            if (checks.allowOnFastPath(client, spec) && admission.allowsAgain(client, spec, hash, bytes, nowMs)) {
-                client.sent(spec);
-                execution.runShort(spec, hash);
-                if (!client.postponed()) {
-                    client.ran(nowMs);
-                }
-                return;
-            }
+    public void runInBatch(Client client, @Nullable CommandSpec spec, long hash, int bytes, long nowMs) {
+        if (spec == null
+                || !fastPath.isOpenFor(spec)
+                || !spec.allowsArguments(call.count())
+                || bytes >= KeySampler.LARGE_REQUEST
+                || client.isKilled()) {
+            run(client, spec, hash, nowMs);
+            return;
         }
-        runAndOpen(client, spec, hash, isLast, nowMs);
-    }
-
-    private void runAndOpen(Client client, @Nullable CommandSpec spec, long hash, boolean isLast, long nowMs) {
-        boolean isUsual = client.replyMode() == Client.ReplyMode.ON && !client.admitted();
-        boolean hasRun = run(client, spec, hash, nowMs);
-        if (isLast || spec == null || !hasRun || !registry.isShort(spec)) {
-            fastPath.close();
-        } else if (isUsual && execution.isUnwatched()) {
-            checks.openFastPath(client);
-            fastPath.openFor(spec);
+        execution.begin();
+        client.sent(spec);
+        call.begin(client, spec, nowMs);
+        Verdict verdict = admission.ask(fastPath.checksFor(spec), hash, Context.COMMAND);
+        if (verdict instanceof Verdict.Run) {
+            execution.runShort(spec, hash);
         }
+        finish(client, verdict, nowMs);
     }
 
     /**
@@ -111,15 +104,13 @@ public final class Dispatcher {
      *
      * @param spec what {@link #resolve} returned
      * @param hash the hash of its key; only used if {@link #hasOneKey}
-     * @return whether the command was allowed and has run
      */
-    public boolean run(Client client, @Nullable CommandSpec spec, long hash, long nowMs) {
+    public void run(Client client, @Nullable CommandSpec spec, long hash, long nowMs) {
         if (client.isKilled()) {
             client.closeAfterReply(true);
-            return false;
+            return;
         }
         execution.begin();
-        boolean hasRun = false;
         Client.ReplyMode mode = client.replyMode();
         if (mode != Client.ReplyMode.ON) {
             reply.output().suppress();
@@ -137,36 +128,75 @@ public final class Dispatcher {
             if (client.transaction() != null) {
                 client.transaction().abort();
             }
-            admission.reject(
+            execution.reject(
                     spec == null ? Rejection.unknown(registry.table(), call) : Rejection.wrongArity(spec), spec);
         } else {
             call.begin(client, spec, nowMs);
-            Transaction transaction = client.transaction();
-            Admission.Verdict verdict;
-            if (transaction != null) {
-                verdict = checkInMulti(client, transaction, spec, hash, nowMs);
-            } else {
-                verdict = client.admitted() ? Admission.Verdict.RUN : admission.check(client, spec, hash, nowMs);
-            }
-            if (verdict == Admission.Verdict.RUN) {
-                if (transaction != null && transactions.isQueued(spec)) {
-                    transactions.queue(transaction, hash);
-                } else {
-                    execution.run(spec, handler, hash, nowMs);
-                    hasRun = true;
-                }
-            }
-            admission.releaseRoom();
-            if (verdict == Admission.Verdict.POSTPONED || client.postponed()) {
+            if (!finish(client, admitAndRun(client, spec, handler, hash, nowMs), nowMs)) {
                 reply.output().resume();
-                return false;
+                return;
             }
-            client.ran(nowMs);
         }
         if (mode != Client.ReplyMode.ON || client.replyMode() != Client.ReplyMode.ON) {
             nextReplyMode(client, mode);
         }
-        return hasRun;
+    }
+
+    private Verdict admitAndRun(Client client, CommandSpec spec, CommandHandler handler, long hash, long nowMs) {
+        Transaction transaction = client.transaction();
+        boolean isShort = registry.isShort(spec);
+        if (!isShort) {
+            fastPath.close();
+        }
+        if (transaction == null && client.admitted()) {
+            execution.run(spec, handler, hash, nowMs);
+            return Verdict.RUN;
+        }
+        boolean isBroadcast = AllShardsCommand.isNeeded(call);
+        Verdict verdict = admission.check(hash, isBroadcast ? Context.BROADCAST : Context.COMMAND);
+        if (!(verdict instanceof Verdict.Run)) {
+            return verdict;
+        }
+        if (isBroadcast) {
+            execution.runOnAllShards();
+        } else if (transaction != null && transactions.isQueued(spec)) {
+            transactions.queue(transaction, hash);
+        } else {
+            if (isShort && client.replyMode() == Client.ReplyMode.ON && execution.isUnwatched()) {
+                fastPath.openFor(spec, admission.checksOfRepeats());
+            }
+            execution.run(spec, handler, hash, nowMs);
+        }
+        return verdict;
+    }
+
+    /** Ends the call's command. Returns false if it is postponed, and comes again. */
+    private boolean finish(Client client, Verdict verdict, long nowMs) {
+        memory.release();
+        if (verdict instanceof Verdict.Refuse refusal) {
+            refuse(client, refusal);
+        } else if (verdict instanceof Verdict.Wait || client.postponed()) {
+            return false;
+        }
+        client.ran(nowMs);
+        return true;
+    }
+
+    /** An error while queueing makes EXEC refuse all commands, and an error at EXEC ends the transaction. */
+    private void refuse(Client client, Verdict.Refuse refusal) {
+        fastPath.close();
+        boolean isExec = transactions.isExec(call.spec());
+        String error = isExec && !refusal.isRouting()
+                ? Errors.execAborted(refusal.error().replaceFirst("^ERR ", ""))
+                : refusal.error();
+        execution.reject(error, call.spec());
+        if (client.transaction() instanceof Transaction transaction) {
+            if (isExec) {
+                Transactions.end(client);
+            } else {
+                transaction.abort();
+            }
+        }
     }
 
     /**
@@ -174,8 +204,9 @@ public final class Dispatcher {
      * it.
      */
     public void lookAhead(Client client, CommandSpec spec) {
-        if (client.transaction() == null) {
-            admission.fetchEarly(spec, client);
+        SsdTier tier = server.keyspace().ssd();
+        if (tier != null && client.transaction() == null && spec.allowsArguments(call.count())) {
+            SsdPrefetch.of(call).fetchEarly(tier, spec, client);
         }
     }
 
@@ -185,7 +216,7 @@ public final class Dispatcher {
             return false; // rename-command has taken it away
         }
         call.begin(client, spec, nowMs);
-        return admission.permits(client, spec);
+        return admission.permits();
     }
 
     /**
@@ -222,26 +253,6 @@ public final class Dispatcher {
         }
         Transactions.end(client);
         client.cancelWaits();
-    }
-
-    /**
-     * Checks a command inside MULTI. An error while queueing makes EXEC refuse all commands; an error at EXEC ends the
-     * transaction.
-     */
-    private Admission.Verdict checkInMulti(
-            Client client, Transaction transaction, CommandSpec spec, long hash, long nowMs) {
-        boolean exec = transactions.isExec(spec);
-        Admission.Verdict verdict = exec && !transaction.isAborted() && spec.allowsArguments(call.count())
-                ? admission.checkExec(client, transaction, spec, nowMs)
-                : admission.check(client, spec, hash, nowMs);
-        if (verdict == Admission.Verdict.REFUSED) {
-            if (exec) {
-                Transactions.end(client);
-            } else {
-                transaction.abort();
-            }
-        }
-        return verdict;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.torc.commands.execution;
 
 import dev.torc.commands.call.AllLocksNeededException;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
@@ -118,7 +119,7 @@ final class Execution {
         this.monitors = Monitors.of(server);
         this.locks = new LockSet(keyspace);
         this.ahead = new ReadAhead(keyspace);
-        this.ready = new ReadyKeys(server, call, this, log, new Checks(server, call));
+        this.ready = new ReadyKeys(server, call, this, log);
     }
 
     ReadyKeys ready() {
@@ -200,6 +201,27 @@ final class Execution {
     /** Lets the running command fail with the error of a command inside it. */
     void errorPassedOn() {
         nestedErrors--;
+    }
+
+    /** Runs the call's command on all shards. Each shard counts it, so only a failure is counted here. */
+    void runOnAllShards() {
+        try {
+            AllShardsCommand.run(call);
+        } catch (CommandException | TextTooLongException | HeapExhaustedException e) {
+            reject(String.valueOf(e.getMessage()), call.spec());
+        }
+    }
+
+    /**
+     * Replies with an error in place of running a command.
+     *
+     * @param spec null if the command is unknown
+     */
+    void reject(String error, @Nullable CommandSpec spec) {
+        reply.error(error);
+        if (spec != null) {
+            stats.countRejected(spec);
+        }
     }
 
     /** Ends a waiting command with an error. */

@@ -1,6 +1,7 @@
 package dev.torc.commands.execution;
 
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.spec.CommandSpec;
 
 /**
@@ -8,8 +9,9 @@ import dev.torc.commands.call.spec.CommandSpec;
  *
  * <p>Most checks do not depend on a command's arguments: the server's role, its disk, the client's modes, the features
  * that watch each command. A {@linkplain CommandRegistry#isShort short} command that has passed them all therefore
- * opens the fast path for later ones with the same name. Any command that is not short closes it, because it may take
- * long or change those answers. So does the end of the batch.
+ * opens the fast path for later ones with the same name, which skip each check that said {@link Verdict#RUN_REPEATS}.
+ * Any command that is not short closes it, because it may take long or change those answers. So does the end of the
+ * batch.
  *
  * <p>The commands of a script are such a batch too, with their own fast path.
  *
@@ -20,17 +22,26 @@ final class FastPath {
     /** For each command, the value of {@link #closings} when it was opened. */
     private final long[] opened;
 
+    /** For each open command, its {@link Admission#checksOfRepeats}. */
+    private final long[] checks;
+
     private long closings = 1;
 
     FastPath(CommandRegistry registry) {
         this.opened = new long[registry.table().indexLimit()];
+        this.checks = new long[opened.length];
     }
 
     boolean isOpenFor(CommandSpec spec) {
         return opened[spec.index()] == closings;
     }
 
-    void openFor(CommandSpec spec) {
+    long checksFor(CommandSpec spec) {
+        return checks[spec.index()];
+    }
+
+    void openFor(CommandSpec spec, long remainingChecks) {
+        checks[spec.index()] = remainingChecks;
         opened[spec.index()] = closings;
     }
 

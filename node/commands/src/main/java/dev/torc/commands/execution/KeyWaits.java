@@ -1,17 +1,18 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.KeyWaiter;
 import dev.torc.commands.call.KeyWaiting;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TurnWrites;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.client.QuotaOwner;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterView;
-import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.feature.blocking.BlockedClients;
 import dev.torc.commands.feature.blocking.BlockedCommand;
 import dev.torc.commands.feature.blocking.KeyNameBudget;
@@ -25,7 +26,6 @@ import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
-import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Key;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -48,7 +48,6 @@ public final class KeyWaits implements KeyWaiting {
 
     private final Call call;
     private final Execution execution;
-    private final Admission admission;
     private final TreeSet<BlockedCommand> byDeadline;
 
     /** The waiting commands that time alone can make ready, in the order in which they came. */
@@ -60,8 +59,7 @@ public final class KeyWaits implements KeyWaiting {
     /** The topology for which the waiting commands were last checked. */
     private @Nullable ClusterView view;
 
-    public KeyWaits(ServerState server, Call call, Execution execution, Admission admission) {
-        this.admission = admission;
+    public KeyWaits(ServerState server, Call call, Execution execution) {
         this.server = server;
         this.share = KeyNameBudget.ofAwaitedKeys(server);
         this.call = call;
@@ -129,7 +127,7 @@ public final class KeyWaits implements KeyWaiting {
             }
         } else if (cluster.view() != view) {
             view = cluster.view();
-            redirect();
+            redirect(view);
         }
         if (!timed.isEmpty() && !server.pause().isOn(server.wallMs())) {
             endThoseThatAreDue();
@@ -170,11 +168,11 @@ public final class KeyWaits implements KeyWaiting {
     }
 
     /** Redirects clients that wait for keys of other nodes. */
-    private void redirect() {
+    private void redirect(ClusterView current) {
+        long nowMs = server.wallMs();
         for (BlockedCommand command : byDeadline) {
-            String elsewhere = admission.elsewhere(command);
-            if (elsewhere != null) {
-                command.end(new Outcome.Refused(ErrorReply.of(elsewhere), false));
+            if (SlotCheck.of(call).locate(current, pointAt(command, nowMs)) instanceof Verdict.Refuse refusal) {
+                command.end(new Outcome.Refused(ErrorReply.of(refusal.error()), false));
             }
         }
     }
@@ -218,47 +216,42 @@ public final class KeyWaits implements KeyWaiting {
 
     /** Ends a command whose time is over. Only one that loads a value uses its key then, so only that is checked. */
     private void timeOver(BlockedCommand command, long nowMs) {
-        execution.begin();
-        call.arguments(command.request);
-        String refusal = command.waiter instanceof ValueLoader ? admission.refusalAfterWaiting(command) : null;
-        if (refusal == null) {
-            resume(command, command.waiter::timeOver, nowMs);
-        } else {
-            execution.refuse(command, refusal);
+        long hash = pointAt(command, nowMs);
+        if (!(command.waiter instanceof ValueLoader) || admit(command, hash, AdmissionCheck.Context.TIMEOUT)) {
+            execution.run(command.spec, CommandHandler.onCollections(command.waiter::timeOver), hash, nowMs);
         }
     }
 
     /** Runs a command that is due. While writes are held back, or its slots are frozen, it only waits again. */
     private void again(BlockedCommand command, long nowMs) {
+        long hash = pointAt(command, nowMs);
+        boolean isHeld = server.pause().isOn(nowMs) || isFrozen();
+        if (isHeld || admit(command, hash, AdmissionCheck.Context.RETRY)) {
+            boolean mayRun = !isHeld && !isFrozen(); // admission lets slots pass that have frozen meanwhile
+            CommandHandler handler = CommandHandler.onCollections(c -> command.waiter.again(c, mayRun));
+            execution.run(command.spec, handler, hash, nowMs);
+        }
+    }
+
+    /** Points the call at a blocked command, and returns the hash of its only key. */
+    private long pointAt(BlockedCommand command, long nowMs) {
         execution.begin();
         call.arguments(command.request);
-        boolean isHeld = server.pause().isOn(nowMs) || isFrozen(command);
-        String denied = isHeld ? null : admission.refusalAfterWaiting(command);
-        String refusal = isHeld || denied != null ? denied : admission.refusal(command.spec, nowMs);
-        if (refusal != null) {
-            execution.refuse(command, refusal);
-            return;
-        }
-        boolean mayRun = !isHeld && !isFrozen(command); // the check above lets slots pass that have frozen meanwhile
-        resume(command, c -> command.waiter.again(c, mayRun), nowMs);
-    }
-
-    private void resume(BlockedCommand command, CommandHandler handler, long nowMs) {
         call.resume(command.client, command.spec, nowMs);
-        execution.run(command.spec, CommandHandler.onCollections(handler), call.hashOfKey(command.spec), nowMs);
+        return call.hashOfKey(command.spec);
     }
 
-    /** Returns whether the call's keys are in slots that are changing their owner. */
-    private boolean isFrozen(BlockedCommand command) {
-        Cluster cluster = server.cluster();
-        KeyPositions keys = call.keys(command.spec);
-        for (int i = 0; cluster != null && i < keys.count(); i++) {
-            int hashSlot = Hasher.slot(call.hash(keys.position(i)));
-            if (cluster.view().isFrozen(server.keyspace().whole().home(command.client.db(), hashSlot))) {
-                return true;
-            }
+    /** Returns false after replying with an error. */
+    private boolean admit(BlockedCommand command, long hash, AdmissionCheck.Context context) {
+        if (Admission.of(call).check(hash, context) instanceof Verdict.Refuse refusal) {
+            execution.refuse(command, refusal.error());
+            return false;
         }
-        return false;
+        return true;
+    }
+
+    private boolean isFrozen() {
+        return server.cluster() instanceof Cluster cluster && SlotCheck.of(call).hasFrozenKey(cluster.view());
     }
 
     /** Forgets a command whose wait has ended, or whose client has disconnected. */

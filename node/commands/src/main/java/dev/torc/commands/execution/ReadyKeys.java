@@ -4,6 +4,7 @@ import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.WriteLog;
@@ -44,13 +45,10 @@ final class ReadyKeys {
     private final Execution execution;
     private final WriteLog log;
     private final LockSet wider;
-    private final Checks checks;
-    private final SlotCheck slots;
     private final List<Served> replies = new ArrayList<>();
     private final List<Refused> refusals = new ArrayList<>();
 
-    ReadyKeys(ServerState server, Call call, Execution execution, WriteLog log, Checks checks) {
-        this.checks = checks;
+    ReadyKeys(ServerState server, Call call, Execution execution, WriteLog log) {
         this.server = server;
         this.keyspace = server.keyspace();
         this.blocked = BlockedClients.of(server);
@@ -58,7 +56,6 @@ final class ReadyKeys {
         this.execution = execution;
         this.log = log;
         this.wider = new LockSet(keyspace);
-        this.slots = new SlotCheck(server);
     }
 
     /**
@@ -150,13 +147,12 @@ final class ReadyKeys {
         try {
             reply.begin(output, command.client.protocol());
             call.arguments(command.request);
-            String refusal = refusal(command, key, isReady);
-            if (refusal != null) {
+            call.resume(command.client, command.spec, nowMs);
+            if (admit(key, isReady) instanceof Verdict.Refuse refusal) {
                 command.leave();
-                refusals.add(new Refused(command, refusal));
+                refusals.add(new Refused(command, refusal.error()));
                 return;
             }
-            call.resume(command.client, command.spec, nowMs);
             int argument = command.argument(key);
             CommandHandler handler = CommandHandler.onCollections(c -> {
                 if (!command.waiter.ready(c, argument)) {
@@ -178,20 +174,12 @@ final class ReadyKeys {
         }
     }
 
-    /**
-     * Returns why the command must not run here now, or null. Its user may have lost rights while it waited, and its
-     * keys may be in slots that are leaving this node.
-     */
-    private @Nullable String refusal(BlockedCommand command, ObservedKey key, boolean isReady) {
-        String denied = checks.refusal(command.client, command.spec, AdmissionCheck.Context.WAITED);
-        Cluster cluster = server.cluster();
-        if (denied != null || cluster == null) {
-            return denied;
-        }
-        // A key that has gone may have moved to another shard.
-        return isReady
-                ? slots.refusalAfterWrite(cluster.view(), command.client, command.spec, call, key.hash)
-                : slots.refusalAtOnce(cluster.view(), command.client, command.spec, call, key.hash);
+    /** Checks the call's command again, because it may have lost permissions or slots while it was blocked. */
+    private Verdict admit(ObservedKey key, boolean isReady) {
+        Verdict verdict = Admission.of(call).check(key.hash, AdmissionCheck.Context.SERVED);
+        return verdict instanceof Verdict.Run && server.cluster() instanceof Cluster cluster
+                ? SlotCheck.of(call).checkServed(cluster.view(), key.hash, isReady)
+                : verdict;
     }
 
     /** Sends the replies of the commands that have run. */

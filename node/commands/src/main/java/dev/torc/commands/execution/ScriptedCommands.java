@@ -1,11 +1,13 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.InnerCommands;
 import dev.torc.commands.call.ScriptClock;
 import dev.torc.commands.call.ScriptFlag;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.stats.KeySampler;
@@ -26,13 +28,13 @@ final class ScriptedCommands implements InnerCommands {
     private final Call call;
     private final Execution execution;
     private final Admission admission;
-    private final ScriptAdmission rules;
+    private final ScriptRules rules;
     private final Monitors monitors;
     private final ScriptClock clock;
     private final FastPath fastPath;
     private boolean wasShort;
 
-    ScriptedCommands(Call call, Execution execution, Admission admission, ScriptAdmission rules) {
+    ScriptedCommands(Call call, Execution execution, ScriptRules rules) {
         this.registry = call.server().commands();
         this.rules = rules;
         this.fastPath = new FastPath(registry);
@@ -40,7 +42,7 @@ final class ScriptedCommands implements InnerCommands {
         this.monitors = Monitors.of(call.server());
         this.call = call;
         this.execution = execution;
-        this.admission = admission;
+        this.admission = Admission.of(call);
     }
 
     @Override
@@ -70,7 +72,8 @@ final class ScriptedCommands implements InnerCommands {
             if (spec == null || !spec.allowsArguments(count)) {
                 return spec == null ? Permission.UNKNOWN_COMMAND : Permission.WRONG_ARITY;
             }
-            return admission.permits(call.client(), spec) ? Permission.GRANTED : Permission.DENIED;
+            call.begin(call.client(), spec, call.nowMs());
+            return admission.permits() ? Permission.GRANTED : Permission.DENIED;
         } finally {
             call.request(outer);
         }
@@ -112,24 +115,25 @@ final class ScriptedCommands implements InnerCommands {
         long hash = call.hashOfKey(spec);
         boolean isSmall = call.requestBytes() < KeySampler.LARGE_REQUEST;
         boolean isRepeat = isSmall && fastPath.isOpenFor(spec);
-        String refusal =
-                isRepeat ? rules.admitAgain(client, spec, hash, nowMs) : rules.admit(client, spec, hash, nowMs);
-        if (refusal != null) {
-            reject(refusal, spec);
+        call.begin(client, spec, nowMs);
+        Verdict verdict = isRepeat
+                ? admission.ask(fastPath.checksFor(spec), hash, AdmissionCheck.Context.SCRIPT)
+                : admission.check(hash, AdmissionCheck.Context.SCRIPT);
+        if (verdict instanceof Verdict.Refuse refusal) {
+            reject(refusal.error(), spec);
             return false;
         }
-        call.begin(client, spec, nowMs);
         wasShort = isRepeat || isSmall && registry.isShort(spec);
         if (isRepeat) {
             execution.runShortLocked(spec, handler, hash);
             return true;
         }
-        execution.runLocked(spec, handler, hash, nowMs);
         if (!wasShort) {
             fastPath.close();
-        } else if (execution.isUnwatched() && admission.allowsRepeats(client)) {
-            fastPath.openFor(spec);
+        } else if (execution.isUnwatched()) {
+            fastPath.openFor(spec, admission.checksOfRepeats());
         }
+        execution.runLocked(spec, handler, hash, nowMs);
         return true;
     }
 
@@ -145,7 +149,7 @@ final class ScriptedCommands implements InnerCommands {
 
     /** Refuses an inner command. The script may catch the error, so its own command has not failed yet. */
     private void reject(String error, @Nullable CommandSpec spec) {
-        admission.reject(error, spec);
+        execution.reject(error, spec);
         execution.errorWasNested();
     }
 }

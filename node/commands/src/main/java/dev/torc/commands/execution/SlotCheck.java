@@ -1,15 +1,17 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
-import dev.torc.commands.call.ServerState;
-import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.ClusterEndpoints;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.call.state.StateKey;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.memory.CheckedMode;
 import dev.torc.protocol.reply.Errors;
@@ -17,6 +19,7 @@ import dev.torc.settings.ClusterSettings;
 import dev.torc.store.hashing.Hasher;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.hashing.WholeDatabases;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,108 +29,174 @@ import org.jspecify.annotations.Nullable;
  * <p>It is asked before a command runs and never after, because a client that gets MOVED sends the command again, to
  * another node.
  */
-final class SlotCheck {
+final class SlotCheck implements AdmissionCheck {
+    private static final StateKey<Call, SlotCheck> KEY = new StateKey<>(SlotCheck::new);
+    private static final Verdict CROSS_SLOT = refuse(Errors.CROSS_SLOT.text());
+    private static final Verdict NOT_SERVED = refuse(Errors.SLOT_NOT_SERVED.text());
+
+    private final Call call;
     private final ClusterSettings settings;
     private final CommandRegistry registry;
     private final WholeDatabases whole;
     private final HandOverNotices handOvers;
-    private boolean waits;
 
-    SlotCheck(ServerState server) {
-        this.settings = server.settings().cluster;
-        this.registry = server.commands();
-        this.whole = server.keyspace().whole();
-        this.handOvers = HandOverNotices.of(server);
+    /** The topology in which the running script or transaction was admitted. */
+    private @Nullable ClusterView admittedIn;
+
+    /** The slot that a script's or transaction's commands have used so far, or -1. */
+    private int sharedSlot;
+
+    private boolean scriptCrossesSlots;
+
+    private SlotCheck(Call call) {
+        this.call = call;
+        this.settings = call.server().settings().cluster;
+        this.registry = call.server().commands();
+        this.whole = call.keyspace().whole();
+        this.handOvers = HandOverNotices.of(call.server());
+    }
+
+    static SlotCheck of(Call call) {
+        return call.states().get(KEY);
+    }
+
+    @Override
+    public boolean isOn() {
+        return call.server().cluster() != null;
+    }
+
+    @Override
+    public Verdict check(Call call, long hash, Context context) {
+        Cluster cluster = Objects.requireNonNull(call.server().cluster());
+        ClusterView view = cluster.view();
+        Verdict verdict = locate(view, hash);
+        if (context == Context.SCRIPT) {
+            return inScript(verdict, view, hash);
+        }
+        while (verdict instanceof Verdict.Wait) {
+            if (!context.mayWait()) {
+                return Verdict.RUN; // nobody changes frozen keys, and a blocked command is checked again afterwards
+            }
+            if (cluster.current().postpone(call.client(), view)) {
+                return verdict;
+            }
+            view = cluster.view();
+            verdict = locate(view, hash);
+        }
+        if (context == Context.QUEUED) {
+            return verdict instanceof Verdict.Run && !sharesSlot(view, hash) ? CROSS_SLOT : verdict;
+        }
+        if (registry.locking(call.spec()) != Locking.KEY) {
+            admittedIn = view;
+            sharedSlot = -1;
+        }
+        return verdict;
+    }
+
+    /** Begins the call's script. Unless it may cross slots, its commands must stay with its first key. */
+    void beginScript(boolean crossesSlots) {
+        scriptCrossesSlots = crossesSlots;
+        sharedSlot = crossesSlots || !isOn() ? -1 : firstSlot(0);
+    }
+
+    private Verdict inScript(Verdict now, ClusterView view, long hash) {
+        // A migration that froze the slot after the script began waits for the script's end.
+        Verdict verdict = now instanceof Verdict.Wait ? locate(Objects.requireNonNull(admittedIn), hash) : now;
+        if (!(verdict instanceof Verdict.Run)) {
+            return Verdict.refuse("ERR Script attempted to access a non local key in a cluster node");
+        }
+        return scriptCrossesSlots || sharesSlot(view, hash)
+                ? Verdict.RUN
+                : Verdict.refuse("ERR Script attempted to access keys that do not hash to the same slot");
     }
 
     /**
-     * Returns why the command must not run here, in Redis's words. Null if it may run, or if it {@link #hasToWait}.
+     * Checks a blocked command whose key another command has just changed. It cannot wait any longer.
      *
-     * @param hash the hash of its key, if it has exactly one
+     * @param changed the hash of that key
+     * @param wasWritten whether the key has a value, so that its slot has been checked for the writer. A key that is
+     *     gone may have moved to another shard
      */
-    @Nullable String refusal(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
-        String refusal = findRefusal(view, client, spec, call, hash);
-        if (CheckedMode.ON && refusal == null) {
-            CheckedKeys.of(call).hasSlots(spec);
+    Verdict checkServed(ClusterView view, long changed, boolean wasWritten) {
+        KeyPositions keys = call.keys();
+        for (int i = 0; i < keys.count(); i++) {
+            if (!wasWritten || slotOfKey(keys, i) != home(changed)) {
+                Verdict verdict = locate(view, changed);
+                return verdict instanceof Verdict.Wait ? NOT_SERVED : verdict;
+            }
         }
-        return refusal;
+        return noted(Verdict.RUN);
     }
 
-    /** Whether this node is the primary of a key, in a cluster that is whole. */
-    boolean leads(ClusterView view, Client client, long hash) {
-        return view.leads(home(client, hash)) && view.isOk();
+    /** Decides by one topology. {@link Verdict#WAIT} means that a slot is frozen; the client is not postponed yet. */
+    Verdict locate(ClusterView view, long hash) {
+        if (registry.locking(call.spec()) != Locking.KEY) {
+            return noted(locateKeys(view, call.spec()));
+        }
+        int slot = home(hash);
+        return noted(view.leads(slot) && view.isOk() ? Verdict.RUN : locateSlot(view, slot));
     }
 
-    private @Nullable String findRefusal(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
-        waits = false;
-        if (registry.locking(spec) == Locking.KEY) {
-            return leads(view, client, hash) ? null : refusalOf(home(client, hash), view, client, spec, call);
+    private Verdict noted(Verdict verdict) {
+        if (CheckedMode.ON && !(verdict instanceof Verdict.Refuse)) {
+            CheckedKeys.of(call).hasSlots(call.spec());
         }
-        boolean keyless = spec.keySpecs().isEmpty() && !spec.hasMovableKeys();
-        if (keyless) {
+        return verdict;
+    }
+
+    private Verdict locateKeys(ClusterView view, CommandSpec spec) {
+        if (spec.keySpecs().isEmpty() && !spec.hasMovableKeys()) {
             // A flush must not come between the copy of frozen slots and their change of owner.
-            return view.hasFrozen() && spec.isWrite() ? refusalOfFrozen(view) : null;
+            return view.hasFrozen() && spec.isWrite() ? frozen(view) : Verdict.RUN;
         }
         if (spec.group().equals("pubsub")) {
-            return refusalOfChannels(view, client, spec, call);
+            return locateChannels(view);
         }
         if (spec.has(Trait.SLOT_CURSOR)) {
-            return call.is(1, "0")
-                    ? null
-                    : refusalOf(Slots.of(call.address(1), call.length(1)), view, client, spec, call);
+            return call.is(1, "0") ? Verdict.RUN : locateSlot(view, Slots.of(call.address(1), call.length(1)));
         }
-        KeyPositions keys = call.keys(spec);
+        KeyPositions keys = call.keys();
         if (keys.count() == 0) { // a script may build the names of its keys
-            return whole.has(client.db()) ? refusalOf(home(client, 0), view, client, spec, call) : null;
+            return whole.has(call.db()) ? locateSlot(view, home(0)) : Verdict.RUN;
         }
-        int slot = slotOfKey(client, keys, 0, call);
+        if (hasFrozenKey(view)) {
+            return frozen(view);
+        }
+        int slot = slotOfKey(keys, 0);
+        return view.owner(slot) != null && !canServeTogether(keys, slot, view) ? CROSS_SLOT : locateSlot(view, slot);
+    }
+
+    /** Whether one of the call's keys is in a slot that is changing its owner. */
+    boolean hasFrozenKey(ClusterView view) {
+        KeyPositions keys = call.keys();
         for (int i = 0; view.hasFrozen() && i < keys.count(); i++) {
-            if (view.isFrozen(slotOfKey(client, keys, i, call))) {
-                return refusalOfFrozen(view);
+            if (view.isFrozen(slotOfKey(keys, i))) {
+                return true;
             }
         }
-        if (view.owner(slot) != null && !canServeTogether(client, spec, keys, slot, view, call)) {
-            return Errors.CROSS_SLOT.text();
-        }
-        return refusalOf(slot, view, client, spec, call);
+        return false;
     }
 
-    /**
-     * Checks a waiting command for which another command has just written a key. That key's slot was checked for the
-     * writer, so it needs no second check. Otherwise like {@link #refusal}, but the command cannot wait any longer.
-     *
-     * @param written the hash of the key
-     */
-    @Nullable String refusalAfterWrite(ClusterView view, Client client, CommandSpec spec, Call call, long written) {
-        KeyPositions keys = call.keys(spec);
-        for (int i = 0; i < keys.count(); i++) {
-            if (slotOfKey(client, keys, i, call) != home(client, written)) {
-                return refusalAtOnce(view, client, spec, call, written);
-            }
+    /** Whether the command may join the earlier ones of its script or transaction. */
+    private boolean sharesSlot(ClusterView view, long hash) {
+        int slot = firstSlot(hash);
+        if (slot >= 0 && sharedSlot >= 0 && !mayBeTogether(sharedSlot, slot, view)) {
+            return false;
         }
-        if (CheckedMode.ON) {
-            CheckedKeys.of(call).hasSlots(spec);
-        }
-        return null;
-    }
-
-    /** Checks a command like {@link #refusal}, and refuses it if it would have to wait. */
-    @Nullable String refusalAtOnce(ClusterView view, Client client, CommandSpec spec, Call call, long hash) {
-        String refusal = refusal(view, client, spec, call, hash);
-        return waits ? Errors.SLOT_NOT_SERVED.text() : refusal;
+        sharedSlot = slot >= 0 ? slot : sharedSlot;
+        return true;
     }
 
     /** Returns the slot of the command's first key, or -1. */
-    int slot(CommandSpec spec, Call call, long hash) {
-        if (registry.locking(spec) == Locking.KEY) {
-            return home(call.client(), hash);
+    private int firstSlot(long hash) {
+        if (registry.locking(call.spec()) == Locking.KEY) {
+            return home(hash);
         }
-        KeyPositions keys = call.keys(spec);
-        return keys.count() > 0 ? slotOfKey(call.client(), keys, 0, call) : -1;
+        return call.keys().count() > 0 ? slotOfKey(call.keys(), 0) : -1;
     }
 
     /** Whether one command or transaction may have keys of both slots. */
-    boolean mayBeTogether(int slot, int other, ClusterView view) {
+    private boolean mayBeTogether(int slot, int other, ClusterView view) {
         return slot == other || settings.multiSlotCommands.isOn() && view.areTogether(slot, other);
     }
 
@@ -135,74 +204,69 @@ final class SlotCheck {
      * Checks shard channels. They have slots like keys, but replicas serve them too, and those of frozen slots need not
      * wait.
      */
-    private @Nullable String refusalOfChannels(ClusterView view, Client client, CommandSpec spec, Call call) {
-        int last = spec.has(Trait.PUBLISHES) ? 1 : call.count() - 1;
+    private Verdict locateChannels(ClusterView view) {
+        int last = call.spec().has(Trait.PUBLISHES) ? 1 : call.count() - 1;
         int slot = last == 0 ? 0 : Slots.of(call.address(1), call.length(1));
         for (int i = 2; i <= last; i++) {
             if (Slots.of(call.address(i), call.length(i)) != slot) {
-                return Errors.CROSS_SLOT.text();
+                return CROSS_SLOT;
             }
         }
-        return last == 0 || view.has(slot) ? null : refusalOf(slot, view, client, spec, call);
+        return last == 0 || view.has(slot) ? Verdict.RUN : locateSlot(view, slot);
     }
 
-    /** Whether the command that was checked last must wait until its slots are no longer frozen. */
-    boolean hasToWait() {
-        return waits;
+    private static Verdict frozen(ClusterView view) {
+        return view.refusesFrozen() ? NOT_SERVED : Verdict.WAIT;
     }
 
-    private @Nullable String refusalOfFrozen(ClusterView view) {
-        waits = !view.refusesFrozen();
-        return waits ? null : Errors.SLOT_NOT_SERVED.text();
+    private int slotOfKey(KeyPositions keys, int i) {
+        return home(call.hash(keys.position(i)));
     }
 
-    private int slotOfKey(Client client, KeyPositions keys, int i, Call call) {
-        return home(client, call.hash(keys.position(i)));
-    }
-
-    private int home(Client client, long hash) {
-        return whole.home(client.db(), Hasher.slot(hash));
+    private int home(long hash) {
+        return whole.home(call.db(), Hasher.slot(hash));
     }
 
     /** Whether all keys are in the first key's slot, or in slots of the same shard if the spec or settings allow it. */
-    private boolean canServeTogether(
-            Client client, CommandSpec spec, KeyPositions keys, int slot, ClusterView view, Call call) {
+    private boolean canServeTogether(KeyPositions keys, int slot, ClusterView view) {
+        boolean allowsSeveral = call.spec().has(Trait.SEVERAL_SLOTS);
         for (int i = 1; i < keys.count(); i++) {
-            int other = slotOfKey(client, keys, i, call);
-            if (!(spec.has(Trait.SEVERAL_SLOTS) ? view.areTogether(slot, other) : mayBeTogether(slot, other, view))) {
+            int other = slotOfKey(keys, i);
+            if (!(allowsSeveral ? view.areTogether(slot, other) : mayBeTogether(slot, other, view))) {
                 return false;
             }
         }
         return true;
     }
 
-    private @Nullable String refusalOf(int slot, ClusterView view, Client client, CommandSpec spec, Call call) {
+    private Verdict locateSlot(ClusterView view, int slot) {
         if (view.isFrozen(slot)) {
-            return refusalOfFrozen(view);
+            return frozen(view);
         }
         ClusterView.Shard shard = view.owner(slot);
         if (shard == null) {
-            return Errors.SLOT_NOT_SERVED.text();
+            return NOT_SERVED;
         }
         boolean up = view.isUp(settings.requireFullCoverage.isOn());
         if (!up || !shard.served()) {
             if (!settings.allowReadsWhenDown.isOn()) {
-                return up ? Errors.SLOT_NOT_SERVED.text() : Errors.CLUSTER_DOWN.text();
+                return up ? NOT_SERVED : refuse(Errors.CLUSTER_DOWN.text());
             }
-            if (spec.isWrite()) {
-                return Errors.CLUSTER_DOWN_FOR_WRITES.text();
+            if (call.spec().isWrite()) {
+                return refuse(Errors.CLUSTER_DOWN_FOR_WRITES.text());
             }
         }
-        if (view.leads(slot)) {
-            return null;
+        boolean readsAtReplica = call.client().readOnly() && !call.spec().isWrite() && view.has(slot);
+        if (view.leads(slot) || readsAtReplica && !call.server().replication().isTooOldForReads(slot, call.nowMs())) {
+            return Verdict.RUN;
         }
-        boolean readsAtReplica = client.readOnly() && !spec.isWrite() && view.has(slot);
-        if (readsAtReplica && !call.server().replication().isTooOldForReads(slot, call.nowMs())) {
-            return null;
-        }
-        handOvers.redirected(client, view);
-        ClusterEndpoints endpoints = new ClusterEndpoints(settings, client);
+        handOvers.redirected(call.client(), view);
+        ClusterEndpoints endpoints = new ClusterEndpoints(settings, call.client());
         String host = endpoints.host(shard.primary());
-        return Errors.moved(slot, (host == null ? "" : host) + ":" + endpoints.port(shard.primary()));
+        return refuse(Errors.moved(slot, (host == null ? "" : host) + ":" + endpoints.port(shard.primary())));
+    }
+
+    private static Verdict refuse(String error) {
+        return new Verdict.Refuse(error, true);
     }
 }

@@ -1,18 +1,23 @@
 package dev.torc.commands.execution;
 
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -22,7 +27,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>One per event loop. Takes the locks.
  */
-final class SsdPrefetch {
+final class SsdPrefetch implements AdmissionCheck {
+    private static final StateKey<Call, SsdPrefetch> KEY = new StateKey<>(SsdPrefetch::new);
+
     /** Maximum number of values that are fetched together. A command waits for the others while it runs. */
     private static final int FETCHED_MAX = 10_000;
 
@@ -30,19 +37,48 @@ final class SsdPrefetch {
     private final Call call;
     private final Key key = new Key();
     private final List<SsdTier.Place> places = new ArrayList<>();
+    private final AdmissionCheck addQueued = (queued, _, _) -> {
+        add(queued.spec(), queued.db());
+        return Verdict.RUN;
+    };
 
-    SsdPrefetch(ServerState server, Call call) {
-        this.server = server;
+    private SsdPrefetch(Call call) {
+        this.server = call.server();
         this.call = call;
     }
 
-    /** Begins another command or transaction. */
-    void clear() {
+    static SsdPrefetch of(Call call) {
+        return call.states().get(KEY);
+    }
+
+    @Override
+    public boolean isOn() {
+        return server.keyspace().ssd() != null;
+    }
+
+    @Override
+    public boolean appliesTo(CommandSpec spec) {
+        return server.commands().locking(spec) != Locking.KEY;
+    }
+
+    /** Postpones the client if values are offloaded, unless it has waited for them before. */
+    @Override
+    public Verdict check(Call call, long hash, Context context) {
         places.clear();
+        if (call.client().transaction() == null) {
+            add(call.spec(), call.db());
+        } else if (Transactions.of(call).isExec(call.spec())) {
+            Transactions.of(call).checkQueued(addQueued);
+        }
+        if (places.isEmpty() || !call.client().mayAwaitValues()) {
+            return Verdict.RUN;
+        }
+        await(server, Objects.requireNonNull(server.keyspace().ssd()), call.client(), List.copyOf(places));
+        return Verdict.WAIT;
     }
 
     /** Looks up the keys of the call's arguments. */
-    void add(CommandSpec spec, int db) {
+    private void add(CommandSpec spec, int db) {
         if (spec.has(Trait.NO_VALUES)) {
             return;
         }
@@ -65,24 +101,12 @@ final class SsdPrefetch {
 
     /** Begins to fetch the values of a command that will run soon, because the client waits for another value now. */
     void fetchEarly(SsdTier tier, CommandSpec spec, Client client) {
-        clear();
+        places.clear();
         add(spec, client.db());
         boolean mayOffloadSoon = tier.mayOffloadSoon(places);
         for (SsdTier.Place place : places) {
             client.connection().fetcher(tier).prefetch(place, mayOffloadSoon);
         }
-    }
-
-    /**
-     * Postpones the client if values are offloaded, unless it has waited for them before. Returns whether it is
-     * postponed.
-     */
-    boolean fetch(SsdTier tier, Client client) {
-        if (places.isEmpty() || !client.mayAwaitValues()) {
-            return false;
-        }
-        await(server, tier, client, List.copyOf(places));
-        return true;
     }
 
     /** Postpones a client until all these values were read or lost. */

@@ -5,6 +5,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.client.Transaction;
@@ -39,12 +40,12 @@ public final class Transactions {
     private final Call call;
     private final WriteLog log;
     private final Execution execution;
-    private final Checks checks;
+    private final Admission admission;
     private final TransactionPlan plan;
     private final @Nullable CommandSpec exec;
 
-    public Transactions(ServerState server, Call call, WriteLog log, Execution execution, Checks checks) {
-        this.checks = checks;
+    public Transactions(ServerState server, Call call, WriteLog log, Execution execution) {
+        this.admission = Admission.of(call);
         this.server = server;
         this.registry = server.commands();
         this.call = call;
@@ -91,6 +92,21 @@ public final class Transactions {
             return;
         }
         call.reply().queued();
+    }
+
+    /** Shows a check each command that EXEC would run, and returns its first objection. */
+    Verdict checkQueued(AdmissionCheck check) {
+        Transaction transaction = call.client().transaction();
+        Verdict verdict = Verdict.RUN;
+        if (transaction != null && !transaction.isAborted()) {
+            Call.Request outer = call.request();
+            for (long at = transaction.first(); at != 0 && verdict instanceof Verdict.Run; at = KeptRequest.next(at)) {
+                pointAt(call.client(), at, call.nowMs());
+                verdict = check.check(call, KeptRequest.keyHash(at), AdmissionCheck.Context.QUEUED);
+            }
+            call.request(outer);
+        }
+        return verdict;
     }
 
     // ---- the commands
@@ -278,11 +294,12 @@ public final class Transactions {
     /** Points the call at a queued command. Replies and returns false if the client has lost the right to it. */
     private boolean begin(Client client, long request, long nowMs) {
         pointAt(client, request, nowMs);
-        String denied = checks.refusal(client, call.spec(), AdmissionCheck.Context.EXEC);
-        if (denied != null) {
-            call.reply().error(denied);
+        if (admission.check(KeptRequest.keyHash(request), AdmissionCheck.Context.EXEC)
+                instanceof Verdict.Refuse refusal) {
+            call.reply().error(refusal.error());
+            return false;
         }
-        return denied == null;
+        return true;
     }
 
     private void pointAt(Client client, long request, long nowMs) {

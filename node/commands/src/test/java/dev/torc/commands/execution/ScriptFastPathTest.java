@@ -6,6 +6,7 @@ import dev.torc.commands.CommandFixture;
 import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.data.set.SetCommands;
 import dev.torc.commands.feature.scripting.ScriptingCommands;
@@ -29,11 +30,12 @@ class ScriptFastPathTest {
         CommandRegistry.Builder registry = CommandRegistry.builder();
         SetCommands.register(registry);
         ScriptingCommands.register(registry);
-        registry.check(_ -> AdmissionCheck.allowingRepeats((_, spec, _, _) -> {
-            checks += spec.name().equals("sadd") ? 1 : 0;
-            return null;
-        }));
+        AdmissionCheck counting = (call, _, _) -> {
+            checks += call.spec().name().equals("sadd") ? 1 : 0;
+            return Verdict.RUN_REPEATS;
+        };
         try (CommandFixture commands = start(registry.build())) {
+            Admission.of(commands.call()).add(counting, AdmissionCheck.Context.SCRIPT);
             commands.run("eval", ADD + " redis.call('smembers', KEYS[1]) " + ADD, "1", "k");
 
             assertThat(commands.run("scard", "k")).isEqualTo(":1000\r\n");

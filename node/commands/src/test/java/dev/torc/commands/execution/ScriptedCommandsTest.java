@@ -3,10 +3,12 @@ package dev.torc.commands.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ScriptFlag;
 import dev.torc.commands.call.ScriptHandler;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.data.key.KeyCommands;
 import dev.torc.commands.data.list.ListCommands;
@@ -34,9 +36,11 @@ class ScriptedCommandsTest {
         Transactions.register(all);
         all.onScript("eval", new OneCommand(anyKey));
         all.onScript("eval_ro", new OneCommand(anyKey));
-        all.check(server ->
-                (client, spec, arguments, context) -> spec.name().equals("append") ? "NOPERM no APPEND" : null);
-        return new CommandFixture(all.build());
+        CommandFixture commands = new CommandFixture(all.build());
+        AdmissionCheck noAppend =
+                (call, _, _) -> call.spec().name().equals("append") ? Verdict.refuse("NOPERM no APPEND") : Verdict.RUN;
+        Admission.of(commands.call()).add(noAppend, AdmissionCheck.Context.values());
+        return commands;
     }
 
     private record OneCommand(boolean anyKey) implements ScriptHandler {

@@ -103,7 +103,7 @@ final class Batch {
                 && output.pendingBytes() < enough) {
             point(requests, ran);
             ahead.hint(keyNumbers[ran], call.key());
-            dispatcher.runInBatch(client, specs[ran], hashes[ran], requests.bytes(ran), ran == n - 1, nowMs);
+            dispatcher.runInBatch(client, specs[ran], hashes[ran], requests.bytes(ran), nowMs);
             if (!pushes.isEmpty()) {
                 writePushes(client);
             }

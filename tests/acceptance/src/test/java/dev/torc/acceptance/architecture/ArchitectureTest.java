@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.toCollection;
@@ -83,6 +84,17 @@ class ArchitectureTest {
     @Test
     void arrowsBetweenLayersOfCommandsRunDownward() {
         commands().check(main);
+    }
+
+    @Test
+    void admissionKnowsNoFeature() {
+        noClasses()
+                .that()
+                .haveFullyQualifiedName("dev.torc.commands.execution.Admission")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("dev.torc.commands.feature..", "dev.torc.store..")
+                .check(main);
     }
 
     /** {@code RoomsTest} holds the arrows within {@code dev.torc.store} itself. */

@@ -3,7 +3,6 @@ package dev.torc.commands.call.environment;
 import dev.torc.commands.call.client.Client;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs commands on all shards of a cluster, whichever node gets them. They may run more than once, which must do no
@@ -12,6 +11,21 @@ import org.jspecify.annotations.Nullable;
 public interface AllShards {
     /** Begins the error of a shard that would give the same error again. The client's error follows. */
     String FAILED = "FAILED ";
+
+    /** The outcome of a command that all shards run. */
+    sealed interface Result {}
+
+    /** The client is postponed, and its command runs again when the shards have answered. */
+    record Pending() implements Result {}
+
+    /** All shards have replied OK. */
+    record Done() implements Result {}
+
+    /** All shards have replied with a number, of which {@code count} is the largest. */
+    record Counted(long count) implements Result {}
+
+    /** Some shards have not run the command. The error is for the client, and names them. */
+    record Failed(String error) implements Result {}
 
     /** Gets the outcome of {@link #gather}: one call, on any thread. It must not wait. */
     interface Gatherer {
@@ -31,15 +45,8 @@ public interface AllShards {
      *
      * @param db the database in which it runs
      * @param words the command with its arguments
-     * @return a reply for which {@link #isDone} holds when all have run it; otherwise an error that names those that
-     *     have not. Null if the client is postponed, and its command comes again
      */
-    @Nullable String run(Client client, int db, List<byte[]> words);
-
-    /** Whether an answer is a line of RESP, {@code +OK} or a number, and no error. */
-    static boolean isDone(String answer) {
-        return answer.startsWith("+") || answer.startsWith(":");
-    }
+    Result run(Client client, int db, List<byte[]> words);
 
     /** Runs a command on all shards' primaries without a client. A failure is logged. */
     void run(int db, List<byte[]> words);

@@ -50,13 +50,8 @@ final class Invalidate {
         }
         if (call.client().forOneShard() || !RegionWait.isAskedFor(call)) {
             call.reply().ok();
-            return;
-        }
-        String error = RegionWait.go(call);
-        if (error != null && error.isEmpty()) {
-            call.reply().ok();
-        } else if (error != null) {
-            call.reply().error(error);
+        } else {
+            RegionWait.replyWhenConfirmed(call);
         }
     }
 

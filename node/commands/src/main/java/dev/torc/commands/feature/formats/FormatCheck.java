@@ -1,9 +1,10 @@
 package dev.torc.commands.feature.formats;
 
 import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CarriedTypes;
-import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandFlag;
@@ -32,21 +33,24 @@ public final class FormatCheck implements AdmissionCheck {
     private final ServerState server;
     private final OlderServers older;
 
-    private FormatCheck(ServerState server) {
+    public FormatCheck(ServerState server) {
         this.server = server;
         this.older = OlderServers.of(server);
     }
 
-    public static void register(CommandRegistry.Builder commands) {
-        commands.check(FormatCheck::new);
+    @Override
+    public boolean isOn() {
+        return older.limit().level() < FormatLevel.CURRENT;
     }
 
     @Override
-    public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
+    public Verdict check(Call call, long hash, Context context) {
+        String error = context == Context.QUESTION ? null : refusal(call.client(), call.spec(), call);
+        return error == null ? Verdict.RUN : Verdict.refuse(error);
+    }
+
+    private @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments) {
         FormatLimit limit = older.limit();
-        if (limit.level() >= FormatLevel.CURRENT || context == Context.QUESTION) {
-            return null;
-        }
         if (limit.level() < FormatLevel.ANNOUNCED
                 && server.keyspace().whole().has(client.db())
                 && spec.has(CommandFlag.DENYOOM)) {
@@ -75,11 +79,6 @@ public final class FormatCheck implements AdmissionCheck {
         return type != null && type.formatLevel() > limit.level()
                 ? limit.refusal(type.description(), type.formatLevel())
                 : null;
-    }
-
-    @Override
-    public boolean allowsRepeats(Client client) {
-        return older.limit().level() >= FormatLevel.CURRENT;
     }
 
     /** An older node lets no user log in whose rules name a command or a category that it does not know. */

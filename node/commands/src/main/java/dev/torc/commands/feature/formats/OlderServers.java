@@ -3,20 +3,19 @@ package dev.torc.commands.feature.formats;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.FormatLevel;
-import dev.torc.store.notes.Notes;
 
 /** The format levels of this server's replicas and of its cluster's nodes. Thread-safe. */
 public final class OlderServers {
     private static final StateKey<ServerState, OlderServers> KEY = new StateKey<>(OlderServers::new);
 
-    private final Notes notes;
+    private final ServerState server;
     private FormatLimit replicas = FormatLimit.NONE;
     private FormatLimit nodes = FormatLimit.NONE;
     private volatile FormatLimit limit = FormatLimit.NONE;
     private volatile int levelOfAllNodes;
 
     private OlderServers(ServerState server) {
-        this.notes = server.keyspace().notes();
+        this.server = server;
     }
 
     public static OlderServers of(ServerState server) {
@@ -54,6 +53,7 @@ public final class OlderServers {
 
     private void combine() {
         limit = replicas.lower(nodes);
-        notes.mustFitOlderServers(limit.level() < FormatLevel.ROOM_FOR_NOTES);
+        server.featureSwitched();
+        server.keyspace().notes().mustFitOlderServers(limit.level() < FormatLevel.ROOM_FOR_NOTES);
     }
 }

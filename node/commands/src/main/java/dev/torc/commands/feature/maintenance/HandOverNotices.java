@@ -1,9 +1,13 @@
 package dev.torc.commands.feature.maintenance;
 
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.state.StateKey;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.hashing.Slots;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * it knows as a replica. The old primary cannot see this option, but the replicas can: they get READONLY. They send an
  * empty SMIGRATED ahead, with the number of the real one. The client drops a notice whose number it has had.
  */
-public final class HandOverNotices {
+public final class HandOverNotices implements AdmissionCheck {
     private static final StateKey<ServerState, HandOverNotices> KEY = new StateKey<>(HandOverNotices::new);
 
     /**
@@ -189,13 +193,17 @@ public final class HandOverNotices {
         client.connection().push(notices.naming(client, number));
     }
 
-    /**
-     * Returns whether a client's CLUSTER SLOTS has to wait. If so, the client is postponed. Only the host shows which
-     * connections belong together. Called on the client's loop.
-     */
-    public synchronized boolean holdsTopology(Client client) {
+    @Override
+    public boolean appliesTo(CommandSpec spec) {
+        return spec.fullName().equals("cluster|slots");
+    }
+
+    /** Holds CLUSTER SLOTS while its client has a departing connection. Only the host shows which belong together. */
+    @Override
+    public synchronized Verdict check(Call call, long hash, Context context) {
+        Client client = call.client();
         if (departures.isEmpty() || !isNodeRedis(client) || departures.containsKey(client)) {
-            return false;
+            return Verdict.RUN;
         }
         String host = hostOf(client);
         boolean holds = false;
@@ -208,7 +216,7 @@ public final class HandOverNotices {
         if (holds) {
             waiting.add(client);
         }
-        return holds;
+        return holds ? Verdict.WAIT : Verdict.RUN;
     }
 
     private void await(Client leaving, Departure departure, Client asking) {

@@ -1,6 +1,9 @@
 package dev.torc.commands.feature.maintenance;
 
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.ClientConnection;
 import dev.torc.commands.call.client.WaitList;
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * keys wait until the replica has all writes and accepts new ones. If the failover is given up, arrivals are sent back.
  * One that comes too late for that is sent back with its first write, so that readers of the replica stay.
  */
-public final class Maintenance {
+public final class Maintenance implements AdmissionCheck {
     private static final StateKey<ServerState, Maintenance> KEY = new StateKey<>(Maintenance::new);
 
     /**
@@ -71,6 +74,7 @@ public final class Maintenance {
 
     private final WaitList waiting = new WaitList();
     private volatile boolean expectsArrivals;
+    private volatile boolean hasHadArrivals;
 
     /** The primary to which arrivals were last sent back. Clients that come until {@link #lateUntilNs} are arrivals. */
     private @Nullable Destination back;
@@ -218,12 +222,22 @@ public final class Maintenance {
         note(Cause.FAILOVER, false);
     }
 
+    @Override
+    public boolean isOn() {
+        return hasHadArrivals;
+    }
+
     /**
-     * Returns whether an arrival's command on keys has to wait. If so, the client is postponed. It hears of the window
-     * only now, because node-redis makes its handshake with a second client object, which would keep the notice.
+     * Holds an arrival's commands on keys. The client hears of the window only now, because node-redis makes its
+     * handshake with a second client object, which would keep the notice.
      */
-    public boolean holds(Client client, boolean writes) {
-        return (writes || expectsArrivals) && holdsOrSendsBack(client, writes);
+    @Override
+    public Verdict check(Call call, long hash, Context context) {
+        if (!call.client().isArrival() || !call.spec().concernsKeys()) {
+            return Verdict.RUN_REPEATS;
+        }
+        boolean writes = server.commands().mayWrite(call);
+        return (writes || expectsArrivals) && holdsOrSendsBack(call.client(), writes) ? Verdict.WAIT : Verdict.RUN;
     }
 
     private synchronized boolean holdsOrSendsBack(Client client, boolean writes) {
@@ -255,6 +269,8 @@ public final class Maintenance {
         if (expectsArrivals || back != null && nowNs - lateUntilNs < 0) {
             arrivals.put(client, nowNs + (HandOverNotices.isNodeRedis(client) ? HANDSHAKE_NS : 0));
             client.isArrival(true);
+            hasHadArrivals = true;
+            server.featureSwitched();
         }
         if (!expectsArrivals) {
             tell(client);

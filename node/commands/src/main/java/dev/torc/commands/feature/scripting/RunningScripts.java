@@ -1,9 +1,10 @@
 package dev.torc.commands.feature.scripting;
 
 import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.spec.Arguments;
-import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.state.StateKey;
 import java.util.List;
 import java.util.Objects;
@@ -13,14 +14,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The running scripts and functions, at most one for each event loop. Thread-safe. */
-public final class RunningScripts {
-    private static final StateKey<ServerState, RunningScripts> KEY = new StateKey<>(server -> new RunningScripts());
+public final class RunningScripts implements AdmissionCheck {
+    private static final StateKey<ServerState, RunningScripts> KEY = new StateKey<>(RunningScripts::new);
 
     static final String NOT_BUSY = "NOTBUSY No scripts in execution right now.";
     static final String UNKILLABLE =
             "UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the"
                     + " script termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.";
 
+    private final ServerState server;
     private final List<ScriptRun> loops = new CopyOnWriteArrayList<>();
 
     /** Number of scripts that have run for longer than {@code busy-reply-threshold}. */
@@ -30,6 +32,10 @@ public final class RunningScripts {
     private final AtomicInteger endings = new AtomicInteger();
 
     private volatile boolean mayDebug;
+
+    private RunningScripts(ServerState server) {
+        this.server = server;
+    }
 
     public static RunningScripts of(ServerState server) {
         return server.states().get(KEY);
@@ -73,21 +79,26 @@ public final class RunningScripts {
         return slow.get() > 0;
     }
 
+    @Override
+    public boolean isOn() {
+        return isBusy();
+    }
+
     /** Refuses commands while a script keeps the server busy, except those that are allowed then. */
-    @Nullable String refusal(CommandSpec spec, Arguments arguments, AdmissionCheck.Context context) {
-        if (slow.get() == 0 || context != AdmissionCheck.Context.COMMAND) {
-            return null;
-        }
-        boolean saves = spec.name().equals("shutdown") && !hasNoSave(arguments);
-        return spec.isAllowBusy() && !saves ? null : busyError();
+    @Override
+    public Verdict check(Call call, long hash, Context context) {
+        boolean saves = call.spec().name().equals("shutdown") && !hasNoSave(call);
+        return !isBusy() || call.spec().isAllowBusy() && !saves ? Verdict.RUN : Verdict.refuse(busyError());
     }
 
     void becameSlow() {
         slow.incrementAndGet();
+        server.featureSwitched();
     }
 
     void slowOneEnded() {
         slow.decrementAndGet();
+        server.featureSwitched();
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.scripting;
 
-import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
@@ -13,12 +12,7 @@ public final class ScriptingCommands {
 
     /** Attaches the group's handlers. */
     public static void register(CommandRegistry.Builder commands) {
-        commands.check(server -> {
-                    RunningScripts running = RunningScripts.of(server);
-                    return AdmissionCheck.allowingRepeats(
-                            (client, spec, arguments, context) -> running.refusal(spec, arguments, context));
-                })
-                .onScript("eval", Evaluation.BY_TEXT)
+        commands.onScript("eval", Evaluation.BY_TEXT)
                 .onScript("eval_ro", Evaluation.BY_TEXT)
                 .onScript("evalsha", Evaluation.BY_DIGEST)
                 .onScript("evalsha_ro", Evaluation.BY_DIGEST)

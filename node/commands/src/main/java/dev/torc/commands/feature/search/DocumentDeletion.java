@@ -3,6 +3,7 @@ package dev.torc.commands.feature.search;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Wait;
+import dev.torc.commands.call.environment.AllShards;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.feature.region.LocalRegion;
 import dev.torc.memory.NativeBuffer;
@@ -100,14 +101,14 @@ final class DocumentDeletion {
                             call.client().user())
                     .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                     .toList();
-            String answer = call.server().replication().allShards().run(call.client(), StoredIndexes.DB, words);
-            if (answer == null) {
-                return false;
+            switch (call.server().replication().allShards().run(call.client(), StoredIndexes.DB, words)) {
+                case AllShards.Counted(long slotsLeft) -> slot = Slots.COUNT - (int) slotsLeft;
+                case AllShards.Failed(String error) -> throw new CommandException(error);
+                case AllShards.Done _ -> throw new IllegalStateException("no shard has reported its progress");
+                case AllShards.Pending _ -> {
+                    return false;
+                }
             }
-            if (!answer.startsWith(":")) {
-                throw new CommandException(answer);
-            }
-            slot = Slots.COUNT - Integer.parseInt(answer.substring(1));
         }
         return true;
     }

@@ -1,5 +1,6 @@
 package dev.torc.commands.feature.search;
 
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
@@ -22,8 +23,6 @@ public final class SearchGroup {
         commands.on("ft.create", Locking.ALL, ClusterChange.around(call -> IndexCommands.create(call)))
                 .on("ft.dropindex", Locking.ALL, ClusterChange.around(call -> IndexCommands.drop(call)))
                 .waitOnlyIf(call -> ClusterChange.isNeeded(call.server()), "ft.create", "ft.dropindex")
-                .check(ClusterChange.outsideOfMulti(
-                        "ft.create", "ft.dropindex", "ft.search", "ft.aggregate", "ft.info"))
                 .on("ft.search", Locking.NONE, call -> SearchState.guarded(call, () -> SearchCommands.search(call)))
                 .on(
                         "ft.aggregate",
@@ -33,6 +32,10 @@ public final class SearchGroup {
                 .on("torc|used", Locking.NONE, call -> ShardSearch.used(call))
                 .on("ft._list", Locking.NONE, SearchGroup::list)
                 .on("ft.info", Locking.NONE, call -> SearchState.guarded(call, () -> IndexInfo.info(call)));
+    }
+
+    public static AdmissionCheck outsideOfMulti() {
+        return ClusterChange.outsideOfMulti("ft.create", "ft.dropindex", "ft.search", "ft.aggregate", "ft.info");
     }
 
     /** FT._LIST. With Torc's option DEFINITIONS, each name is followed by the other arguments of its FT.CREATE. */

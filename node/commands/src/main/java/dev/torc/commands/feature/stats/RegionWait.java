@@ -1,13 +1,14 @@
 package dev.torc.commands.feature.stats;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.Wait;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a command end when all other regions have what it did. The command does its work, then calls {@link #go}. While
- * the client is postponed its command comes again: {@link #isUnderWay} tells that the work is done.
+ * Lets a command end when all other regions have what it did. The command does its work, then calls
+ * {@link #replyWhenConfirmed}. While the client is postponed its command comes again: {@link #isUnderWay} tells that
+ * the work is done.
  */
 public final class RegionWait {
 
@@ -33,12 +34,12 @@ public final class RegionWait {
     }
 
     /**
-     * Waits until all other regions have everything that was written here before the first call.
+     * Postpones the client until all other regions have everything that was written here before the first call, and
+     * then replies OK.
      *
-     * @return an error that names a region which has not confirmed in time; "" if all have; null if the client is
-     *     postponed, and its command comes again
+     * @throws CommandException if a region has not confirmed in time
      */
-    public static @Nullable String go(Call call) {
+    public static void replyWhenConfirmed(Call call) {
         RegionClocks clocks = RegionClocks.of(call.server());
         Wait<Long> wait = Wait.find(call.client(), RegionWait.class);
         if (wait == null) {
@@ -47,13 +48,15 @@ public final class RegionWait {
         }
         long sinceMs = wait.state();
         if (!call.server().replication().await(wait, () -> clocks.lacking(sinceMs) == null)) {
-            return null;
+            return;
         }
         wait.end();
         String lacking = clocks.lacking(sinceMs);
-        return lacking == null
-                ? ""
-                : "PARTIAL region " + lacking
-                        + " did not confirm it in time. It gets the change once it is reachable; INFO regions shows its lag";
+        if (lacking != null) {
+            throw new CommandException(
+                    "PARTIAL region " + lacking
+                            + " did not confirm it in time. It gets the change once it is reachable; INFO regions shows its lag");
+        }
+        call.reply().ok();
     }
 }

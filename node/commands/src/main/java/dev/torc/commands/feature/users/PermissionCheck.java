@@ -1,7 +1,9 @@
 package dev.torc.commands.feature.users;
 
 import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -25,18 +27,25 @@ public final class PermissionCheck implements AdmissionCheck {
     }
 
     @Override
-    public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
-        return isFree(client) ? null : refusalOf(client, users.find(client.user()), spec, arguments, context);
+    public Verdict check(Call call, long hash, Context context) {
+        return verdictOn(call.spec(), call, context);
     }
 
-    @Override
-    public boolean allowsRepeats(Client client) {
-        return isFree(client) || users.find(client.user()) instanceof User user && user.isUnrestricted();
-    }
-
-    @Override
-    public boolean allowsShort(Client client, CommandSpec spec, Arguments arguments) {
-        return users.find(client.user()) instanceof User user && user.allowsShort(spec, arguments, client.db());
+    /** Checks a command with the call's client and arguments. */
+    Verdict verdictOn(CommandSpec spec, Call call, Context context) {
+        Client client = call.client();
+        if (isFree(client)) {
+            return Verdict.RUN_REPEATS;
+        }
+        User user = users.find(client.user());
+        if (user != null && user.isUnrestricted()) {
+            return Verdict.RUN_REPEATS;
+        }
+        if (user != null && isShort(spec, call) && user.allowsShort(spec, call, client.db())) {
+            return Verdict.RUN;
+        }
+        String error = refusalOf(client, user, spec, call, context);
+        return error == null ? Verdict.RUN : Verdict.refuse(error);
     }
 
     @SuppressWarnings("ReferenceEquality") // the same constant, mostly; otherwise the name is looked up
@@ -47,12 +56,7 @@ public final class PermissionCheck implements AdmissionCheck {
     private @Nullable String refusalOf(
             Client client, @Nullable User user, CommandSpec spec, Arguments arguments, Context context) {
         if (user != null
-                && (user.isUnrestricted()
-                        || isShort(spec, arguments) && user.allowsShort(spec, arguments, client.db()))) {
-            return null;
-        }
-        if (user != null
-                && context == Context.COMMAND
+                && context.isRequest()
                 && !spec.isNoAuth()
                 && !spec.name().equals("exec")
                 && isOverLimit(user)) {
@@ -73,13 +77,21 @@ public final class PermissionCheck implements AdmissionCheck {
             users.log()
                     .add(
                             verdict.reason(),
-                            client.transaction() == null ? context.logName() : Context.EXEC.logName(),
+                            logName(client, context),
                             object,
                             client.user(),
                             server.wallMs(),
                             describe.apply(client));
         }
         return verdict.error(client.user(), spec, context);
+    }
+
+    /** Returns the context as ACL LOG shows it. */
+    private static String logName(Client client, Context context) {
+        if (context == Context.EXEC || client.transaction() != null) {
+            return "multi";
+        }
+        return context == Context.SCRIPT ? "lua" : "toplevel";
     }
 
     private @Nullable String refusalOfPatterns(User user, CommandSpec spec, Arguments arguments, int db) {

@@ -54,7 +54,7 @@ final class Permissions {
                                 case KEY -> "touch the specified keys";
                                 default -> "access one of the channels used as arguments";
                             };
-                case COMMAND, WAITED, QUESTION -> "NOPERM " + briefly(user, spec);
+                default -> "NOPERM " + briefly(user, spec);
             };
         }
 

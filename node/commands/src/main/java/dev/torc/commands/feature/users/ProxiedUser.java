@@ -3,6 +3,7 @@ package dev.torc.commands.feature.users;
 import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 
@@ -18,8 +19,8 @@ final class ProxiedUser {
         CommandSpec needed = call.server().commands().table().lookupFullName("acl|setuser");
         if (needed == null
                 || new PermissionCheck(call.server(), unlogged -> "")
-                                .refusal(client, needed, call, AdmissionCheck.Context.QUESTION)
-                        != null) {
+                                .verdictOn(needed, call, AdmissionCheck.Context.QUESTION)
+                        instanceof Verdict.Refuse) {
             throw new CommandException("NOPERM only a user that may run ACL SETUSER may act as another one");
         }
         if (!Users.of(call.server()).become(client, call.text(2))) {

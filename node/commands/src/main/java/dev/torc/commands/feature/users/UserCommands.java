@@ -1,11 +1,11 @@
 package dev.torc.commands.feature.users;
 
+import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
-import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.LaterArguments;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The subcommands of ACL. */
@@ -31,16 +30,13 @@ public final class UserCommands {
 
     private UserCommands() {}
 
-    /**
-     * Attaches the group's handlers, and registers the check of each command.
-     *
-     * @param describe returns what ACL LOG says about a client at a time in Unix milliseconds
-     */
-    public static void register(CommandRegistry.Builder commands, BiFunction<Client, Long, String> describe) {
-        commands.check(server -> Users.of(server).gate())
-                .check(server -> new PermissionCheck(server, client -> describe.apply(client, server.wallMs())))
-                .check(ClusterChange.outsideOfMulti("acl|setuser", "acl|deluser"))
-                .on("acl|whoami", call -> call.reply().bulk(call.client().user()))
+    public static AdmissionCheck outsideOfMulti() {
+        return ClusterChange.outsideOfMulti("acl|setuser", "acl|deluser");
+    }
+
+    /** Attaches the group's handlers. */
+    public static void register(CommandRegistry.Builder commands) {
+        commands.on("acl|whoami", call -> call.reply().bulk(call.client().user()))
                 .on("acl|users", UserCommands::users)
                 .on("acl|list", UserCommands::list)
                 .on("acl|getuser", UserCommands::getUser)

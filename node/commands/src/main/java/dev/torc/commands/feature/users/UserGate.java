@@ -1,16 +1,16 @@
 package dev.torc.commands.feature.users;
 
 import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.client.WaitList;
 import dev.torc.commands.call.environment.Cluster;
-import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.protocol.reply.Errors;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets nobody in while a node does not know its cluster's users. Just after the start, clients wait for that. Later
@@ -88,25 +88,25 @@ public final class UserGate implements AdmissionCheck {
     }
 
     @Override
-    public @Nullable String refusal(Client client, CommandSpec spec, Arguments arguments, Context context) {
-        if (client.authenticated()) {
-            return null;
+    public Verdict check(Call call, long hash, Context context) {
+        if (call.client().authenticated()) {
+            return Verdict.RUN_REPEATS;
         }
+        CommandSpec spec = call.spec();
         if (isOpen()) {
             // The gate may have opened after the dispatcher has asked whether a password is needed.
-            return server.requiresPassword() && !spec.isNoAuth() ? Errors.NO_AUTH.text() : null;
+            return server.requiresPassword() && !spec.isNoAuth() ? Verdict.refuse(Errors.NO_AUTH) : Verdict.RUN;
         }
         boolean isMember = spec.fullName().equals("torc|ask")
-                || spec.name().equals("auth") && arguments.count() == 3 && arguments.is(1, Cluster.MEMBER);
+                || spec.name().equals("auth") && call.count() == 3 && call.is(1, Cluster.MEMBER);
         if (isMember || spec.name().equals("quit")) {
-            return null;
+            return Verdict.RUN;
         }
-        return context == Context.COMMAND ? hold(client) : UNKNOWN;
-    }
-
-    @Override
-    public boolean allowsRepeats(Client client) {
-        return client.authenticated();
+        if (!context.mayWait()) {
+            return Verdict.refuse(UNKNOWN);
+        }
+        String error = hold(call.client());
+        return call.client().postponed() ? Verdict.WAIT : Verdict.refuse(error);
     }
 
     /**

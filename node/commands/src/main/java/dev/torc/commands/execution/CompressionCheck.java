@@ -1,0 +1,47 @@
+package dev.torc.commands.execution;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.spec.Trait;
+import dev.torc.store.Compression;
+import java.util.Objects;
+
+/** Holds a command that lacks memory while compression can still free some. Imports wait even before they evict. */
+record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) implements AdmissionCheck {
+    @Override
+    public boolean isOn() {
+        return server.keyspace().compression() != null;
+    }
+
+    @Override
+    public Verdict check(Call call, long hash, Context context) {
+        Compression compression = Objects.requireNonNull(server.keyspace().compression());
+        boolean isImport = call.spec().has(Trait.HAS_PAYLOAD) || call.spec().has(Trait.HAS_EFFECTS);
+        if (isImport && compression.delaysImport(demand.memoryBytes())) {
+            return awaitNextStep(call, compression);
+        }
+        if (compression.isForced()) {
+            compression.drain();
+        }
+        // The backlog is read first, because compression may finish while this command looks for room.
+        if (compression.hasBacklog() && !memory.makeRoom(call, hash) && mayGrow(call)) {
+            return awaitNextStep(call, compression);
+        }
+        return call.spec().isWrite() ? Verdict.RUN : Verdict.RUN_REPEATS;
+    }
+
+    private boolean mayGrow(Call call) {
+        return demand.isTransaction()
+                ? demand.writes()
+                : demand.memoryBytes() > 0 || server.commands().isScript(call.spec());
+    }
+
+    private Verdict awaitNextStep(Call call, Compression compression) {
+        memory.release();
+        server.waitingForRoom().add(call.client());
+        compression.hurry();
+        return Verdict.WAIT;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.torc.commands.execution;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
+import dev.torc.commands.feature.stats.LatencyMonitor;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.store.Keyspace;
+import dev.torc.store.KeyspaceMemory;
+import dev.torc.store.Partition;
+import org.jspecify.annotations.Nullable;
+
+/** Evicts to make room for a command, and refuses it with OOM if that fails. One per event loop. */
+final class MemoryCheck implements AdmissionCheck {
+    private final ServerState server;
+    private final KeyspaceMemory memory;
+    private final LatencyMonitor latencies;
+    private final Demand demand;
+    private final ServerChecks state;
+
+    private boolean hasTried;
+    private boolean isFull;
+    private long reservedBytes;
+
+    MemoryCheck(ServerState server, Demand demand, ServerChecks state) {
+        this.server = server;
+        this.memory = server.keyspace().memory();
+        this.latencies = LatencyMonitor.of(server);
+        this.demand = demand;
+        this.state = state;
+    }
+
+    @Override
+    public Verdict check(Call call, long hash, Context context) {
+        if (!makeRoom(call, hash) && demand.memoryBytes() > 0) {
+            return state.refuseUnlessFailingOver(call, context, Errors.OUT_OF_MEMORY.text());
+        }
+        return call.spec().isWrite() && memory.maxmemory() != 0 ? Verdict.RUN : Verdict.RUN_REPEATS;
+    }
+
+    /** Returns whether the command fits. Only the first call for a command evicts. */
+    boolean makeRoom(Call call, long hash) {
+        if (!hasTried && memory.maxmemory() != 0) {
+            hasTried = true;
+            long bytes = demand.memoryBytes();
+            isFull = !memory.hasRoomAtHand(bytes) && !evict(bytes, demand.firstPartition(hash), call.nowMs());
+        }
+        return !isFull;
+    }
+
+    /** Whether memory was full when the running command was admitted. */
+    boolean isFull() {
+        return isFull;
+    }
+
+    /** Releases what was reserved for a command. Must follow each admission, whatever its verdict. */
+    void release() {
+        hasTried = false;
+        isFull = false;
+        if (reservedBytes != 0) {
+            memory.releaseRoom(reservedBytes);
+            reservedBytes = 0;
+        }
+    }
+
+    /**
+     * A full journal prevents eviction, but is no reason for OOM: the write waits for the journal and is then admitted
+     * again. The hold may begin or end during the attempt.
+     */
+    private boolean evict(long bytes, @Nullable Partition own, long nowMs) {
+        if (server.keyspace().isHeld(Keyspace.Hold.JOURNAL)) {
+            return true;
+        }
+        boolean isTimed = latencies.isOn() && memory.isShortOf(bytes);
+        long startNs = isTimed ? server.nanoTime() : 0;
+        reservedBytes = memory.isReservable(bytes) ? bytes : 0;
+        boolean fits = reservedBytes != 0
+                ? memory.reserveRoom(bytes, nowMs, server.random())
+                : memory.makeRoom(bytes, own, nowMs, server.random());
+        if (isTimed) {
+            latencies.offer(LatencyMonitor.EVICTION_CYCLE, server.nanoTime() - startNs, nowMs);
+        }
+        return fits || server.keyspace().isHeld(Keyspace.Hold.JOURNAL);
+    }
+}
