@@ -139,7 +139,7 @@ final class SimulatedServer implements AutoCloseable {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private @Nullable String runEverywhere(Client client, List<?> words) {
+    private AllShards.Result runEverywhere(Client client, List<?> words) {
         String answer = answerOfAll;
         answerOfAll = null;
         if (answer == null) {
@@ -147,8 +147,12 @@ final class SimulatedServer implements AutoCloseable {
                     .map(word -> new String((byte[]) word, StandardCharsets.ISO_8859_1))
                     .toArray(String[]::new);
             Wait.begin(client, this).postpone();
+            return new AllShards.Pending();
         }
-        return answer;
+        if (answer.startsWith(":")) {
+            return new AllShards.Counted(Long.parseLong(answer.substring(1)));
+        }
+        return answer.startsWith("+") ? new AllShards.Done() : new AllShards.Failed(answer);
     }
 
     /** Becomes a primary. */

@@ -153,7 +153,7 @@ final class Stage implements AutoCloseable {
 
     /** Returns a replication whose other shards do whatever they are asked. */
     private static Replication withOtherShards(Replication none) {
-        InvocationHandler agreeing = (_, method, _) -> method.getReturnType() == int.class ? (Object) 1 : "+OK";
+        InvocationHandler agreeing = (_, method, _) -> method.getReturnType() == int.class ? 1 : new AllShards.Done();
         AllShards shards = proxy(AllShards.class, agreeing);
         return proxy(
                 Replication.class,
