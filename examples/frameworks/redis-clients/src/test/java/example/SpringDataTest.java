@@ -2,10 +2,14 @@ package example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.testing.TestCluster;
 import dev.torc.testing.WithTorc;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -26,8 +30,13 @@ class SpringDataTest {
     @Nested
     @WithTorc(shards = 2)
     class InACluster {
-        @Test
-        void spreadsKeysOverShards(@Autowired StringRedisTemplate redis) {
+        private static final Set<TestCluster> CLUSTERS = new HashSet<>();
+
+        @RepeatedTest(2)
+        void spreadsKeysOverShards(@Autowired StringRedisTemplate redis, @Autowired TestCluster cluster) {
+            CLUSTERS.add(cluster);
+            assertThat(CLUSTERS).as("the cluster is emptied, not replaced").hasSize(1);
+            assertThat(redis.keys("*")).isEmpty();
             redis.opsForValue().multiSet(Map.of("a", "1", "b", "2"));
             assertThat(redis.opsForValue().multiGet(List.of("a", "b"))).containsExactly("1", "2");
             assertThat(redis.getRequiredConnectionFactory().getClusterConnection().clusterGetNodes()).hasSize(2);

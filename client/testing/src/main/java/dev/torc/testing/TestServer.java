@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,11 +20,13 @@ public final class TestServer implements AutoCloseable {
     private final int port;
     private final Path directory;
     private final List<String> line;
+    private final Baseline baseline;
     private @Nullable Process process;
     private @Nullable Thread atExit;
 
     private TestServer(int port, String... settings) throws IOException {
         this.port = port;
+        baseline = new Baseline(port);
         directory = Files.createTempDirectory("torc-test");
         line = ServerCommand.line(ServerCommand.find(), port, directory, settings);
     }
@@ -42,7 +45,7 @@ public final class TestServer implements AutoCloseable {
         try {
             TestServer server = new TestServer(port, settings);
             try {
-                server.restart();
+                server.launch();
             } catch (IllegalStateException e) {
                 server.close();
                 throw e;
@@ -62,10 +65,28 @@ public final class TestServer implements AutoCloseable {
         return port;
     }
 
-    /** Starts the server again on its port, after {@link #kill} or {@link #stop}. */
+    /** Starts the server again on its port. Kills it first if it is still running. */
     public synchronized void restart() {
-        Path log = directory.resolve("log");
+        kill();
+        launch();
+        if (Arrays.equals(directory.toFile().list(), new String[] {"log"})) { // nothing was loaded, so it is like new
+            baseline.renew();
+        }
+    }
+
+    /** Undoes whatever a test did: with a flush if that is enough, or else with a new process on the same port. */
+    synchronized void reset() {
+        if (!baseline.restore()) {
+            close();
+            launch();
+            baseline.renew();
+            baseline.restore(); // its settings may have loaded data from another directory
+        }
+    }
+
+    private void launch() {
         try {
+            Path log = Files.createDirectories(directory).resolve("log");
             Process started = ServerCommand.process(line)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
@@ -147,6 +168,9 @@ public final class TestServer implements AutoCloseable {
     }
 
     static void delete(Path directory) {
+        if (Files.notExists(directory)) {
+            return;
+        }
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Starts a server before the first test of a class and its {@code @Nested} classes, empties it before each test, and
- * stops it after the last one.
+ * stops it after the last one. If a test stops or reconfigures the server, the next gets a new one on the same port.
  *
  * <pre>
  * &#64;RegisterExtension
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * &#64;Test
  * void remembersUsers() {
- *     try (Torc torc = Torc.builder(TORC.uri()).timeout(ofSeconds(10)).connect()) …
+ *     try (Jedis jedis = new Jedis(URI.create(TORC.uri()))) …
  * </pre>
  */
 public final class TorcExtension implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback {
@@ -55,7 +55,7 @@ public final class TorcExtension implements BeforeAllCallback, BeforeEachCallbac
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        server().empty();
+        server().reset();
     }
 
     @Override

@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 
 /**
  * Starts a server or a cluster for a Spring test, and points {@code spring.data.redis.*} and {@code torc.uris} at it.
- * The {@link TestServer} or {@link TestCluster} is a bean, and lives as long as the cached application context.
+ * The application's own connection properties are hidden. The {@link TestServer} or {@link TestCluster} is a bean, and
+ * lives as long as the cached application context.
  */
 @Documented
 @Inherited
@@ -24,4 +25,7 @@ public @interface WithTorc {
 
     /** The number of replicas per shard. */
     int replicas() default 0;
+
+    /** Whether each test gets a working, empty server. If not, tests that share a context share its data. */
+    boolean reset() default true;
 }

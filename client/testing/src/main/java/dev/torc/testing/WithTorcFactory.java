@@ -1,11 +1,12 @@
 package dev.torc.testing;
 
+import java.net.URI;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
@@ -27,44 +28,31 @@ final class WithTorcFactory implements ContextCustomizerFactory {
             throw new IllegalArgumentException(
                     "@WithTorc takes either a single server's settings, or shards and replicas");
         }
-        return new Customizer(List.of(wanted.value()), wanted.shards(), wanted.replicas());
+        return new Customizer(wanted);
     }
 
     /** Tests with equal customizers share a context. */
-    private record Customizer(List<String> settings, int shards, int replicas) implements ContextCustomizer {
+    private record Customizer(WithTorc wanted) implements ContextCustomizer {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration unused) {
-            if (shards == 0) {
-                TestServer server = TestServer.start(settings.toArray(String[]::new));
-                // The URL too, because one in the application's own properties would override host and port.
-                register(
-                        context,
-                        server,
-                        Map.of(
-                                "torc.uris",
-                                server.uri(),
-                                "spring.data.redis.url",
-                                server.uri(),
-                                "spring.data.redis.host",
-                                "127.0.0.1",
-                                "spring.data.redis.port",
-                                server.port()));
+            if (wanted.shards() == 0) {
+                TestServer server = TestServer.start(wanted.value());
+                register(context, server, server.uri());
             } else {
-                TestCluster cluster = TestCluster.start(shards, replicas);
-                String uris = String.join(",", cluster.uris());
-                register(
-                        context,
-                        cluster,
-                        Map.of("torc.uris", uris, "spring.data.redis.cluster.nodes", uris.replace("redis://", "")));
+                TestCluster cluster = TestCluster.start(wanted.shards(), wanted.replicas());
+                register(context, cluster, cluster.uris());
             }
         }
 
         /** The first disposable bean is destroyed last, after the clients. */
-        private static void register(
-                ConfigurableApplicationContext context, AutoCloseable torc, Map<String, Object> properties) {
-            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(BEAN, properties));
-            context.getBeanFactory().registerSingleton(BEAN, torc);
-            ((DefaultSingletonBeanRegistry) context.getBeanFactory()).registerDisposableBean(BEAN, torc::close);
+        private void register(ConfigurableApplicationContext context, AutoCloseable torc, String... uris) {
+            int[] ports =
+                    Arrays.stream(uris).map(URI::create).mapToInt(URI::getPort).toArray();
+            ConfigurableListableBeanFactory beans = context.getBeanFactory();
+            beans.addBeanPostProcessor(new ConnectionProperties(context.getEnvironment(), wanted.shards() > 0, uris));
+            beans.registerSingleton(BEAN, torc);
+            beans.registerSingleton(BEAN + "Baseline", new Baseline(ports));
+            ((DefaultSingletonBeanRegistry) beans).registerDisposableBean(BEAN, torc::close);
         }
     }
 }

@@ -1,0 +1,126 @@
+package dev.torc.testing;
+
+import java.net.URI;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Replaces an application's connection properties. Overriding them is not enough, because the mere presence of one such
+ * as {@code sentinel.master} selects another topology, so they are hidden in every property source.
+ */
+final class ConnectionProperties implements InstantiationAwareBeanPostProcessor {
+    private static final String SOURCE = "torcUnderTest";
+    private static final List<String> PREFIXES = List.of("spring.data.redis.", "spring.redis.");
+
+    /** Each dot stands for any separators or none, as in relaxed binding. */
+    private static final String NAMES = "spring.(data.)?redis.(url|host|port|user.name|pass.word|data.base|ssl|cluster"
+            + "|sentinel|master.replica|lettuce.read.from|redisson)|torc.(uris|next.regions)";
+
+    private static final Predicate<String> CONNECTION = Pattern.compile(
+                    "(?i)(" + NAMES.replace(".", "[\\W_]*") + ")([._\\[].*)?")
+            .asMatchPredicate();
+
+    /** These get a neutral value if the application sets them, so that its placeholders still resolve. */
+    private static final Map<String, String> NEUTRAL =
+            Map.of("username", "", "password", "", "database", "0", "ssl.enabled", "false");
+
+    private final ConfigurableEnvironment environment;
+    private final Map<String, Object> values = new HashMap<>();
+
+    ConnectionProperties(ConfigurableEnvironment environment, boolean cluster, String... uris) {
+        this.environment = environment;
+        values.put("torc.uris", String.join(",", uris));
+        for (String prefix : PREFIXES) {
+            values.put(prefix + "url", uris[0]);
+            values.put(prefix + "host", "127.0.0.1");
+            values.put(prefix + "port", URI.create(uris[0]).getPort());
+            if (cluster) {
+                values.put(prefix + "cluster.nodes", String.join(",", uris).replace("redis://", ""));
+            }
+        }
+        environment.getPropertySources().addFirst(new MapPropertySource(SOURCE, values));
+        hideOthers();
+    }
+
+    /** Sources such as {@code @PropertySource} appear while the context starts, so this checks before each bean. */
+    @Override
+    public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
+        hideOthers();
+        return null;
+    }
+
+    private synchronized void hideOthers() {
+        for (PropertySource<?> source : environment.getPropertySources()) {
+            if (needsFilter(source)) {
+                NEUTRAL.forEach((name, none) -> {
+                    for (String prefix : PREFIXES) {
+                        if (source.containsProperty(prefix + name)) {
+                            values.put(prefix + name, none);
+                        }
+                    }
+                });
+                environment.getPropertySources().replace(source.getName(), filter(source));
+            }
+        }
+    }
+
+    private static boolean needsFilter(PropertySource<?> source) {
+        // Spring Boot's "configurationProperties" is a view of the other sources, and stubs are replaced later.
+        return !(source instanceof Filtered || source instanceof PropertySource.StubPropertySource)
+                && !List.of(SOURCE, "configurationProperties").contains(source.getName())
+                && (!(source instanceof EnumerablePropertySource<?> listed)
+                        || Arrays.stream(listed.getPropertyNames()).anyMatch(CONNECTION));
+    }
+
+    /** Keeps the kind of source, because that decides how Spring Boot maps names. */
+    private static PropertySource<?> filter(PropertySource<?> source) {
+        if (source instanceof SystemEnvironmentPropertySource variables) {
+            Map<String, Object> kept = new HashMap<>(variables.getSource());
+            kept.keySet().removeIf(CONNECTION);
+            return new SystemEnvironmentPropertySource(source.getName(), kept);
+        }
+        Filtered filtered = new Filtered(source);
+        if (!(source instanceof EnumerablePropertySource<?> listed)) {
+            return filtered;
+        }
+        // A new name, because Spring looks up its dynamic properties by name and expects its own class.
+        return new EnumerablePropertySource<Object>(source.getName() + " #" + System.identityHashCode(source)) {
+            @Override
+            public String[] getPropertyNames() {
+                return Arrays.stream(listed.getPropertyNames())
+                        .filter(CONNECTION.negate())
+                        .toArray(String[]::new);
+            }
+
+            @Override
+            public @Nullable Object getProperty(String name) {
+                return filtered.getProperty(name);
+            }
+        };
+    }
+
+    private static final class Filtered extends PropertySource<Object> {
+        private final PropertySource<?> original;
+
+        Filtered(PropertySource<?> original) {
+            super(original.getName(), original.getSource());
+            this.original = original;
+        }
+
+        @Override
+        public @Nullable Object getProperty(String name) {
+            return CONNECTION.test(name) ? null : original.getProperty(name);
+        }
+    }
+}
