@@ -5,7 +5,7 @@
   <artifactId>torc-clients</artifactId>
   <packaging>pom</packaging>
   <name>Torc clients</name>
-  <description>What applications use of Torc. `./mvnw -f client install` installs it without the server.</description>
+  <description>What applications use of Torc. `./mvnw -f client install` installs it.</description>
 
   <modules>
     <module>core</module>
@@ -23,12 +23,6 @@
   </properties>
 
   <profiles>
-    <!-- scripts/release names the directory with the server's jars. -->
-    <profile>
-      <id>test-server</id>
-      <activation><property><name>torc.runtime</name></property></activation>
-      <modules><module>test-server</module></modules>
-    </profile>
     <profile>
       <id>server</id>
       <activation><property><name>!torc.library</name></property></activation>
@@ -39,11 +33,12 @@
         <module>spring-boot-versions/4.2</module>
       </modules>
     </profile>
-    <!-- On for builds that begin in this folder (see .mvn/jvm.config): jars with sources and Javadoc, and nothing
-         that needs the server or JDK 25. -->
+    <!-- On for builds that begin in this folder (see .mvn/jvm.config): jars with sources and Javadoc, and no
+         tests. Only test-server needs a JDK 25 on the machine. -->
     <profile>
       <id>library</id>
       <activation><property><name>torc.library</name></property></activation>
+      <modules><module>test-server</module></modules>
       <build>
         <plugins>
           <plugin>

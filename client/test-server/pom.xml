@@ -11,7 +11,7 @@
   <build>
     <resources>
       <resource>
-        <directory>${torc.runtime}</directory>
+        <directory>../../app/target/runtime</directory>
         <targetPath>META-INF/torc-server</targetPath>
         <includes><include>torc.jar</include><include>lib/*.jar</include></includes>
         <!-- The largest libraries that only SQL, backups to S3, regions and change data capture need. -->
@@ -38,5 +38,18 @@
         <includes><include>LICENSE</include><include>THIRD-PARTY.md</include></includes>
       </resource>
     </resources>
+    <plugins>
+      <!-- The launcher finds a JDK 25, and builds the server's jars unless they are up to date. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.5.1</version>
+        <configuration>
+          <executable>${project.basedir}/../../torc</executable>
+          <arguments><argument>--version</argument></arguments>
+        </configuration>
+        <executions><execution><id>server</id><phase>generate-resources</phase><goals><goal>exec</goal></goals></execution></executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

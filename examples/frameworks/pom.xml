@@ -11,6 +11,7 @@
     <module>jcache</module>
     <module>observability</module>
     <module>junit</module>
+    <module>test-server</module>
   </modules>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
