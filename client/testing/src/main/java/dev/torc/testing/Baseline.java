@@ -2,6 +2,7 @@ package dev.torc.testing;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,29 @@ final class Baseline {
             return true;
         } catch (IOException e) {
             return false; // stopped, paused, busy, or refusing this client
+        }
+    }
+
+    /**
+     * Like {@link #restore}, but the first call keeps what an application has stored while it started. A flush would
+     * lose that, so such servers are replaced after each test.
+     */
+    synchronized boolean restoreAfterStartup() {
+        if (expected != null) {
+            return restore();
+        }
+        expected = List.of();
+        if (Arrays.stream(ports).allMatch(Baseline::isEmpty)) {
+            renew();
+        }
+        return true;
+    }
+
+    private static boolean isEmpty(int port) {
+        try {
+            return !Resp.require(port, "INFO keyspace").contains("keys=") && Resp.require(port, "FT._LIST").isEmpty();
+        } catch (IOException e) {
+            return false; // it may need a password
         }
     }
 

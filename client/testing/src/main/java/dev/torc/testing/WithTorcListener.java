@@ -19,9 +19,8 @@ final class WithTorcListener extends AbstractTestExecutionListener {
 
     @Override
     public void beforeTestMethod(TestContext test) {
-        boolean discarded = !reset(test);
-        if (discarded && !reset(test)) {
-            throw new IllegalStateException("Cannot empty the server. With a password, use @WithTorc(reset = false)");
+        if (!reset(test)) {
+            reset(test); // records the new context's baseline
         }
     }
 
@@ -37,7 +36,7 @@ final class WithTorcListener extends AbstractTestExecutionListener {
         WithTorc wanted = TestContextAnnotationUtils.findMergedAnnotation(test.getTestClass(), WithTorc.class);
         if (wanted == null
                 || !wanted.reset()
-                || test.getApplicationContext().getBean(Baseline.class).restore()) {
+                || test.getApplicationContext().getBean(Baseline.class).restoreAfterStartup()) {
             return true;
         }
         test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
