@@ -7,7 +7,7 @@ import sys
 
 from .server import KINDS, ROOT, Kind, kinds
 
-LAST = "f665197d"
+LAST = "54cd8a84"
 
 
 class Release(Kind):

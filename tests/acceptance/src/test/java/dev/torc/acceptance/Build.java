@@ -20,6 +20,7 @@ public enum Build {
     SECOND("10c41fa3", FormatLevel.STREAMS),
     THIRD("c732f7b4", FormatLevel.ANNOUNCED),
     FOURTH("f665197d", FormatLevel.SEARCH),
+    FIFTH("54cd8a84", FormatLevel.LINEAGE),
     TODAY("level-" + FormatLevel.CURRENT, FormatLevel.CURRENT);
 
     private static final Path GOLDEN = Project.ROOT.resolve("tests/acceptance/src/test/resources/releases");
@@ -60,8 +61,8 @@ public enum Build {
     /** Returns the releases that tests start: the last one, or all of them with {@code -Dtorc.upgrades=all}. */
     public static List<Build> releasesToRun() {
         return "all".equals(System.getProperty("torc.upgrades"))
-                ? List.of(FIRST, SECOND, THIRD, FOURTH)
-                : List.of(FOURTH);
+                ? List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH)
+                : List.of(FIFTH);
     }
 
     /** Returns the command that runs this version. The first call for a release builds it, in about a minute. */

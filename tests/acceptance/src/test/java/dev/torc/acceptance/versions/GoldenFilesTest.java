@@ -140,7 +140,7 @@ class GoldenFilesTest {
 
     /** Regions are upgraded one after the other, so the bytes must be the same. */
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "TODAY"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH", "TODAY"})
     void eventsOfRegionsAreMergedAndWrittenAlike(Build build) throws Exception {
         try (RunningServer server = RunningServer.plain(home, REGION_US)) {
             ask(server, "MSET text Jello! gone stale");
