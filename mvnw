@@ -32,6 +32,13 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Torc's addition to the wrapper: build with JDK 25 even if the default is older. Without one, pom.xml says what to do.
+# A project that -f names, such as the client or an example, keeps the caller's JDK.
+case " $* " in
+*" -f "* | *" --file"[\ =]*) ;;
+*) if torc_jdk=$("$(dirname "$0")/torc" --jdk 2>/dev/null); then export JAVA_HOME="$torc_jdk"; fi ;;
+esac
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

@@ -58,6 +58,8 @@
     <jcstress.version>0.16</jcstress.version>
     <jmh.version>1.37</jmh.version>
     <nullaway.version>0.13.8</nullaway.version>
+    <!-- A test that -Dtest names is in only one of the modules. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- How many JVMs may run a module's test classes side by side. Raise it where the tests take minutes. -->
     <torc.test.jvms>1</torc.test.jvms>
     <!-- Makes all tests of a module large, whether they are marked @Large or not. -->
@@ -277,21 +279,36 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Jazzer's agent rewrites all classes of a JVM, which takes seconds. Only the search for new inputs needs it. -->
+    <!-- Maven runs the quick tests, unless -Dtest names others. Modules with Spring Boot's parent repeat this. -->
     <profile>
-      <id>known-inputs</id>
-      <activation><property><name>!env.JAZZER_FUZZ</name></property></activation>
+      <id>quick-tests</id>
+      <activation><property><name>!test</name></property></activation>
+      <properties>
+        <excludedGroups>large</excludedGroups>
+        <skipTests>${torc.test.large}</skipTests>
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <!-- An older JDK gets this far because .mvn/jvm.config lets it ignore the flags that it does not know. -->
+    <profile>
+      <id>older-jdk</id>
+      <activation><jdk>(,25)</jdk><property><name>!torc.library</name></property></activation>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables><jazzer.hooks>false</jazzer.hooks></systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.3</version>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>Torc needs JDK 25, but Maven runs on ${java.version}. Run 'export JAVA_HOME=$(./torc --jdk)', which finds an installed JDK 25 or says where to get one.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+            <executions><execution><id>jdk</id><goals><goal>enforce</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- Has a folder of its own, so that its classes are never taken for checked ones. -->

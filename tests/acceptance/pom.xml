@@ -9,8 +9,6 @@
     <torc.test.serial>failover.*,partitions.*</torc.test.serial>
     <torc.test.optimized>MatrixTest</torc.test.optimized>
     <torc.test.large>true</torc.test.large>
-    <!-- The light tests of clients run first, beside other modules. The clusters of "failover" then find free cores. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-app</artifactId><version>${project.version}</version></dependency>

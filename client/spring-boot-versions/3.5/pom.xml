@@ -30,6 +30,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <!-- These flags save processor time in a short run. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <systemPropertyVariables>
@@ -41,4 +42,13 @@
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- All tests here are large, so Maven runs them only if -Dtest names them. -->
+    <profile>
+      <id>quick-tests</id>
+      <activation><property><name>!test</name></property></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+  </profiles>
 </project>

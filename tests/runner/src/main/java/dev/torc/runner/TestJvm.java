@@ -51,9 +51,6 @@ final class TestJvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + options.root().resolve("tests/jvm.options"));
-        if (System.getenv("JAZZER_FUZZ") == null) {
-            command.add("-Djazzer.hooks=false"); // Only the search for new inputs needs the slow instrumentation.
-        }
         command.add("-XX:TieredStopAtLevel=" + lane.compiler());
         lane.module().properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(options.jvmFlags());
