@@ -67,6 +67,7 @@
     <!-- The last compiler of the tests' JVMs. Short-lived servers need far less processor time with the first alone. The
          modules of a request's path take 4 for their large tests, which compute much, and some count allocations. -->
     <torc.test.compiler>1</torc.test.compiler>
+    <torc.surefire.compiler>${torc.test.compiler}</torc.surefire.compiler>
     <!-- The static checks cover all files, unless the lint script narrows them to those changed since a commit. -->
     <torc.format.since>NONE</torc.format.since>
     <torc.analysis.classes>.*</torc.analysis.classes>
@@ -176,7 +177,7 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${torc.test.jvms}</forkCount>
-            <argLine>"@${maven.multiModuleProjectDirectory}/tests/jvm.options" -XX:TieredStopAtLevel=${torc.test.compiler}</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/tests/jvm.options" -XX:TieredStopAtLevel=${torc.surefire.compiler}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Servers that tests start inherit the checked mode, and leave the cores to the tests. -->
             <environmentVariables><TORC_CHECKED>true</TORC_CHECKED><TORC_REHEARSAL>no</TORC_REHEARSAL></environmentVariables>
@@ -285,6 +286,7 @@
       <activation><property><name>!test</name></property></activation>
       <properties>
         <excludedGroups>large</excludedGroups>
+        <torc.surefire.compiler>1</torc.surefire.compiler>
         <skipTests>${torc.test.large}</skipTests>
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
       </properties>
