@@ -3,7 +3,7 @@
 
 # The quick run does not even build these modules. Each has only large tests, or sets torc.test.large.
 ONLY_LARGE='!tests/acceptance,!tests/packaging,!tests/interleavings,!tests/spring,!examples/answers,!examples/shop'
-ONLY_LARGE="$ONLY_LARGE"',!client/testing,!client/jcache,!client/observability,!client/spring-boot-starter'
+ONLY_LARGE="$ONLY_LARGE"',!client/jcache,!client/observability,!client/spring-boot-starter'
 ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/3.5,!client/spring-boot-versions/4.0'
 ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2'
 
@@ -169,7 +169,7 @@ run_tests() {
             maven_args="-Dtorc.quick=true $maven_args"
             runner_args="-Dtorc.quick=true -Dtorc.test.compiler=1 $runner_args"
             ;;
-        all) runner_args="-Dtorc.upgrades=all $runner_args" ;;
+        large) [ -n "$class_modules" ] || runner_args="-Dtorc.brief=true $runner_args" ;;
     esac
     [ "$size" = quick ] || . "$home/scripts/programs.sh"
 

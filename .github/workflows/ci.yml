@@ -3,7 +3,7 @@ on:
   push:
   pull_request:
   schedule:
-    - cron: "17 2 * * *" # the long forms of the random tests
+    - cron: "17 2 * * *" # the full suite, and the long forms of the random tests
   workflow_dispatch:
 
 permissions:
@@ -53,6 +53,30 @@ jobs:
       - run: ./torc test
         env:
           TORC_PORTABLE: ${{ matrix.portable }}
+
+  all:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: ./mvnw -B -ntp verify
+      - run: scripts/install-programs
+      - run: sudo -E env "PATH=$PATH" ./torc test --all
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: nightly-logs
+          path: .torc/*.log
+          include-hidden-files: true
 
   night:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -108,8 +132,6 @@ jobs:
           - module: tests/acceptance
             test: StreamSequencesTest
             options: -Dtorc.differential.sequences=2000 -Dtorc.seed=${{ github.run_number }}0000
-          - module: tests/acceptance
-            test: RollingUpgradeTest,ReleasedServersTest # from every release
           - module: tests/interleavings
             test: InterleavingsTest
             options: -Dtorc.jcstress.mode=default

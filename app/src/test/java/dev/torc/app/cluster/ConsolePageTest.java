@@ -16,6 +16,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.peers.Forwarder;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
@@ -466,6 +467,7 @@ class ConsolePageTest {
     /**
      * Time runs 100 times faster for the page, so that it asks as often as in hours. It pauses while nodes are counted.
      */
+    @Nightly
     @Test
     void aPageThatStaysOpenDoesNotGrow() throws Exception {
         browser.send(

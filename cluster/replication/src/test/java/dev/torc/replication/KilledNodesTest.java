@@ -3,16 +3,19 @@ package dev.torc.replication;
 import static dev.torc.replication.FollowTest.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Kills the primary or the replica under load. Soon after the restart both have the same data, including all data of
@@ -25,8 +28,12 @@ class KilledNodesTest {
     @TempDir
     Path directory;
 
+    static List<String> persistence() {
+        return Effort.of(List.of("appendonly yes"), List.of("appendonly no", "appendonly yes"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"appendonly no", "appendonly yes"})
+    @MethodSource("persistence")
     void primaryAndReplicaAgreeAfterAKill(String journal) throws Exception {
         long seed = Long.getLong("torc.seed", 1);
         System.out.println("KilledNodesTest: -Dtorc.seed=" + seed);
@@ -70,6 +77,7 @@ class KilledNodesTest {
     }
 
     /** While the replica is stopped, clients write more than the primary keeps for it. */
+    @Nightly
     @Test
     void aStoppedReplicaCostsThePrimaryNextToNothing() throws Exception {
         try (NodeProcess primary = new NodeProcess(directory, "primary", "repl-backlog-size 4mb", "repl-timeout 3");

@@ -3,14 +3,14 @@ package dev.torc.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.follow.postgres.LocalPostgres;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-@Large
+@Nightly
 class ShopTest {
     @BeforeAll
     static void needPostgres() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Cut;
 import dev.torc.store.KeyGuard;
@@ -102,6 +103,7 @@ class ExhaustedMemoryTest {
         playRounds(family, FIRST_ROUNDS);
     }
 
+    @Nightly
     @ParameterizedTest
     @EnumSource
     @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

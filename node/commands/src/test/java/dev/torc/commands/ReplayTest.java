@@ -3,7 +3,7 @@ package dev.torc.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.feature.server.DataDigest;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.KeyGuard;
@@ -35,8 +35,8 @@ class ReplayTest {
     /** How many changes of the running command were outside of a group. */
     private int ungrouped;
 
+    @Nightly
     @ParameterizedTest
-    @Large
     @ValueSource(longs = {2, 3, 4})
     void changesReplayedGiveTheSameDigestWithMoreSeeds(long seed) {
         changesReplayedGiveTheSameDigest(seed);

@@ -3,6 +3,7 @@ package dev.torc.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -125,6 +126,7 @@ class DeadKeysRestartTest extends PersistenceFixture {
         playRandomLives(Long.getLong("torc.seed", 0) + 1);
     }
 
+    @Nightly
     @Test
     void moreRandomLivesAreTheSameAfterARestart() throws IOException {
         playRandomLives(Long.getLong("torc.seed", 0) + 2);

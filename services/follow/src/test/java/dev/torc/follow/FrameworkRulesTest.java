@@ -12,6 +12,7 @@ import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
 import dev.torc.nodes.Cluster;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -63,6 +64,7 @@ class FrameworkRulesTest {
                 """);
     }
 
+    @Nightly
     @Test
     void rails() throws Throwable {
         Programs.require("ruby", "ruby-activesupport");
@@ -85,6 +87,7 @@ class FrameworkRulesTest {
         return new ProcessBuilder("ruby", "-e", "gem '" + name + "'").start().waitFor() == 0;
     }
 
+    @Nightly
     @Test
     void laravel() throws Throwable {
         Programs.require("php", "php-cli");

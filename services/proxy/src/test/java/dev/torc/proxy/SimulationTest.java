@@ -3,7 +3,7 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.PageHeap;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.proxy.SimulatedNode.Copy;
 import dev.torc.proxy.client.ClientLoop;
 import dev.torc.proxy.client.ClientSettings;
@@ -46,7 +46,7 @@ class SimulationTest {
         play(0, FIRST_SEEDS);
     }
 
-    @Large
+    @Nightly
     @Test
     void theSameHoldsInMoreLives() {
         play(FIRST_SEEDS, SEEDS - FIRST_SEEDS);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server comes back from its snapshot, with real relays and a real broker. */
-@Large
+@Nightly
 @Timeout(240)
 class HearingTest {
     private static final Path JARS = Path.of("../../tests/kafka/target/broker");

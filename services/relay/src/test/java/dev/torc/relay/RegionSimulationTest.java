@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.relay.rule.OneRule;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Slots;
@@ -45,7 +46,7 @@ class RegionSimulationTest {
         playAllFaults(0, FIRST_SEEDS);
     }
 
-    @Large
+    @Nightly
     @Test
     void noOldValueIsServedInMoreLives() throws IOException {
         playAllFaults(FIRST_SEEDS, SEEDS - FIRST_SEEDS);
@@ -57,7 +58,7 @@ class RegionSimulationTest {
         playGaps(0, 1);
     }
 
-    @Large
+    @Nightly
     @Test
     void aGapEndsTheRightValuesInMoreLives() throws IOException {
         playGaps(1, GAP_SEEDS - 1);

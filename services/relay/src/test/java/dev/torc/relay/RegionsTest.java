@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.server.TestClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,6 +111,7 @@ class RegionsTest {
         assertThat(us.ask("get waited")).isEqualTo("$-1");
     }
 
+    @Nightly
     @Test
     void nothingIsMissingAfterBrokerAndRelayWereKilled() throws IOException {
         eu.stopRelays();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.torc.memory.Memory;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.storage.MemoryStorage;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ class ReplicaAppenderTest {
         assertThat(takenOfDamagedFrames(0, 500)).isBetween(20, 480);
     }
 
-    @Large
+    @Nightly
     @Test
     void whatIsNotRefusedCanBeReadBackWithMoreSeeds() throws Exception {
         assertThat(takenOfDamagedFrames(500, 3000)).isBetween(100, 2400);

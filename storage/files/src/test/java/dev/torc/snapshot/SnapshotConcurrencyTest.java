@@ -2,7 +2,9 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.snapshot.Data.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,13 +28,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Large
 class SnapshotConcurrencyTest {
     private static final int KEYS = 60_000;
-    private static final int ROUNDS = Integer.getInteger("torc.rounds", 4);
+    private static final int ROUNDS = Integer.getInteger("torc.rounds", Effort.of(2, 4));
 
     @Test
     void holdsExactlyTheDataOfTheCut() throws Exception {
         play(1);
     }
 
+    @Nightly
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
     void holdsTheDataOfTheCutWithMoreSeeds(long seed) throws Exception {

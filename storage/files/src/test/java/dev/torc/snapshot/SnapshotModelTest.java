@@ -2,7 +2,7 @@ package dev.torc.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.snapshot.Data.Entry;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -17,7 +17,7 @@ class SnapshotModelTest {
         play(seed);
     }
 
-    @Large
+    @Nightly
     @ParameterizedTest
     @ValueSource(longs = {6, 7, 8, 9, 10, 11, 12})
     void holdsTheDataOfItsBeginningWithMoreSeeds(long seed) throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.Memory;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random operations against plain Java maps; the whole structure is checked after every run. */
 class KeyspaceModelTest {
+    @Nightly
     @ParameterizedTest
-    @Large
     @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
     void behavesLikeMapsWithMoreSeeds(long seed) {
         behavesLikeMaps(seed);

@@ -3,6 +3,7 @@ package dev.torc.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Programs;
 import dev.torc.store.FormatLevel;
 import java.io.IOException;
@@ -58,11 +59,9 @@ public enum Build {
         return GOLDEN.resolve(commit);
     }
 
-    /** Returns the releases that tests start: the last one, or all of them with {@code -Dtorc.upgrades=all}. */
+    /** Returns the releases that tests start: the last one in CI, and otherwise all of them. */
     public static List<Build> releasesToRun() {
-        return "all".equals(System.getProperty("torc.upgrades"))
-                ? List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH)
-                : List.of(FIFTH);
+        return Effort.of(List.of(FIFTH), List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH));
     }
 
     /** Returns the command that runs this version. The first call for a release builds it, in about a minute. */

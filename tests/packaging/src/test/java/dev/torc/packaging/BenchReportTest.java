@@ -2,7 +2,7 @@ package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tries {@code bench/report} with scripts that measure nothing. */
-@Large
+@Nightly
 class BenchReportTest {
     /** A row whose last cell is a command without its {@code bench/}. */
     private static final Pattern FURTHER_FIGURE = Pattern.compile("(?m)\\| `(bench/[a-z-]+(?: [^`]+)?)` \\|$");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ class ChartPodsTest {
         play(render("managers.count=1"), 1);
     }
 
+    @Nightly
     @Test
     void theyAreThatWithTlsAndUsersToo() throws Exception {
         Chart chart = render(

@@ -50,15 +50,22 @@ class TestCommandTest {
 
     @Test
     void theLargeRunRepeatsNothingOfTheQuickOne() throws Exception {
-        assertThat(run("CI=", "--large")).contains("--large").doesNotContain("-Dtorc.upgrades=all");
+        assertThat(run("CI=", "--large")).contains("--large", "-Dtorc.brief=true");
         assertThat(home.resolve(".torc/lint.log")).doesNotExist();
     }
 
     @Test
     void allHasBothSizesAllUpgradesAndTheStaticChecks() throws Exception {
         assertThat(run("CI=", "--all", "-Dtorc.steps=it's $a *"))
-                .contains("--all", "-Dtorc.upgrades=all", "-Dtorc.steps=it's $a *");
+                .contains("--all", "-Dtorc.steps=it's $a *").doesNotContain("-Dtorc.brief=true");
         assertThat(home.resolve(".torc/lint.log")).content().contains("-Panalysis");
+    }
+
+    @Test
+    void aNamedTestRunsInFull() throws Exception {
+        write("lua/src/test/java/SomeTest.java", "");
+
+        assertThat(run("CI=", "--large", "SomeTest")).contains("--name=SomeTest").doesNotContain("-Dtorc.brief=true");
     }
 
     @Test

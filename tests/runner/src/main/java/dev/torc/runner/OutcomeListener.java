@@ -28,8 +28,8 @@ final class OutcomeListener implements TestExecutionListener {
     private final List<String> skips = new ArrayList<>();
     private int passed;
 
-    synchronized Outcome outcome() {
-        return new Outcome(passed, failures, skips);
+    synchronized Outcome outcome(int nightly) {
+        return new Outcome(passed, failures, skips, nightly);
     }
 
     @Override

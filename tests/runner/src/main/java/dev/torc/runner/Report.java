@@ -117,6 +117,9 @@ final class Report {
             }
         }
         skipped.forEach((reason, classes) -> println("Skipped in " + String.join(", ", classes) + ": " + reason));
+        if (count(Outcome::nightly) > 0) {
+            println("Nightly tests left to './torc test --all': " + count(Outcome::nightly));
+        }
         if (!failed.isEmpty()) {
             println("To run the failed classes again: ./torc test " + String.join(" ", failed));
         }

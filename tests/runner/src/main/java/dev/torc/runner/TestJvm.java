@@ -84,7 +84,7 @@ final class TestJvm {
             outcome = (Outcome) Messages.receive(worker);
         } catch (IOException _) {
             String failure = "its JVM exited with code " + awaitExit() + "; the log has the JVM's output";
-            outcome = new Outcome(0, List.of(failure), List.of());
+            outcome = new Outcome(0, List.of(failure), List.of(), 0);
         }
         long cpuBeforeMs = cpuMs;
         cpuMs = CpuTime.ofTreeMs(process.toHandle());

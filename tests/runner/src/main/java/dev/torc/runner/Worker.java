@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherSession;
@@ -22,6 +26,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class Worker {
     /** Asks for the tests of a class whose names match a regular expression, and whose tags match a tag expression. */
     record Request(String className, String methods, String tags) implements Serializable {}
+
+    private static final boolean IS_BRIEF = Boolean.getBoolean("torc.brief");
+    private static final TestTag NIGHTLY = TestTag.create("nightly");
 
     private Worker() {}
 
@@ -45,15 +52,23 @@ final class Worker {
         PostDiscoveryFilter byName =
                 test -> FilterResult.includedIf(!(test.getSource().orElse(null) instanceof MethodSource method)
                         || method.getMethodName().matches(request.methods()));
+        Set<UniqueId> nightly = new HashSet<>();
+        PostDiscoveryFilter byEffort = test -> {
+            boolean isLeftOut = IS_BRIEF && test.getTags().contains(NIGHTLY);
+            if (isLeftOut && test.getSource().orElse(null) instanceof MethodSource) {
+                nightly.add(test.getUniqueId());
+            }
+            return FilterResult.includedIf(!isLeftOut);
+        };
         OutcomeListener listener = new OutcomeListener();
         launcher.execute(
                 LauncherDiscoveryRequestBuilder.request()
                         .selectors(selectClass(request.className()))
-                        .filters(byName, TagFilter.includeTags(request.tags()))
+                        .filters(byName, TagFilter.includeTags(request.tags()), byEffort)
                         .build(),
                 listener);
         Thread.interrupted(); // A pending interrupt would close the socket.
-        return listener.outcome();
+        return listener.outcome(nightly.size());
     }
 
     private static void abandon() {

@@ -60,6 +60,13 @@ class RunnerTest {
     }
 
     @Test
+    void aBriefRunCountsNightlyTestsInsteadOfRunningThem() throws Exception {
+        assertThat(run("--all -Dtorc.brief=true --name=Specimen#passes+exits")).isEqualTo(Main.PASSED);
+
+        assertThat(console.toString(UTF_8)).contains("left to './torc test --all': 1", "Tests run: 1,");
+    }
+
+    @Test
     void aJvmThatCannotStartFailsTheRun() throws Exception {
         assertThat(run("-XX:+NoSuchFlag")).isEqualTo(Main.FAILED);
 

@@ -23,6 +23,7 @@ class Specimen {
 
     @Test
     @Tag("large")
+    @Tag("nightly")
     void exits() {
         Runtime.getRuntime().halt(0);
     }

@@ -4,6 +4,7 @@ import static dev.torc.sync.SyncLab.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -31,6 +32,7 @@ class ProductsTest {
         lab.close();
     }
 
+    @Nightly
     @ParameterizedTest
     @CsvSource({"redis8, torc", "valkey9, torc", "redis8, valkey9", "valkey9, redis8", "redis8, redis7"})
     void randomWritesArriveOverABrokenLinkAndARestart(String from, String to) throws IOException {

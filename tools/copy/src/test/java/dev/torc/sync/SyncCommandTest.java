@@ -9,6 +9,7 @@ import dev.torc.nodes.LocalServers;
 import dev.torc.nodes.RateLimit;
 import dev.torc.nodes.SlotMap;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.Node;
@@ -248,6 +249,7 @@ class SyncCommandTest {
         }
     }
 
+    @Nightly
     @Test
     void randomWritesSurviveKills() throws IOException {
         RandomWriter writer = new RandomWriter(source, 6);

@@ -3,6 +3,7 @@ package dev.torc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,7 @@ class FuzzTest {
         play(1, folder);
     }
 
-    @Large
+    @Nightly
     @ParameterizedTest
     @ValueSource(longs = {20_260, 4_711_000})
     void survivesMoreRandomClients(long seed, @TempDir Path folder) throws Exception {

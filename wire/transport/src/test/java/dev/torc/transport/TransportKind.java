@@ -1,6 +1,7 @@
 package dev.torc.transport;
 
 import dev.torc.memory.Platform;
+import dev.torc.peers.Effort;
 import dev.torc.transport.TlsConfig.Library;
 import dev.torc.transport.epoll.EpollTransport;
 import dev.torc.transport.epoll.PausingEpoll;
@@ -18,9 +19,10 @@ public enum TransportKind {
     TLS_EPOLL,
     TLS_NIO;
 
-    /** Returns the transports that this platform has. */
+    /** Returns the transports that this platform has. CI's large tests use the default ones and the fallback. */
     static List<TransportKind> available() {
-        return Platform.HAS_LINUX_CALLS ? List.of(values()) : List.of(NETTY_NIO, TLS_NIO);
+        List<TransportKind> onLinux = Effort.of(List.of(EPOLL, TLS_EPOLL, NETTY_NIO), List.of(values()));
+        return Platform.HAS_LINUX_CALLS ? onLinux : List.of(NETTY_NIO, TLS_NIO);
     }
 
     static List<TransportKind> availableWithTls() {

@@ -4,6 +4,7 @@ import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.FailedNodes;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Large
 class FailoverTest {
     private static final String SHARD = "shard-1";
-    private static final int RUNS = Integer.getInteger("torc.runs", 10);
+    private static final int RUNS = Integer.getInteger("torc.runs", Effort.of(2, 10));
 
     private interface Scenario {
         void play(World world, String primary);

@@ -4,6 +4,7 @@ import static dev.torc.topology.simulation.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Lineage.Evidence;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The managers restart with empty or outdated directories. The invariants check every read and write meanwhile. */
 class LostManagersTest {
-    private static final int SEEDS = Integer.getInteger("torc.seeds", 150);
+    private static final int SEEDS = Integer.getInteger("torc.seeds", Effort.of(18, 150));
 
     enum Loss {
         EMPTY,

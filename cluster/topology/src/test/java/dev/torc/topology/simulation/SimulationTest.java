@@ -3,7 +3,7 @@ package dev.torc.topology.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.topology.simulation.Chaos.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ class SimulationTest {
         play(0, FIRST_SEEDS);
     }
 
-    @Large
+    @Nightly
     @Test
     void theClusterKeepsItsPromisesInMoreLives() {
         assumeTrue(Long.getLong("torc.seed") == null && SEEDS > FIRST_SEEDS, "the short form has played all seeds");

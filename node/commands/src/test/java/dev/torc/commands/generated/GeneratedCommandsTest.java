@@ -13,6 +13,7 @@ import dev.torc.commands.call.spec.KeyFlag;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.commands.generated.Sample.Role;
 import dev.torc.memory.CheckedMode;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ class GeneratedCommandsTest {
     static final long SEED = Long.getLong("torc.seed", 1);
     static final CommandRegistry REGISTRY = CommandFixture.ALL_COMMANDS;
 
-    private static final int SAMPLES = Integer.getInteger("torc.samples", 40);
+    private static final int SAMPLES = Integer.getInteger("torc.samples", Effort.of(6, 40));
 
     /** The quick run plays a few of the samples. */
     private static final Forms FIRST = new Forms(SEED, Math.min(SAMPLES, 2));

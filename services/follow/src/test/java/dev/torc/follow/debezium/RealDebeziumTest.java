@@ -11,8 +11,8 @@ import dev.torc.follow.postgres.LocalPostgres;
 import dev.torc.follow.rules.Rule;
 import dev.torc.follow.rules.RulesFile;
 import dev.torc.peers.FreePort;
-import dev.torc.peers.Large;
 import dev.torc.peers.MysqlServer;
+import dev.torc.peers.Nightly;
 import dev.torc.relay.KafkaAccess;
 import dev.torc.relay.LocalBroker;
 import java.io.IOException;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Followers behind real databases, Debezium and Kafka, with the settings of the manual. Each test has tables of its
  * own. All have rows from the start, since a new topic would invalidate everything and so hide what is missed.
  */
-@Large
+@Nightly
 class RealDebeziumTest {
     private static final Path MANUAL = Path.of("../../docs/database-debezium.md");
     private static final String MARIADB = "shop";

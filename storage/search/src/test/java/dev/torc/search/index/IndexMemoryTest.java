@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.search.query.Query;
 import dev.torc.search.schema.Field;
 import dev.torc.search.schema.Metric;
@@ -102,6 +103,7 @@ class IndexMemoryTest {
         return hits / 1_000.0;
     }
 
+    @Nightly
     @Test
     void hasItsMemoryAndRecallAfterTenTurnovers() {
         long limit = 4 << 20;

@@ -3,6 +3,7 @@ package dev.torc.search.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.NativeBuffer;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.search.document.Document;
 import dev.torc.search.query.Selection;
@@ -26,7 +27,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares searches with a plain scan after random changes, on a primary and on a replica whose clock differs. */
 @Large
@@ -49,8 +50,12 @@ class IndexModelTest {
             "\"cat dog\"",
             "@v:[VECTOR_RANGE 0.2 $v]=>{$YIELD_DISTANCE_AS: d}");
 
+    static List<Integer> seeds() {
+        return Effort.of(List.of(1, 2), List.of(1, 2, 3, 4, 5, 6));
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    @MethodSource("seeds")
     void agreesWithAScan(int seed) {
         try (Run run = new Run(seed, seed % 2 == 0 ? 40 : 1_000)) {
             for (int step = 0; step < 12_000; step++) {

@@ -4,6 +4,7 @@ import static dev.torc.search.schema.FieldType.Algorithm.HNSW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.search.schema.Deadline;
 import dev.torc.search.schema.Metric;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ class HnswIndexTest {
         }
     }
 
-    @Large
+    @Nightly
     @ParameterizedTest
     @EnumSource(names = {"EMBEDDED", "SPACE", "CLUSTERS"})
     void recallAndMemoryAreAsAtTheStartAfterTenTurnovers(Shape shape) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.differential.ProcessServer;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -37,7 +38,7 @@ import redis.clients.jedis.params.SetParams;
 /** Jedis as applications use it, over each transport. */
 @Large
 @ParameterizedClass
-@ValueSource(strings = {"auto", "netty"})
+@MethodSource("transports")
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class JedisTest {
@@ -56,6 +57,10 @@ class JedisTest {
     @AfterParameterizedClassInvocation
     static void stop() {
         server.close();
+    }
+
+    static List<String> transports() {
+        return Effort.of(List.of("auto"), List.of("auto", "netty"));
     }
 
     @BeforeEach

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.differential.ProcessServer;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.KeyScanCursor;
@@ -41,12 +42,12 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Lettuce as applications use it, over each transport. */
 @Large
 @ParameterizedClass
-@ValueSource(strings = {"auto", "netty"})
+@MethodSource("transports")
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class LettuceTest {
@@ -80,6 +81,10 @@ class LettuceTest {
                 .withPort(server.port())
                 .withTimeout(Duration.ofSeconds(30))
                 .build();
+    }
+
+    static List<String> transports() {
+        return Effort.of(List.of("auto"), List.of("auto", "netty"));
     }
 
     @BeforeEach

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.TestedTorc;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.server.RunningServer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -36,8 +38,12 @@ class SparedKeysTest {
         return jedis.keys("lock:*").size() + (long) jedis.keys("queue:*").size();
     }
 
+    static List<String> policies() {
+        return Effort.of(List.of("allkeys-tinylfu"), List.of("allkeys-tinylfu", "allkeys-lru", "allkeys-random", "volatile-ttl"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"allkeys-tinylfu", "allkeys-lru", "allkeys-random", "volatile-ttl"})
+    @MethodSource("policies")
     void eviction(String policy, @TempDir Path directory) throws Exception {
         try (RunningServer server = TestedTorc.inThisJvm(
                         directory,

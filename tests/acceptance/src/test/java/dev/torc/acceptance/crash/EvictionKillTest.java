@@ -3,6 +3,7 @@ package dev.torc.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -17,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * {@code ./torc server} that evicts while it keeps a journal, killed by SIGKILL. A key that is there after the start
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Large
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class EvictionKillTest {
-    private static final int KILLS = Integer.getInteger("torc.kills", 20) / 5;
+    private static final int KILLS = Integer.getInteger("torc.kills", Effort.of(10, 20)) / 5;
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int KEYS = 5_000;
     private static final int PIPELINE = 50;
@@ -42,8 +43,12 @@ class EvictionKillTest {
     private int value;
     private volatile boolean stopped;
 
+    static List<String> policies() {
+        return Effort.of(List.of("allkeys-tinylfu"), List.of("allkeys-lru", "allkeys-tinylfu"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"allkeys-lru", "allkeys-tinylfu"})
+    @MethodSource("policies")
     void whatIsThereIsNewAndWhatWasEvictedStaysAway(String policy) throws Exception {
         System.out.printf("%s: seed %d%n", policy, SEED);
         Random random = new Random(SEED);

@@ -3,6 +3,7 @@ package dev.torc.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.TestProcess;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Large
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class KillTest {
-    private static final int KILLS = Integer.getInteger("torc.kills", 20);
+    private static final int KILLS = Integer.getInteger("torc.kills", Effort.of(4, 20));
     private static final long SEED = Long.getLong("torc.seed", 1);
 
     private static final int CONNECTIONS = 4;

@@ -3,7 +3,7 @@ package dev.torc.acceptance.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.ssd.SsdValues;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.TestProcess;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./torc server} with a journal and most values on an SSD, killed by SIGKILL. */
-@Large
+@Nightly
 @Timeout(300)
 class SsdKillTest {
     private static final int KILLS = 2;

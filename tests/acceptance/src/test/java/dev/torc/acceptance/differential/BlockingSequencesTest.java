@@ -2,6 +2,7 @@ package dev.torc.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Quoting;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Large
 class BlockingSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 60);
+    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", Effort.of(15, 60));
     private static final int LENGTH = 50;
 
     @Test

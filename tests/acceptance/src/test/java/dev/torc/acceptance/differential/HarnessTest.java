@@ -3,7 +3,7 @@ package dev.torc.acceptance.differential;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The harness itself: silent about Redis beside Redis, and not about servers that are wrong on purpose. */
-@Large
+@Nightly
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HarnessTest {
     private static final int SEQUENCES = 60;

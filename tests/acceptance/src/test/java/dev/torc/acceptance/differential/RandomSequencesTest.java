@@ -2,6 +2,7 @@ package dev.torc.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 @Large
 class RandomSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 1500);
+    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", Effort.of(200, 1500));
 
     @Test
     void generatedCommandsGetRedissReplies() {

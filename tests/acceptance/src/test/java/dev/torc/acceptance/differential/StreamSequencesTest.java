@@ -3,6 +3,7 @@ package dev.torc.acceptance.differential;
 import static dev.torc.acceptance.differential.StreamSequences.LONG_IDLE_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 @SuppressWarnings("NullAway.Init") // set before the tests
 class StreamSequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 200);
+    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", Effort.of(30, 200));
     private static final int LENGTH = 150;
 
     private static final List<String> AFTER_A_MOVE = List.of(

@@ -2,6 +2,7 @@ package dev.torc.acceptance.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Large
 class ValkeySequencesTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
-    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", 100);
+    private static final int SEQUENCES = Integer.getInteger("torc.differential.sequences", Effort.of(25, 100));
 
     /** A bar divides choices, and a choice may be empty. PLACE and POLYGON stand for random degrees. */
     private static final List<String> FORMS = List.of(

@@ -7,6 +7,7 @@ import dev.torc.acceptance.TestedTorc;
 import dev.torc.acceptance.clients.NpmFolder;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.proxy.ProxyServer;
@@ -94,6 +95,7 @@ class AiLibrariesTest {
         server.close();
     }
 
+    @Nightly
     @ParameterizedTest
     @EnumSource
     void langGraphsCheckpointerPassesItsMakersSuite(Target target) throws Exception {
@@ -114,6 +116,7 @@ class AiLibrariesTest {
         assertThat(printed).doesNotContain("Failed to create");
     }
 
+    @Nightly
     @ParameterizedTest
     @EnumSource
     void langGraphsStore(Target target) throws Exception {
@@ -126,18 +129,21 @@ class AiLibrariesTest {
         assertThat(run(node("langchain.mjs", target.emptied()))).endsWith("done\n");
     }
 
+    @Nightly
     @ParameterizedTest
     @EnumSource
     void springAisVectorStore(Target target) throws Exception {
         assertThat(run(java("SpringAi", target))).endsWith("done\n");
     }
 
+    @Nightly
     @ParameterizedTest
     @EnumSource
     void langchain4jsEmbeddingStore(Target target) throws Exception {
         assertThat(run(java("Langchain4j", target))).endsWith("done\n");
     }
 
+    @Nightly
     @ParameterizedTest
     @EnumSource
     void redisVlsSemanticCache(Target target) throws Exception {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.TorcProcess;
+import dev.torc.peers.Effort;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Programs;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The modes of three versions of redis-cli, against a server and a cluster. Each works, or says what to use in its
@@ -97,8 +98,12 @@ class CliModesTest {
         }
     }
 
+    static List<Cli> clis() {
+        return Effort.of(List.of(Cli.REDIS_8), List.of(Cli.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void keysAreListedAndMeasured(Cli cli) throws Exception {
         for (int port : List.of(serverPort, nodePort)) {
             assertThat(run(cli, port, "--scan --pattern *hash")).isEqualTo("{k}hash\n");
@@ -116,7 +121,7 @@ class CliModesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void modesWithoutAnEndReport(Cli cli) throws Exception {
         for (int port : List.of(serverPort, nodePort)) {
             awaitLine(cli, port, "--stat", "\\d+ +[\\d.]+[BKM] +\\d+ +0 +\\d+ \\(\\+0\\).*");
@@ -128,7 +133,7 @@ class CliModesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void commandsComeFromAPipe(Cli cli) throws Exception {
         for (int port : List.of(serverPort, nodePort)) {
             assertThat(output(words(cli.program(), "-p " + port + " --pipe"), "SET {k}piped 1\r\nDEL {k}piped\r\n"))
@@ -138,14 +143,14 @@ class CliModesTest {
 
     /** The hints come from the same reply as the help: COMMAND DOCS. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void theHelpKnowsTorcsCommands(Cli cli) throws Exception {
         assertThat(run(cli, serverPort, "help fetch")).containsPattern("FETCH.*key");
         assertThat(run(cli, nodePort, "help @string")).contains("GETRANGE", "key start end");
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void aScriptThatIsMeantForTheDebuggerDoesNotRun(Cli cli) throws Exception {
         Files.writeString(folder.resolve("up.lua"), "return redis.call('incrby', KEYS[1], ARGV[1])");
         String eval = " --eval up.lua {k}" + cli + " , 5";
@@ -157,7 +162,7 @@ class CliModesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void valkeyLoadsTheFileOfFunctions(Cli cli) throws Exception {
         for (int port : List.of(serverPort, nodePort)) {
             assertThat(run(cli, port, "--functions-rdb dump.rdb")).contains("Transfer finished with success");
@@ -184,7 +189,7 @@ class CliModesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void aReplicaIsToldWhatToUse(Cli cli) throws Exception {
         for (int port : List.of(serverPort, nodePort)) {
             assertThat(run(cli, port, "--replica"))
@@ -194,7 +199,7 @@ class CliModesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void aBackupHasAFileOfEachShard(Cli cli) throws Exception {
         assertThat(manage(cli, "backup NODE .")).contains("[OK] Backup created");
 
@@ -214,7 +219,7 @@ class CliModesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void aClusterIsInspectedAndFilled(Cli cli) throws Exception {
         assertThat(manage(cli, "info NODE")).containsPattern("\\[OK] \\d+ keys in 2 ");
         assertThat(manage(cli, "check NODE --cluster-search-multiple-owners")).contains("No multiple owners found");
@@ -230,7 +235,7 @@ class CliModesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("clis")
     void changesOfTheTopologyAreLeftToTheManagers(Cli cli) throws Exception {
         String one = call(cluster.clientPorts().get(0), "CLUSTER", "MYID");
         String other = call(cluster.clientPorts().get(1), "CLUSTER", "MYID");

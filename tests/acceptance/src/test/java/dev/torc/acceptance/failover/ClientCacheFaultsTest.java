@@ -7,7 +7,7 @@ import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.client.Cache;
 import dev.torc.client.StaleReads;
 import dev.torc.client.Torc;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Replies wait for a replica, so that no confirmed write is lost: an old value could otherwise be right.
  */
-@Large
+@Nightly
 class ClientCacheFaultsTest {
     private static final int FAULTS = Integer.getInteger("torc.client.faults", 2);
     private static final long SEED = Long.getLong("torc.seed", 1);

@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.SharedSettings;
 import java.nio.file.Files;
@@ -61,6 +62,7 @@ class ClusterFaultsTest {
     }
 
     /** The stop lasts until the manager suspects the primary. The simulation's FailoverTest has exact times. */
+    @Nightly
     @Test
     void aShortStopReplacesNobody() throws Exception {
         cluster.useNodeTimeout(TestCluster.CALM_MS);
@@ -147,6 +149,7 @@ class ClusterFaultsTest {
     }
 
     /** The simulation's ReadsTest shows the same for a minute, with clocks that never stall. */
+    @Nightly
     @Test
     void withoutManagersReadsGoOnAndWritesWaitForThem() throws Exception {
         cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);
@@ -201,6 +204,7 @@ class ClusterFaultsTest {
     }
 
     /** The default mode: replies do not wait for replicas. */
+    @Nightly
     @Test
     void withoutWaitingForReplicasAFailoverLosesAtMostOneSecond(@TempDir Path other) throws Exception {
         try (TestCluster asynchronous = new TestCluster(other, 1, false);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.failover.TestCluster.Shape;
-import dev.torc.peers.Large;
 import dev.torc.peers.MysqlServer.Kind;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>Each fault comes once, in a random order; {@code -Dtorc.rounds=N} plays more.
  */
-@Large
+@Nightly
 class FollowerFaultsTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
     private static final int ROUNDS = Integer.getInteger("torc.rounds", 1);

@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.SharedSettings;
 import java.io.IOException;
@@ -139,6 +140,7 @@ class HostilePeersTest {
      * The managers' disks were lost. An operator restores them as docs/operations.md says, from before the last
      * failover.
      */
+    @Nightly
     @Test
     void anOldCopyOfTheManagersDirectoryBringsEverythingBack() throws Exception {
         cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.failover.TestCluster.Shape;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>A few cases in a random order; {@code -Dtorc.steps=.*} plays all whose name matches, {@code "source killed at
  * target-safe"} for example.
  */
-@Large
+@Nightly
 class KilledMovesTest {
     private static final int SOME = 2;
     private static final int SLOTS = 700;

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.clients.NpmFolder;
 import dev.torc.app.logging.Logging;
+import dev.torc.peers.Effort;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.peers.SilentNetwork;
@@ -59,7 +61,7 @@ class MaintenanceNoticesTest {
         clients.forEach(Counting::awaitProgress);
 
         restart(cluster, 1 - cluster.primary());
-        for (int i = 0; i < Integer.getInteger("torc.rounds", 2); i++) {
+        for (int i = 0; i < Integer.getInteger("torc.rounds", Effort.of(1, 2)); i++) {
             int primary = cluster.primary();
             cluster.failOver();
             restart(cluster, primary);
@@ -100,6 +102,7 @@ class MaintenanceNoticesTest {
     }
 
     /** The clients know only the first primary's address. Without MOVING they would get READONLY from it. */
+    @Nightly
     @Test
     void aRollingRestartOfAPrimaryAndItsReplicaFailsNoCommand() throws Exception {
         Server first = start("first");
@@ -150,6 +153,7 @@ class MaintenanceNoticesTest {
     }
 
     /** The replica stands still, so the writes wait until the failover is aborted. */
+    @Nightly
     @Test
     void aLongPauseTimesOutOnlyClientsWithoutNotices() throws Exception {
         Server primary = start("primary");

@@ -2,6 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -16,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Clients notice a planned failover by one redirect and a short wait, and by no error. {@code -Dtorc.planned=24} for
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Large
 class PlannedFailoverTest {
-    private static final int FAILOVERS = Integer.getInteger("torc.planned", 4);
+    private static final int FAILOVERS = Integer.getInteger("torc.planned", Effort.of(2, 4));
     private static final int CLIENTS = 4;
 
     /** Client libraries give up after five redirects, some after three. */
@@ -36,8 +37,12 @@ class PlannedFailoverTest {
     /** What was noticed, and how often. */
     private final Map<String, Integer> noticed = new ConcurrentSkipListMap<>();
 
+    static List<String> acks() {
+        return Effort.of(List.of("0"), List.of("0", "1"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"0", "1"})
+    @MethodSource("acks")
     void clientsAreRedirectedOnceAndSeeNoError(String acks, @TempDir Path home) throws Exception {
         try (TestCluster cluster = TestCluster.calm(home, 1, 1, "--min-replicas-to-ack", acks)) {
             whileClientsCount(cluster, () -> {

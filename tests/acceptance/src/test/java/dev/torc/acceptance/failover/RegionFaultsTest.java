@@ -3,7 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.TorcProcess;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.relay.rule.Confirmed;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The {@link OneRule one rule} of invalidation holds on two clusters with a real broker, through each kind of fault.
  * More rounds: {@code -Dtorc.rounds=20 -Dtorc.seed=7}.
  */
-@Large
+@Nightly
 @Timeout(3_600)
 class RegionFaultsTest {
     private static final int STEPS = 200;

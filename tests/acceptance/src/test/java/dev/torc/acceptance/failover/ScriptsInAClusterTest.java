@@ -3,7 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.clients.PatientJedis;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.store.hashing.Slots;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Scripts, functions and users in a cluster whose slots move and whose primaries die. */
-@Large
+@Nightly
 class ScriptsInAClusterTest {
     private static final int ACCOUNTS = 40;
     private static final String TRANSFER =

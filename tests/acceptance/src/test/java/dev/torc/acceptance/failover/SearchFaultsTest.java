@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.failover.SearchModel.Search;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.proxy.ProxyServer;
@@ -154,6 +155,7 @@ class SearchFaultsTest {
         });
     }
 
+    @Nightly
     @Test
     void aNewPrimaryFindsEachAcknowledgedWrite() throws Exception {
         searchDuring(true, () -> {
@@ -166,6 +168,7 @@ class SearchFaultsTest {
     }
 
     /** Nothing is written meanwhile, because a killed primary may take writes with it. */
+    @Nightly
     @Test
     void aKilledPrimaryNeverShortensAList() throws Exception {
         cluster.awaitEqualData();
@@ -179,6 +182,7 @@ class SearchFaultsTest {
         });
     }
 
+    @Nightly
     @Test
     void evictedEntriesAreNotFound() throws Exception {
         int port = ports.get(cluster.primary());

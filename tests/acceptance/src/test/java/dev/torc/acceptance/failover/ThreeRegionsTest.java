@@ -6,7 +6,7 @@ import dev.torc.acceptance.TorcProcess;
 import dev.torc.client.Cache;
 import dev.torc.client.Torc;
 import dev.torc.peers.FreePort;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.relay.RelayCommand;
 import dev.torc.transport.TestCertificates;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Three regions and a secured Kafka broker. Each server and each relay is a process. */
-@Large
+@Nightly
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ThreeRegionsTest {

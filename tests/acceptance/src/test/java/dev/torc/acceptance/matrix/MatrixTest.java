@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.torc.app.logging.Logging;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ class MatrixTest {
         List<Future<List<String>>> plays = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
             for (DataPath path : DataPath.ALL) {
-                for (Form form : path.name().matches(PATHS) ? List.of(Form.values()) : List.<Form>of()) {
+                for (Form form : path.name().matches(PATHS) ? formsOf(path) : List.<Form>of()) {
                     Play play = new Play(story, path, form, home.resolve("play-" + plays.size()));
                     plays.add(threads.submit(play::run));
                 }
@@ -63,5 +64,11 @@ class MatrixTest {
         if (!skips.isEmpty()) {
             throw skips.getFirst(); // all other paths have passed
         }
+    }
+
+    /** CI runs each path in one form, and the forms take turns. */
+    private static List<Form> formsOf(DataPath path) {
+        List<Form> all = List.of(Form.values());
+        return Effort.of(List.of(all.get(DataPath.ALL.indexOf(path) % all.size())), all);
     }
 }

@@ -55,7 +55,7 @@ final class Row {
     /** Returns all rows. Those of one type have the same value, so that only their attributes tell them apart. */
     static List<Row> all(Random random) {
         List<Row> rows = new ArrayList<>();
-        for (Type type : Type.ALL) {
+        for (Type type : Type.toRun()) {
             long seed = random.nextLong();
             Step build = Step.of(type.build(), seed);
             for (Attribute attribute : Attribute.ALL) {

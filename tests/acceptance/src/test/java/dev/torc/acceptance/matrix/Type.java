@@ -9,6 +9,7 @@ import static dev.torc.acceptance.matrix.Type.Family.SORTED_SET;
 import static dev.torc.acceptance.matrix.Type.Family.STREAM;
 import static dev.torc.acceptance.matrix.Type.Family.STRING;
 
+import dev.torc.peers.Effort;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -95,6 +96,11 @@ record Type(String name, Family family, String encoding, String build, List<Stri
             type("huge document", JSON, "raw", document(35, 8000)),
             type("Bloom filter that grows", BLOOM_FILTER, "raw", "BF.RESERVE $ 0.01 4; BF.MADD $ e0 e1 e2"),
             type("huge Bloom filter", BLOOM_FILTER, "raw", "BF.RESERVE $ 0.01 220000; BF.MADD $" + times(50, " e#")));
+
+    /** Huge values take most of the time, so CI has only one huge string and one huge collection. */
+    static List<Type> toRun() {
+        return Effort.of(ALL.stream().filter(type -> !type.name.matches("huge (?!string|hash).*")).toList(), ALL);
+    }
 
     /** @param edits none for those of the family */
     private static Type type(String name, Family family, String encoding, String build, String... edits) {

@@ -2,6 +2,7 @@ package dev.torc.acceptance.partitions;
 
 import dev.torc.acceptance.failover.Report;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,6 +62,7 @@ class PartitionsTest {
         report("Partitions in a cluster", CLUSTER + Sandbox.run(ClusterRun.class, home, SEED, ROUNDS));
     }
 
+    @Nightly
     @Test
     void regionsKeepTheirPromises(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path home) throws Exception {
         report("Partitions between regions", REGIONS + Sandbox.run(RegionRun.class, home, SEED, ROUNDS));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.Build;
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.io.IOException;
@@ -81,7 +82,7 @@ class ReleasedServersTest {
         }
     }
 
-    @NeedsOlderRelease
+    @Nightly
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "SECOND"})
     void aReleaseCopiesAPatternThatSparesKeysAndFinishesIt(Build release) throws Exception {
@@ -107,7 +108,7 @@ class ReleasedServersTest {
     }
 
     /** The question for the level needs no login, so it does not depend on the replica's password. */
-    @NeedsOlderRelease
+    @Nightly
     @Test
     void theSecondReleaseIsRecognizedBehindItsOwnPassword() throws Exception {
         try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
@@ -119,7 +120,7 @@ class ReleasedServersTest {
         }
     }
 
-    @NeedsOlderRelease
+    @Nightly
     @Test
     void aReplicaThatCannotHoldTheDataKeepsItsOwn() throws Exception {
         try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
@@ -134,7 +135,7 @@ class ReleasedServersTest {
         }
     }
 
-    @NeedsOlderRelease
+    @Nightly
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "SECOND"})
     void aReleaseRefusesTodaysJournalAndLoadsTodaysDump(Build release) throws Exception {
@@ -158,7 +159,7 @@ class ReleasedServersTest {
         }
     }
 
-    @NeedsOlderRelease
+    @Nightly
     @Test
     void theThirdReleaseOpensTodaysJournal() throws Exception {
         try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
@@ -169,7 +170,7 @@ class ReleasedServersTest {
         }
     }
 
-    @NeedsOlderRelease
+    @Nightly
     @Test
     void theThirdReleaseRefusesFilesWithOpaqueValuesAndHarmsNone() throws Exception {
         try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
@@ -190,7 +191,7 @@ class ReleasedServersTest {
         }
     }
 
-    @NeedsOlderRelease
+    @Nightly
     @Test
     void theThirdReleaseNeverGetsAnOpaqueValue() throws Exception {
         try (TorcProcess today = TorcProcess.server(home, "today").start(TODAY);
@@ -217,7 +218,7 @@ class ReleasedServersTest {
         }
     }
 
-    @NeedsOlderRelease
+    @Nightly
     @Test
     void theFirstReleaseRefusesADumpWithWhatItCannotHold() throws Exception {
         try (TorcProcess server = TorcProcess.server(home, "server").start(TODAY)) {
@@ -229,7 +230,7 @@ class ReleasedServersTest {
         }
     }
 
-    @NeedsOlderRelease
+    @Nightly
     @Test
     void aReleasedRegionTakesTodaysCounts() throws Exception {
         try (TorcProcess today = region("eu").start(TODAY);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.Invalidations;
@@ -84,7 +85,7 @@ class ManyTagsTest {
         }
     }
 
-    @Large
+    @Nightly
     @Test
     void entriesAndLeasesLiveThroughAHundredThousandInvalidationsASecondForFiveMinutes() {
         commands.keyspace().memory().maxmemory(128 << 20);

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * is quiet, the regions have the same data.
  */
 class RandomWritesTest {
-    private static final int RUNS = Integer.getInteger("torc.region.runs", 50);
+    private static final int RUNS = Integer.getInteger("torc.region.runs", Effort.of(10, 50));
     private static final int STEPS = 400;
     private static final String KEYS = "text counter list set zset hash any";
 

@@ -2,7 +2,7 @@ package dev.torc.commands.feature.shield;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -22,8 +22,8 @@ class ContractTest {
         check(0, QUICK_SEEDS);
     }
 
+    @Nightly
     @Test
-    @Large
     void theyAreBoundedForManyMoreApplications() {
         check(QUICK_SEEDS, SEEDS);
     }
