@@ -3,6 +3,7 @@ package dev.torc.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.storage.MemoryStorage;
 import dev.torc.storage.Storage;
@@ -128,7 +129,7 @@ class JournalDamageTest {
         int refusals = 0;
         for (String file : files) {
             byte[] all = good.bytes(file);
-            for (int bit = 0; bit < all.length * 8; bit++) {
+            for (int bit = 0; bit < all.length * 8; bit += Effort.of(7, 1)) {
                 if (bit > 800 && bit < 8 * (LogSegment.HEADER - 8) && bit % 97 != 0) {
                     continue; // so many zeros
                 }

@@ -2,6 +2,7 @@ package dev.torc.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tries {@code bench/report} with scripts that measure nothing. */
-@Nightly
+@Large
 class BenchReportTest {
     /** A row whose last cell is a command without its {@code bench/}. */
     private static final Pattern FURTHER_FIGURE = Pattern.compile("(?m)\\| `(bench/[a-z-]+(?: [^`]+)?)` \\|$");
@@ -29,6 +30,7 @@ class BenchReportTest {
         Programs.require("python3", "python3");
     }
 
+    @Nightly
     @Test
     void writesWhatAScriptPrintsAndKeepsTheTableOfOneThatFails() throws Exception {
         String prints = script("prints", "printf '| new |\\n|--|\\n| %s |\\n\\nMachine: its own.\\n' \"$1\"");
@@ -48,6 +50,7 @@ class BenchReportTest {
                 .startsWith("Machine: ");
     }
 
+    @Nightly
     @Test
     void namesTheFiguresThatAreATenthWorseThanTheReleasesInTwoRuns() throws Exception {
         String figures = figure("slower", "less", "1.11", "1")
@@ -82,6 +85,7 @@ class BenchReportTest {
         assertThat(folder.resolve("mixed.calls")).hasContent("--release\n--release --servers torc");
     }
 
+    @Nightly
     @Test
     void measuresOnlyOnceIfNothingSeemsWorse() throws Exception {
         String command = comparing("same", figure("time", "less", "1", "1"), "");
@@ -102,6 +106,7 @@ class BenchReportTest {
                 .hasSameBinaryContentAs(Commands.ROOT.resolve("docs/benchmarks.svg"));
     }
 
+    @Nightly
     @Test
     void aMissingComparisonDoesNotPassForAGoodOne() throws Exception {
         String blocks = block(comparing("none", "", ""), "old")
@@ -117,6 +122,7 @@ class BenchReportTest {
                         "- time: 2 against 1, and a second run gave no figure.");
     }
 
+    @Nightly
     @Test
     void theScriptsOfThePageExistAndKnowTheirOptions() throws Exception {
         List<String> reported = Commands.run(
@@ -144,6 +150,7 @@ class BenchReportTest {
         }
     }
 
+    @Nightly
     @Test
     void aWordChoosesTheCommands() throws Exception {
         Path page = Files.writeString(folder.resolve("page.md"), block("first", "a") + block("second", "b"));

@@ -10,6 +10,7 @@ import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.placement.Separation;
@@ -64,6 +65,7 @@ class ChartResizeTest {
         pods.forEach(Pod::close);
     }
 
+    @Nightly
     @Test
     void theClusterFollowsTheValuesUnderWritesAndKeepsEveryAcknowledgedKey() throws Exception {
         Chart large = render(2, 1);

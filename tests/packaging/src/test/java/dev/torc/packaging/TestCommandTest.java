@@ -57,7 +57,8 @@ class TestCommandTest {
     @Test
     void allHasBothSizesAllUpgradesAndTheStaticChecks() throws Exception {
         assertThat(run("CI=", "--all", "-Dtorc.steps=it's $a *"))
-                .contains("--all", "-Dtorc.steps=it's $a *").doesNotContain("-Dtorc.brief=true");
+                .contains("--all", "-Dtorc.steps=it's $a *")
+                .doesNotContain("-Dtorc.brief=true");
         assertThat(home.resolve(".torc/lint.log")).content().contains("-Panalysis");
     }
 
@@ -65,7 +66,9 @@ class TestCommandTest {
     void aNamedTestRunsInFull() throws Exception {
         write("lua/src/test/java/SomeTest.java", "");
 
-        assertThat(run("CI=", "--large", "SomeTest")).contains("--name=SomeTest").doesNotContain("-Dtorc.brief=true");
+        assertThat(run("CI=", "--large", "SomeTest"))
+                .contains("--name=SomeTest")
+                .doesNotContain("-Dtorc.brief=true");
     }
 
     @Test

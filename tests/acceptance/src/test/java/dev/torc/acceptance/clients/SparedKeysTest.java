@@ -39,7 +39,9 @@ class SparedKeysTest {
     }
 
     static List<String> policies() {
-        return Effort.of(List.of("allkeys-tinylfu"), List.of("allkeys-tinylfu", "allkeys-lru", "allkeys-random", "volatile-ttl"));
+        return Effort.of(
+                List.of("allkeys-tinylfu"),
+                List.of("allkeys-tinylfu", "allkeys-lru", "allkeys-random", "volatile-ttl"));
     }
 
     @ParameterizedTest

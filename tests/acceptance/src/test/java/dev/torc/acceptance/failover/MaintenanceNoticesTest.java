@@ -74,6 +74,7 @@ class MaintenanceNoticesTest {
         }
     }
 
+    @Nightly
     @Test
     void slotsThatMoveFailNoCommand() throws Exception {
         TestCluster cluster = keep(TestCluster.calm(home, 2, 0));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.sync.SyncCommand;
@@ -62,6 +63,7 @@ class SyncFaultsTest {
         }
     }
 
+    @Nightly
     @Test
     void everythingArrivesOverAFailoverOfTheTarget() throws Exception {
         try (RedisServer source = redis("source");

@@ -7,6 +7,7 @@ import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
@@ -91,6 +92,7 @@ class WholeDatabasesTest {
         IntStream.range(0, KEYS).forEach(i -> client.expect("SET", "key" + i, "v"));
     }
 
+    @Nightly
     @Test
     void celeryRqSidekiqAndSpringSessionWorkOverAMoveAndAFailover() throws Exception {
         try (JobQueue celery = JobQueue.celery(home, database(16));

@@ -99,7 +99,11 @@ record Type(String name, Family family, String encoding, String build, List<Stri
 
     /** Huge values take most of the time, so CI has only one huge string and one huge collection. */
     static List<Type> toRun() {
-        return Effort.of(ALL.stream().filter(type -> !type.name.matches("huge (?!string|hash).*")).toList(), ALL);
+        return Effort.of(
+                ALL.stream()
+                        .filter(type -> !type.name.matches("huge (?!string|hash).*"))
+                        .toList(),
+                ALL);
     }
 
     /** @param edits none for those of the family */
