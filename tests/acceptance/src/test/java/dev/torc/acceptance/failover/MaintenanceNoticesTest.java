@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.TorcProcess;
 import dev.torc.acceptance.clients.NpmFolder;
 import dev.torc.app.logging.Logging;
-import dev.torc.peers.Effort;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
@@ -61,7 +60,7 @@ class MaintenanceNoticesTest {
         clients.forEach(Counting::awaitProgress);
 
         restart(cluster, 1 - cluster.primary());
-        for (int i = 0; i < Integer.getInteger("torc.rounds", Effort.of(1, 2)); i++) {
+        for (int i = 0; i < Integer.getInteger("torc.rounds", 2); i++) {
             int primary = cluster.primary();
             cluster.failOver();
             restart(cluster, primary);
