@@ -15,6 +15,7 @@ import dev.torc.commands.generated.Sample.Role;
 import dev.torc.memory.CheckedMode;
 import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +109,7 @@ class GeneratedCommandsTest {
         playUntilEachOptionSucceeds(spec, FIRST);
     }
 
+    @Nightly
     @ParameterizedTest
     @MethodSource("commandsOnKeys")
     void aCommandSucceedsInMoreForms(CommandSpec spec) {
@@ -194,6 +196,7 @@ class GeneratedCommandsTest {
         playBesideRival(spec, FIRST);
     }
 
+    @Nightly
     @ParameterizedTest
     @MethodSource("queuedCommands")
     void aCommandKeepsItsTransactionAtomicInMoreForms(CommandSpec spec) {
