@@ -12,7 +12,7 @@ import java.util.Objects;
  * Changes the strings of a partition between their plain and their compressed form. That is not a write: the journal,
  * listeners and the eviction state do not notice it. Guarded by the partition's lock.
  */
-public final class CompressedValues {
+final class CompressedValues {
     private final Partition partition;
     private final Keyspace keyspace;
 
@@ -31,7 +31,7 @@ public final class CompressedValues {
     }
 
     /** Returns the address of a string's plain bytes: in its record, or else in the codec. It needs no lock. */
-    public long plainAddress(long record, Codec codec) {
+    long plainAddress(long record, Codec codec) {
         long value = Record.valueAddress(record, Record.layout(record));
         return Record.isCompressed(record)
                 ? codec.decompress(dictionaryOf(record), value, Record.storedLength(record))
@@ -43,24 +43,31 @@ public final class CompressedValues {
     }
 
     /**
-     * Returns the record that a command should read instead of a compressed one. A hot string becomes plain, unless
-     * that would cause a cache's first eviction. With compression off, any string does while there is plenty of room.
+     * Counts a read of a compressed record, and returns the record to read. A hot string becomes plain if it fits
+     * without an eviction. With compression off, any string does while there is plenty of room.
+     *
+     * @param mayReplace false if the caller still holds the record from an earlier lookup
      */
-    public long forReading(int db, Key key, long record) {
+    long forReading(int db, Key key, long record, boolean mayReplace) {
         reads++;
         KeyspaceMemory memory = keyspace.memory();
         CompressionQueue queue = partition.compressionQueue;
-        boolean becomesPlain = queue == null
-                ? memory.hasPlentyOfRoom()
-                : queue.isHot(key.hash())
-                        && (!memory.isShortOf(
-                                        Record.stringLength(record) + memory.maxmemory() / Compression.HEADROOM_SHARE)
-                                || partition.stats().evicted > 0 && memory.mayEvict(db, record));
-        return becomesPlain ? inflate(db, key, record) : record;
+        long bytes = partition.memory().plainBytes(record);
+        boolean prefersPlain = queue == null ? memory.hasPlentyOfRoom(bytes) : queue.isHot(key.hash());
+        if (!mayReplace
+                || !prefersPlain
+                || !memory.tryReserveRoom(bytes, memory.maxmemory() / Compression.HEADROOM_SHARE)) {
+            return record;
+        }
+        try {
+            return inflate(db, key, record);
+        } finally {
+            memory.releaseRoom(bytes);
+        }
     }
 
     /** Returns a key's record with a plain value, which may replace the given one. */
-    public long inflate(int db, Key key, long record) {
+    long inflate(int db, Key key, long record) {
         if (record == 0 || !Record.isCompressed(record)) {
             return record;
         }
@@ -89,25 +96,11 @@ public final class CompressedValues {
                 room);
     }
 
-    /** Stores a copy of another key's compressed string. The journal gets the plain bytes. */
-    public void setCopy(int db, Key key, long source, long nowMs) {
-        long layout = Record.layout(source);
-        try (PackedValue plain = new PackedValue(keyspace.pages())) {
-            plain.of(partition, source);
-            partition.setExtended(
-                    db,
-                    key,
-                    Record.STRING,
-                    Record.encoding(source),
-                    plain.address(),
-                    plain.length(),
-                    expiryOf(source),
-                    Record.extension(source, layout),
-                    nowMs);
-        }
+    /** Compresses a key's fresh copy of a compressed string, by reusing the source's bytes. */
+    void copied(int db, Key key, long source) {
         long record = partition.findDeadOrAlive(db, key);
         if (record != 0) {
-            store(db, key.hash(), record, Record.valueAddress(source, layout), Record.storedLength(source));
+            store(db, key.hash(), record, Record.valueAddress(source), Record.storedLength(source));
         }
     }
 

@@ -175,7 +175,7 @@ public final class Compression {
     }
 
     boolean mayGrowToFreeDictionaries() {
-        return memory.hasPlentyOfRoom() || dictionaries.count() > MAX_DICTIONARIES / 2;
+        return memory.hasPlentyOfRoom(0) || dictionaries.count() > MAX_DICTIONARIES / 2;
     }
 
     void tried(boolean hasShrunk) {

@@ -217,9 +217,9 @@ public final class KeyspaceMemory {
         return dictionaryBytes.get();
     }
 
-    /** Whether the data is far enough from the limit that optional growth endangers no key. */
-    boolean hasPlentyOfRoom() {
-        return maxmemory == 0 || used.get() < maxmemory * NEARLY_FULL;
+    /** Whether the data is far enough from the limit that optional growth by so many bytes endangers no key. */
+    boolean hasPlentyOfRoom(long bytes) {
+        return maxmemory == 0 || used.get() + bytes < maxmemory * NEARLY_FULL;
     }
 
     /** Returns a warning if data that has just been loaded does not fit. */
@@ -389,6 +389,12 @@ public final class KeyspaceMemory {
     public boolean reserveRoom(long bytes, long nowMs, LongSupplier random) {
         reserved.addAndGet(bytes);
         return evict(0, bytes, extraEvictions(), null, nowMs, random);
+    }
+
+    /** Reserves room like {@link #reserveRoom}, but only if that evicts nothing and leaves {@code spareBytes} free. */
+    boolean tryReserveRoom(long bytes, long spareBytes) {
+        long before = reserved.get();
+        return !isShortOf(bytes + spareBytes) && reserved.compareAndSet(before, before + bytes);
     }
 
     /** The bytes are stored, or will not be. */

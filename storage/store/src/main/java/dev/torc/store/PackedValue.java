@@ -78,6 +78,12 @@ public final class PackedValue implements AutoCloseable {
         return this;
     }
 
+    /** Returns the address of the plain bytes of a string that is in memory. */
+    long plainAddress(Keyspace keyspace, long record) {
+        long stored = Record.valueAddress(record);
+        return Record.isCompressed(record) ? decompress(keyspace, stored, Record.storedLength(record)).address : stored;
+    }
+
     /** Replaces the selected sorted set by a copy if it has short scores. */
     private PackedValue withDoubles() {
         if (ShortScores.areIn(address)) {

@@ -14,6 +14,7 @@ import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
 import dev.torc.values.ShortScores;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,7 +167,7 @@ public final class Partition extends PartitionCounters {
         return extensions;
     }
 
-    public CompressedValues compressed() {
+    CompressedValues compressed() {
         return compressed;
     }
 
@@ -267,14 +268,22 @@ public final class Partition extends PartitionCounters {
     }
 
     /**
-     * Brings a key's value back to memory if it is on the SSD, and waits for it.
+     * Brings a value back to memory if it is on the SSD, and blocks meanwhile. Commands use {@link ValueLookup}
+     * instead.
      *
-     * @return false if the value was lost. A change that builds on it must not be applied to nothing
+     * @param record the key's record, or 0
+     * @return the key's record now, or 0 if the key is missing or its value was lost
      */
+    public long fetch(int db, Key key, long record) {
+        return record != 0 && Record.isOffloaded(record)
+                ? Objects.requireNonNull(keyspace.ssd()).fetchNow(this, db, key, record)
+                : record;
+    }
+
+    /** Fetches a key's value. Returns false if it was lost, so that a change which builds on it must be skipped. */
     boolean hasValue(int db, Key key) {
-        SsdTier tier = keyspace.ssd();
-        long record = tier == null ? 0 : findDeadOrAlive(db, key);
-        return record == 0 || !Record.isOffloaded(record) || tier == null || tier.fetchNow(this, db, key, record) != 0;
+        long record = keyspace.ssd() == null ? 0 : findDeadOrAlive(db, key);
+        return record == 0 || fetch(db, key, record) != 0;
     }
 
     /**
@@ -498,30 +507,45 @@ public final class Partition extends PartitionCounters {
     }
 
     /**
-     * Moves a value from one key to another in this partition, and removes the first key. The nodes of a large
-     * collection are not copied.
+     * Stores a copy of another key's entry, with its expiry time and extension.
      *
-     * @param record record of the key {@code from}
+     * @param view the other key's {@linkplain ValueLookup#view view}; the caller also holds the lock of {@code source}
      */
-    public void move(int db, Key from, long record, int toDb, Key to, long nowMs) {
-        if (Record.isCompressed(record)) {
-            compressed.setCopy(toDb, to, record, nowMs);
-            delete(db, from);
+    public void copy(Partition source, long view, int db, Key to, long nowMs) {
+        int type = Record.type(view);
+        int encoding = Record.encoding(view);
+        long layout = Record.layout(view);
+        long expireAtMs = Record.expireAtMs(view, layout);
+        long extension = Record.extension(view, layout);
+        if (LargeCollections.isLarge(view)) {
+            setCollection(
+                    db, to, type, encoding, new CollectionView().open(source, view), expireAtMs, extension, nowMs);
             return;
         }
-        if (LargeCollections.isLarge(record)) {
-            long moved = largeWriter.move(db, from, record, toDb, to, nowMs);
+        try (PackedValue plain = Record.isCompressed(view) ? new PackedValue(keyspace.pages()) : null) {
+            long value = plain == null ? Record.valueAddress(view) : plain.plainAddress(keyspace, view);
+            setExtended(db, to, type, encoding, value, Record.stringLength(view), expireAtMs, extension, nowMs);
+            if (plain != null) {
+                compressed.copied(db, to, view); // only the journal needed the plain bytes
+            }
+        }
+    }
+
+    /**
+     * Moves an entry to another key, whose partition the caller has locked too. Within a partition, the nodes of a
+     * large collection are not copied.
+     *
+     * @param view the {@linkplain ValueLookup#view view} of the key {@code from}
+     */
+    public void move(int db, Key from, long view, int toDb, Key to, long nowMs) {
+        Partition target = keyspace.partitionOf(to);
+        if (target.number == number && LargeCollections.isLarge(view)) {
+            long moved = largeWriter.move(db, from, view, toDb, to, nowMs);
             extensions.deleteIfInvalidated(toDb, to, Record.extension(moved, Record.layout(moved)));
-            return;
+        } else {
+            target.copy(this, view, toDb, to, nowMs);
+            delete(db, from);
         }
-        long layout = Record.layout(record);
-        long extension = Record.extension(record, layout);
-        long value = Record.valueAddress(record, layout);
-        int length = Record.valueLength(layout);
-        long expireAtMs = Record.expireAtMs(record, layout);
-        setExtended(
-                toDb, to, Record.type(record), Record.encoding(record), value, length, expireAtMs, extension, nowMs);
-        delete(db, from);
     }
 
     /**

@@ -22,21 +22,6 @@ public final class PartitionStats {
         this.volatileKeys = new long[databases + 1];
     }
 
-    /**
-     * Takes back what a look-up has counted, because the command comes again.
-     *
-     * @param counted whether it was a hit
-     */
-    public void forgetLookup(boolean counted) {
-        frequent.hits -= counted ? 1 : 0;
-    }
-
-    /** Makes a look-up's hit a miss, because the value was lost. */
-    public void wasLost(boolean counted) {
-        frequent.hits -= counted ? 1 : 0;
-        frequent.misses += counted ? 1 : 0;
-    }
-
     /** Takes back the miss of a command that will look again. */
     public void forgetMiss() {
         frequent.misses--;

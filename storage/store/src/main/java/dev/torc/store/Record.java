@@ -170,6 +170,10 @@ public final class Record {
         return record + (layout & 31) + keyLength(layout);
     }
 
+    public static long valueAddress(long record) {
+        return valueAddress(record, layout(record));
+    }
+
     /** Returns the hash of a record's key. */
     static long hash(long record, Hasher hasher) {
         long layout = layout(record);
@@ -251,7 +255,7 @@ public final class Record {
     // ---- compressed strings
 
     /** Returns whether a record is compressed or on the SSD. */
-    public static boolean hasTrailer(long record) {
+    static boolean hasTrailer(long record) {
         return (Memory.getByte(record) & TYPE) == 0;
     }
 
@@ -312,8 +316,12 @@ public final class Record {
 
     /**
      * Returns the length of a string or an opaque value, even if offloaded, or of a collection's part in the record.
+     * Returns 0 for a missing key, whose record is 0.
      */
     public static int stringLength(long record) {
+        if (record == 0) {
+            return 0;
+        }
         long layout = layout(record);
         if (isCompressed(record)) {
             return StoredForm.plainLength(trailer(record));

@@ -67,7 +67,7 @@ class CompressionTest {
         return store.locked(key(number), (partition, key) -> {
             long record = partition.find(0, key, NOW, Partition.Access.READ);
             return Record.isCompressed(record)
-                    && Record.isCompressed(partition.compressed().forReading(0, key, record));
+                    && Record.isCompressed(partition.compressed().forReading(0, key, record, true));
         });
     }
 

@@ -288,7 +288,7 @@ final class KeyspaceModel implements AutoCloseable {
                 return 0L;
             }
             if (Record.isCompressed(record)) {
-                p.compressed().setCopy(target, k, record, now);
+                p.copy(p, record, target, k, now);
                 return record;
             }
             long layout = Record.layout(record);

@@ -9,6 +9,7 @@ import dev.torc.commands.call.spec.KeyPositions;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.call.state.States;
 import dev.torc.heap.SharedHeap;
+import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
@@ -16,10 +17,9 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.snapshot.rdb.RdbWriter;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.Keyspace;
-import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
-import dev.torc.store.SsdTier;
+import dev.torc.store.ValueLookup;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.stream.Stream;
@@ -51,9 +51,9 @@ public final class Call implements Arguments {
     private final Reply reply;
     private final NativeBuffer scratch = NativeBuffer.permanent(SCRATCH_BYTES);
     private final Key key = new Key();
-    private final Key other = new Key();
     private final OpenCollections collections;
     private final UnlockedRest rest;
+    private final ValueLookup values;
     private final long[] queuedAddresses = new long[QUEUED_ARGUMENTS];
     private final int[] queuedLengths = new int[QUEUED_ARGUMENTS];
     private final KeyPositions keys = new KeyPositions();
@@ -84,7 +84,6 @@ public final class Call implements Arguments {
 
     private @Nullable RdbWriter compressing;
     private @Nullable RdbWriter plain;
-    private @Nullable PackedValue decompressed;
 
     /** How many more bytes of arguments may be copied to the heap as text. */
     private long textLeft;
@@ -99,6 +98,7 @@ public final class Call implements Arguments {
         this.reply = reply;
         this.collections = new OpenCollections(keyspace);
         this.rest = new UnlockedRest(collections);
+        this.values = new ValueLookup(keyspace, this::mayRerun);
     }
 
     /**
@@ -165,6 +165,7 @@ public final class Call implements Arguments {
         redacted = 0;
         waiting = false;
         resumed = false;
+        values.releaseViews();
         this.client = client;
         this.spec = spec;
         this.nowMs = nowMs;
@@ -469,11 +470,12 @@ public final class Call implements Arguments {
      * {@link CommandRegistry.Builder#onCollections}. The collection is valid until the handler ends.
      *
      * @param type the type of its record
+     * @param access {@code WRITE} opens it for modification, and any other as a read-only view
      * @return an empty collection for a missing key
      * @throws CommandException if the key has another type
      */
     public Collection open(Key of, int type, Partition.Access access) {
-        long record = find(of, access);
+        long record = access == Partition.Access.WRITE ? findToModify(of) : findView(of, access);
         if (record != 0 && Record.type(record) != type) {
             if (Record.plainType(record) == type) {
                 return openExpiring(of, record, access);
@@ -646,113 +648,69 @@ public final class Call implements Arguments {
         return nowMs;
     }
 
-    /**
-     * Finds a key to read it. Counts a hit or miss, and a use for eviction unless the client has set CLIENT NO-TOUCH.
-     */
-    public long find(Key of) {
-        return find(of, Partition.Access.READ);
+    // ---- lookups; each returns the key's record, or 0 if the key is missing
+
+    /** Finds a key's type, length, expiry time and extension. Its value must not be read. */
+    public long findMetadata(Key of, Partition.Access access) {
+        return partition(of).find(db(), of, nowMs, effective(access));
     }
 
-    /**
-     * Finds a key, and makes its value plain. If the client has set CLIENT NO-TOUCH, it does not count as a use for
-     * eviction.
-     */
-    public long find(Key of, Partition.Access access) {
-        long record = findKey(of, access);
-        if (record == 0 || !Record.hasTrailer(record)) {
-            return record;
-        }
-        return Record.isOffloaded(record)
-                ? fetch(of, record, access)
-                : partition(of).compressed().inflate(db(), of, record);
+    /** Finds a value to read, which counts as a hit or miss, and as a use. */
+    public long findView(Key of) {
+        return findView(of, Partition.Access.READ);
     }
 
-    /** Finds a key like {@link #find}, but a cold string stays compressed. Read it with {@link #stringAddress}. */
-    public long findStored(Key of, Partition.Access access) {
-        long record = findKey(of, access);
-        if (record == 0 || !Record.hasTrailer(record)) {
-            return record;
-        }
-        if (Record.isCompressed(record)) {
-            return partition(of).compressed().forReading(db(), of, record);
-        }
-        return Record.isOffloaded(record) ? fetch(of, record, access) : record;
+    /** Finds a {@linkplain ValueLookup read-only view} of a value. Read a string through {@link #values}. */
+    public long findView(Key of, Partition.Access access) {
+        return values.view(db(), of, nowMs, effective(access));
     }
 
-    /** Returns the address of a string's {@link Record#stringLength} plain bytes. It is valid until the next call. */
-    public long stringAddress(long record) {
-        long stored = Record.valueAddress(record, Record.layout(record));
-        if (!Record.isCompressed(record)) {
-            return stored;
-        }
-        if (decompressed == null) {
-            decompressed = new PackedValue(keyspace.pages());
-        }
-        return decompressed
-                .decompress(keyspace, stored, Record.storedLength(record))
-                .address();
+    /** Finds a value to change in place, which counts as a use. That may take memory, so only writes may call this. */
+    public long findToModify(Key of) {
+        return findToModify(of, Partition.Access.WRITE);
     }
 
-    /** Replies with a string that {@link #findStored} has found. */
-    public void replyString(long record) {
-        if (Record.isCompressed(record)) {
-            reply().bulk(stringAddress(record), Record.stringLength(record));
+    public long findToModify(Key of, Partition.Access access) {
+        if (CheckedMode.ON && spec().isReadonly()) {
+            throw new AssertionError(spec() + " is read-only, but looks up a value to modify");
+        }
+        return values.toModify(db(), of, nowMs, effective(access));
+    }
+
+    /** Returns the reader of views. */
+    public ValueLookup values() {
+        return values;
+    }
+
+    /** Replies with a view of a string. */
+    public void replyString(long view) {
+        if (ValueLookup.isInPlace(view)) {
+            long layout = Record.layout(view);
+            reply.storedBulk(view, Record.valueAddress(view, layout), Record.valueLength(layout));
         } else {
-            long layout = Record.layout(record);
-            reply().storedBulk(record, Record.valueAddress(record, layout), Record.valueLength(layout));
+            reply.bulk(values.address(view), Record.stringLength(view));
         }
     }
 
-    /**
-     * Finds a string like {@link #find}. Returns 0 for a missing key.
-     *
-     * @throws CommandException if the key has another type
-     */
-    public long findString(Key of, Partition.Access access) {
-        return requireString(find(of, access));
-    }
-
-    /** Combines {@link #findString} and {@link #findStored}, for a read. */
-    public long findStoredString(Key of) {
-        return requireString(findStored(of, Partition.Access.READ));
-    }
-
-    private static long requireString(long record) {
+    /** Returns the result of a lookup, or throws Redis's error if the key exists and is not a string. */
+    public static long requireString(long record) {
         if (record != 0 && Record.type(record) != Record.STRING) {
             throw new CommandException(Errors.WRONG_TYPE);
         }
         return record;
     }
 
-    /**
-     * Finds a key like {@link #find}, but leaves its value where it is, possibly on the SSD
-     * ({@link Record#isOffloaded}). For commands that need no value.
-     */
-    public long findKey(Key of, Partition.Access access) {
-        Partition.Access effective = client().noTouch() ? withoutTouch(access) : access;
-        return partition(of).find(db(), of, nowMs, isRepeated() ? Partition.Access.PEEK : effective);
-    }
-
-    /**
-     * Returns the record of a key whose value is offloaded. Commands with one key come again when the value is in
-     * memory. Others may have changed something by now, so they wait.
-     */
-    private long fetch(Key of, long record, Partition.Access access) {
-        Partition partition = partition(of);
-        boolean counted = access == Partition.Access.READ || access == Partition.Access.INSPECT;
-        boolean comesAgain = rest.frees()
+    /** Only a command with one key has surely changed nothing when it finds that its value is on the SSD. */
+    private boolean mayRerun() {
+        return rest.frees()
                 && !resumed
                 && server.commands().locking(spec()) == Locking.KEY
                 && client().mayAwaitValues();
-        if (comesAgain) {
-            partition.stats().forgetLookup(counted);
-            throw new ValueOffloadedException(SsdTier.place(db(), of.hash(), record));
-        }
-        long found = Objects.requireNonNull(keyspace.ssd()).fetchNow(partition, db(), of, record);
-        if (found == 0) {
-            partition.stats().wasLost(counted);
-        }
-        return found;
+    }
+
+    /** A handler's second run counts nothing, and a client with CLIENT NO-TOUCH counts no use. */
+    private Partition.Access effective(Partition.Access access) {
+        return isRepeated() ? Partition.Access.PEEK : client().noTouch() ? withoutTouch(access) : access;
     }
 
     /**
@@ -760,25 +718,11 @@ public final class Call implements Arguments {
      */
     public boolean delete(Key of) {
         // The look-up deletes an expired key, which then does not count.
-        if (findKey(of, Partition.Access.PEEK) == 0) {
+        if (findMetadata(of, Partition.Access.PEEK) == 0) {
             partition(of).outdate(db(), of);
             return false;
         }
         return partition(of).delete(db(), of);
-    }
-
-    /** Finds a key whose name is not among the arguments. */
-    public long findCopy(byte[] name, Partition.Access access) {
-        try (NativeBuffer large = name.length <= SCRATCH_BYTES ? null : NativeBuffer.confined(name.length)) {
-            long copy = large == null ? scratch() : large.address();
-            Memory.copy(name, 0, copy, name.length);
-            return find(other.set(copy, name.length, keyspace.hasher()), access);
-        }
-    }
-
-    /** Returns the partition of the key that {@link #findCopy} found last. */
-    public Partition partitionOfCopy() {
-        return partition(other);
     }
 
     private static Partition.Access withoutTouch(Partition.Access access) {

@@ -58,10 +58,11 @@ public final class OpaqueValues {
     /**
      * Returns a key's value, or null if the key is missing. Each call returns the same object.
      *
+     * @param access {@code READ} finds a read-only view, and any other a value to modify
      * @throws CommandException if the key has another type
      */
     public @Nullable OpaqueBytes find(Key key, OpaqueType type, Partition.Access access) {
-        record = call.find(key, access);
+        record = access == Partition.Access.READ ? call.findView(key) : call.findToModify(key, access);
         if (record != 0 && Record.type(record) != type.number()) {
             throw new CommandException(Errors.WRONG_TYPE);
         }

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Fetches the values of several keys from the SSD before a command with these keys runs. A command with one key needs
  * no such look ahead: it ends when it finds that the value is offloaded
- * ({@link dev.torc.commands.call.ValueOffloadedException}).
+ * ({@link dev.torc.store.ValueOffloadedException}).
  *
  * <p>One per event loop. Takes the locks.
  */

@@ -8,7 +8,6 @@ import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.client.Client;
-import dev.torc.store.Partition;
 import dev.torc.store.hashing.Key;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -92,7 +91,7 @@ class KeyRightsTest {
 
     @Test
     void theCheckedModeNoticesAKeyWhoseRightsWereNotChecked() {
-        CommandHandler stray = call -> call.findCopy(call.bytes(2), Partition.Access.READ);
+        CommandHandler stray = call -> call.findView(new Key().set(call.address(2), call.length(2), call.hash(2)));
         assertThatThrownBy(() -> append(Locking.ALL, stray))
                 .hasMessage("append uses the key 'v' without a check of its rights");
     }
@@ -101,10 +100,21 @@ class KeyRightsTest {
     void theCheckedModeNoticesAKeyWhosePartitionIsNotLocked() {
         CommandHandler unlocked = call -> {
             Key key = call.key(1);
-            call.find(key);
+            call.findView(key);
         };
         assertThatThrownBy(() -> append(Locking.NONE, unlocked))
                 .hasMessageEndingWith("uses a key without its partition's lock");
+    }
+
+    @Test
+    void theCheckedModeNoticesAReadThatLooksUpAValueToModify() {
+        CommandRegistry registry = CommandRegistry.builder()
+                .on("get", call -> call.findToModify(call.key()))
+                .build();
+        try (CommandFixture faulty = new CommandFixture(registry)) {
+            assertThatThrownBy(() -> faulty.run("get", "k"))
+                    .hasMessage("get is read-only, but looks up a value to modify");
+        }
     }
 
     /** Runs {@code APPEND k v} with a faulty handler. */

@@ -134,8 +134,8 @@ class KeyWaitsTest {
     private static final class Picky implements KeyWaiter {
         @Override
         public boolean ready(Call call, int key) {
-            long record = call.find(call.key(key));
-            if (Record.valueLength(Record.layout(record)) != 3) {
+            long record = call.findView(call.key(key));
+            if (Record.stringLength(record) != 3) {
                 return false;
             }
             call.reply().ok();

@@ -60,7 +60,7 @@ class LargeResultsTest {
         CommandRegistry.Builder registry = CommandRegistry.builder();
         SetCommands.register(registry);
         registry.onCollections("zrangestore", call -> {
-            Collection[] inputs = {call.open(call.key(2), Record.SET, call.find(call.key(2)))};
+            Collection[] inputs = {call.open(call.key(2), Record.SET, call.findView(call.key(2)))};
             Stores.build(call, 1, inputs, MANY, copies -> {
                 Partition partition = call.partition(call.key(2));
                 wasFree.add(partition.tryLock());

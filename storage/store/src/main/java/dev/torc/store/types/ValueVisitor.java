@@ -23,7 +23,7 @@ public abstract class ValueVisitor {
         if (Record.hasCollection(record)) {
             Collection collection = view.open(partition, record);
             CollectionType.of(collection.kind()).visit(collection, this);
-        } else if (Record.hasTrailer(record)) {
+        } else if (Record.isCompressed(record) || Record.isOffloaded(record)) {
             byte[] read = PackedValue.string(partition, record);
             try (NativeBuffer value = NativeBuffer.copyOf(read == null ? new byte[0] : read)) {
                 bytes(record, value.address(), (int) value.size());

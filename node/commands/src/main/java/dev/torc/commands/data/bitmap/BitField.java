@@ -7,7 +7,6 @@ import dev.torc.commands.data.string.StringCommands;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import java.math.BigInteger;
@@ -54,9 +53,16 @@ final class BitField {
         List<Operation> operations = parse(call, readonly);
         boolean writes = operations.stream().anyMatch(each -> each.action != Action.GET);
         Key key = call.key(1);
-        long record = call.findString(key, writes ? Access.WRITE : Access.READ);
+        if (!writes) {
+            long view = Call.requireString(call.findView(key));
+            long string = call.values().address(view);
+            call.reply().array(operations.size());
+            operations.forEach(each -> call.reply().integer(read(string, Record.stringLength(view), each)));
+            return;
+        }
+        long record = Call.requireString(call.findToModify(key));
         // With a single operation, writing extends the string.
-        if (writes && (operations.size() > 1 || operations.getFirst().overflow == Overflow.FAIL)) {
+        if (operations.size() > 1 || operations.getFirst().overflow == Overflow.FAIL) {
             record = extend(call, key, record, operations);
         }
         call.reply().array(operations.size());
@@ -121,27 +127,22 @@ final class BitField {
         return number < 0 || number > most ? -1 : skipped == 0 ? number : number * bits;
     }
 
-    /** Whether the string has at least so many bytes. */
-    private static boolean isLong(long record, long bytes) {
-        return record != 0 && Record.valueLength(Record.layout(record)) >= bytes;
-    }
-
     /** Extends the string with zeros as far as the writing operations need. */
     private static long extend(Call call, Key key, long record, List<Operation> operations) {
         long longest = 0;
         for (Operation each : operations) {
             longest = Math.max(longest, each.action == Action.GET ? 0 : each.bytes());
         }
-        if (isLong(record, longest)) {
+        if (Record.stringLength(record) >= longest) {
             return record;
         }
         int last = (int) longest - 1;
-        Memory.putByte(call.scratch(), BitmapCommands.byteAt(record, last));
+        Memory.putByte(call.scratch(), BitmapCommands.byteAt(call, record, last));
         return call.partition(key).strings().setRange(call.db(), key, record, last, call.scratch(), 1, call.nowMs());
     }
 
     private static long run(Call call, Key key, long record, Operation operation) {
-        long before = read(record, operation);
+        long before = read(call.values().address(record), Record.stringLength(record), operation);
         if (operation.action == Action.GET) {
             call.reply().integer(before);
             return record;
@@ -169,15 +170,15 @@ final class BitField {
             }
         }
         long target = write(call, key, record, operation, wanted.longValue());
-        call.reply().integer(adds ? read(target, operation) : before);
+        call.reply().integer(adds ? read(Record.valueAddress(target), Record.stringLength(target), operation) : before);
         return target;
     }
 
-    private static long read(long record, Operation operation) {
+    private static long read(long string, int length, Operation operation) {
         long value = 0;
         for (int i = 0; i < operation.bits; i++) {
             long at = operation.offset + i;
-            value = value << 1 | BitmapCommands.byteAt(record, at >>> 3) >>> (7 - (at & 7)) & 1;
+            value = value << 1 | (at >>> 3 < length ? BitRanges.bit(string, at) : 0);
         }
         int unused = Long.SIZE - operation.bits;
         return operation.signed ? value << unused >> unused : value;
@@ -188,9 +189,9 @@ final class BitField {
         long first = operation.offset >>> 3;
         int bytes = (int) (operation.bytes() - first);
         for (int i = 0; i < bytes; i++) {
-            Memory.putByte(call.scratch() + i, BitmapCommands.byteAt(record, first + i));
+            Memory.putByte(call.scratch() + i, BitmapCommands.byteAt(call, record, first + i));
         }
-        boolean changes = !isLong(record, operation.bytes());
+        boolean changes = Record.stringLength(record) < operation.bytes();
         for (int i = 0; i < operation.bits; i++) {
             long at = operation.offset + i;
             long address = call.scratch() + (at >>> 3) - first;

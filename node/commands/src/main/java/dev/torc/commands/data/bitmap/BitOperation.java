@@ -6,7 +6,6 @@ import dev.torc.commands.call.Options;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -53,16 +52,21 @@ final class BitOperation {
         long[] records = new long[call.count() - 3];
         int longest = 0;
         for (int i = 0; i < records.length; i++) {
-            records[i] = call.findString(call.key(i + 3), Access.READ);
-            longest = Math.max(longest, length(records[i]));
+            records[i] = Call.requireString(call.findView(call.key(i + 3)));
+            longest = Math.max(longest, Record.stringLength(records[i]));
         }
         Key target = call.key(2);
         if (longest == 0) {
             call.delete(target);
         } else {
-            try (NativeBuffer buffer = NativeBuffer.confined((long) longest + Long.BYTES)) {
+            long bytes = (long) longest + Long.BYTES;
+            try (NativeBuffer buffer = NativeBuffer.confined(operation == Operation.ONE ? 2 * bytes : bytes)) {
                 long result = buffer.address();
-                combine(operation, records, result, longest);
+                Memory.fill(result, buffer.size(), operation == Operation.AND ? -1 : 0);
+                for (int i = records.length - 1; i >= 0; i--) {
+                    Operation step = i > 0 && operation.comparesFirst() ? Operation.OR : operation;
+                    fold(step, call.values().address(records[i]), Record.stringLength(records[i]), result, longest);
+                }
                 call.partition(target)
                         .set(call.db(), target, Record.STRING, Record.RAW, result, longest, Record.NEVER, call.nowMs());
             }
@@ -70,40 +74,28 @@ final class BitOperation {
         call.reply().integer(longest);
     }
 
-    private static int length(long record) {
-        return record == 0 ? 0 : Record.valueLength(Record.layout(record));
-    }
-
-    /** @param result has room for a whole word behind its last byte */
-    private static void combine(Operation operation, long[] records, long result, int length) {
-        long[] values = new long[records.length];
-        int[] lengths = new int[records.length];
-        for (int k = 0; k < records.length; k++) {
-            values[k] = records[k] == 0 ? 0 : Record.valueAddress(records[k], Record.layout(records[k]));
-            lengths[k] = length(records[k]);
-        }
-        for (int at = 0; at < length; at += Long.BYTES) {
-            long first = word(values[0], lengths[0], at);
-            long all = first;
-            long odd = first;
-            long others = 0;
-            long several = 0;
-            for (int k = 1; k < values.length; k++) {
-                long word = word(values[k], lengths[k], at);
-                several |= (first | others) & word;
-                all &= word;
-                odd ^= word;
-                others |= word;
-            }
+    /**
+     * Combines a string with the result of those after it, so that only one source at a time is decompressed.
+     *
+     * @param result has a spare word after its last byte. For ONE, the bits that several strings have follow
+     */
+    private static void fold(Operation operation, long string, int length, long result, int resultLength) {
+        long several = result + resultLength + Long.BYTES;
+        for (int at = 0; at < resultLength; at += Long.BYTES) {
+            long word = word(string, length, at);
+            long others = Memory.getLong(result + at);
             long bits = switch (operation) {
-                case AND -> all;
-                case OR -> first | others;
-                case XOR -> odd;
-                case NOT -> ~first;
-                case DIFF -> first & ~others;
-                case DIFF1 -> others & ~first;
-                case ANDOR -> first & others;
-                case ONE -> odd & ~several;
+                case AND, ANDOR -> word & others;
+                case OR -> word | others;
+                case XOR -> word ^ others;
+                case NOT -> ~word;
+                case DIFF -> word & ~others;
+                case DIFF1 -> others & ~word;
+                case ONE -> {
+                    long repeated = Memory.getLong(several + at) | word & others;
+                    Memory.putLong(several + at, repeated);
+                    yield (word | others) & ~repeated;
+                }
             };
             Memory.putLong(result + at, bits);
         }

@@ -21,7 +21,7 @@ final class BitRanges {
         long start = hasRange ? call.requireInteger(2) : 0;
         long end = hasRange ? call.requireInteger(3) : -1;
         int unit = unit(call, 4);
-        long record = call.findStoredString(call.key());
+        long record = Call.requireString(call.findView(call.key()));
         if (record == 0 || start < 0 && start > end) {
             call.reply().integer(0);
             return;
@@ -29,7 +29,7 @@ final class BitRanges {
         long size = 8L * Record.stringLength(record) / unit;
         long first = from(start, size) * unit;
         long last = to(end, size) * unit + unit - 1;
-        call.reply().integer(count(call.stringAddress(record), first, last));
+        call.reply().integer(count(call.values().address(record), first, last));
     }
 
     /** Returns the bits of the unit in argument {@code i}. Without that argument it is a byte. */
@@ -65,7 +65,7 @@ final class BitRanges {
         return bits;
     }
 
-    private static int bit(long string, long at) {
+    static int bit(long string, long at) {
         return Memory.getUnsignedByte(string + (at >>> 3)) >>> (7 - (at & 7)) & 1;
     }
 
@@ -80,7 +80,7 @@ final class BitRanges {
         long start = call.count() > 3 ? call.requireInteger(3) : 0;
         int unit = unit(call, 5);
         long end = call.count() > 4 ? call.requireInteger(4) : -1;
-        long record = call.findStoredString(call.key());
+        long record = Call.requireString(call.findView(call.key()));
         if (record == 0) {
             call.reply().integer(wanted == 0 ? 0 : -1);
             return;
@@ -88,7 +88,7 @@ final class BitRanges {
         long size = 8L * Record.stringLength(record) / unit;
         long first = from(start, size) * unit;
         long last = to(end, size) * unit + unit - 1;
-        long found = find(call.stringAddress(record), (int) wanted, first, last);
+        long found = find(call.values().address(record), (int) wanted, first, last);
         // Behind the string's end there are zeros, unless the command names an end.
         boolean isBehind = found < 0 && wanted == 0 && call.count() < 5 && first <= last;
         call.reply().integer(isBehind ? last + 1 : found);

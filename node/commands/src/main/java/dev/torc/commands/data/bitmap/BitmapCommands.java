@@ -6,7 +6,6 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.data.string.StringCommands;
 import dev.torc.memory.Memory;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -51,11 +50,11 @@ public final class BitmapCommands {
             throw new CommandException(BitmapErrors.BAD_BIT);
         }
         Key key = call.key();
-        long record = call.findString(key, Access.WRITE);
-        int before = byteAt(record, offset >>> 3);
+        long record = Call.requireString(call.findToModify(key));
+        int before = byteAt(call, record, offset >>> 3);
         int mask = 0x80 >>> (offset & 7);
         int after = call.integer(3) == 0 ? before & ~mask : before | mask;
-        if (after != before || record == 0 || offset >>> 3 >= Record.valueLength(Record.layout(record))) {
+        if (after != before || offset >>> 3 >= Record.stringLength(record)) {
             Memory.putByte(call.scratch(), after);
             call.partition(key)
                     .strings()
@@ -66,20 +65,14 @@ public final class BitmapCommands {
 
     private static void get(Call call) {
         long offset = offset(call, 2);
-        long record = call.findStoredString(call.key());
-        boolean isInside = record != 0 && offset >>> 3 < Record.stringLength(record);
-        int found = isInside ? Memory.getUnsignedByte(call.stringAddress(record) + (offset >>> 3)) : 0;
-        call.reply().integer(found >>> (7 - (offset & 7)) & 1);
+        long record = Call.requireString(call.findView(call.key()));
+        call.reply().integer(byteAt(call, record, offset >>> 3) >>> (7 - (offset & 7)) & 1);
     }
 
     /** Returns a byte of a string, or 0 behind its end. */
-    static int byteAt(long record, long index) {
-        if (record == 0) {
-            return 0;
-        }
-        long layout = Record.layout(record);
-        return index >= Record.valueLength(layout)
-                ? 0
-                : Memory.getUnsignedByte(Record.valueAddress(record, layout) + index);
+    static int byteAt(Call call, long record, long index) {
+        return index < Record.stringLength(record)
+                ? Memory.getUnsignedByte(call.values().address(record) + index)
+                : 0;
     }
 }

@@ -163,7 +163,7 @@ public final class BloomCommands {
 
     /** Returns null for a missing key. Redis answers a key of another type like a missing one here. */
     private static @Nullable OpaqueBytes findToAsk(Call call) {
-        long record = call.find(call.key());
+        long record = call.findView(call.key());
         return record != 0 && Record.type(record) == BloomType.TYPE.number()
                 ? OpaqueValues.of(call).select(record)
                 : null;

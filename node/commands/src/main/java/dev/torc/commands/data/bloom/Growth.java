@@ -14,7 +14,6 @@ import dev.torc.values.bloom.BloomFilter;
 import dev.torc.values.bloom.Sizing;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +56,9 @@ final class Growth {
         partition.lock();
         try {
             long record = partition.find(call.db(), key, call.nowMs(), Partition.Access.OBSERVE);
-            if (record != 0 && Record.isOffloaded(record) && call.client().hasAwaitedValues()) {
-                // The filter has left again, and the command may not come a third time.
-                record = Objects.requireNonNull(call.keyspace().ssd()).fetchNow(partition, call.db(), key, record);
+            if (call.client().hasAwaitedValues()) {
+                // If the filter has left again, the command may not come a third time.
+                record = partition.fetch(call.db(), key, record);
             }
             if (record == 0) {
                 int items = Math.max(1, call.count() - insertion.firstItem());

@@ -39,7 +39,7 @@ public final class ElementScan {
 
     /** Replies with a page. A collection that Redis keeps in a compact form comes whole, as it does there. */
     private void reply(long cursor) {
-        boolean hasPages = Record.encoding(call.find(call.key(), Access.OBSERVE)) == Record.LARGE;
+        boolean hasPages = Record.encoding(call.findMetadata(call.key(), Access.OBSERVE)) == Record.LARGE;
         Reply reply = call.reply();
         reply.array(2);
         reply.bulkInteger(hasPages ? of.cursorAfter(cursor, options.count()) : 0);

@@ -43,7 +43,7 @@ final class ExpiringFields {
             return;
         }
         Key key = call.key();
-        long record = call.find(key, Access.PEEK);
+        long record = call.findMetadata(key, Access.PEEK);
         long layout = Record.layout(record);
         long extension = Record.extension(record, layout);
         if (extension != 0) {

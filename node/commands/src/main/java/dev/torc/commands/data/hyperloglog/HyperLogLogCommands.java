@@ -5,7 +5,6 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.memory.Memory;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -21,47 +20,54 @@ public final class HyperLogLogCommands {
                 .on("pfselftest", SelfTest::run);
     }
 
-    /**
-     * Finds the HyperLogLog of the key in argument {@code i}, to read all its registers. Returns 0 for a missing key.
-     */
-    private static long findWhole(Call call, int i) {
-        long record = find(call, call.key(i), Access.READ);
+    /** Finds a HyperLogLog to modify. Returns 0 for a missing key. */
+    static long findToModify(Call call, Key key) {
+        long record = call.findToModify(key);
         if (record != 0) {
-            requireWhole(record);
+            open(call, record);
         }
         return record;
     }
 
-    /** Finds a string that has the header of a HyperLogLog. Returns 0 for a missing key. */
-    static long find(Call call, Key key, Access access) {
-        long record = call.findString(key, access);
-        if (record != 0 && !Header.isValid(string(record), length(record))) {
+    /** Returns the address of a value's bytes, which must have the header of a HyperLogLog. */
+    private static long open(Call call, long record) {
+        long string = call.values().address(Call.requireString(record));
+        if (!Header.isValid(string, Record.stringLength(record))) {
             throw new CommandException(HyperLogLogErrors.NOT_A_HYPERLOGLOG);
         }
-        return record;
+        return string;
     }
 
-    /** Checks that a HyperLogLog has all registers. */
-    static void requireWhole(long record) {
-        if (Header.form(string(record)) == Header.SPARSE && !Sparse.isValid(string(record), length(record))) {
+    /** Like {@link #open}, and checks that the HyperLogLog has all registers. */
+    static long openWhole(Call call, long record) {
+        long string = open(call, record);
+        if (Header.form(string) == Header.SPARSE && !Sparse.isValid(string, Record.stringLength(record))) {
             throw new CommandException(HyperLogLogErrors.DAMAGED_HYPERLOGLOG);
         }
+        return string;
     }
 
-    static long string(long record) {
-        return Record.valueAddress(record, Record.layout(record));
-    }
-
-    static int length(long record) {
-        return Record.valueLength(Record.layout(record));
+    /** Merges the registers of all the command's keys into the scratch memory. Returns whether any value was dense. */
+    private static boolean union(Call call) {
+        Registers.clear(call.scratch());
+        boolean isDense = false;
+        for (int i = 1; i < call.count(); i++) {
+            long view = call.findView(call.key(i));
+            if (view != 0) {
+                long string = openWhole(call, view);
+                isDense |= Header.form(string) == Header.DENSE;
+                Registers.raise(call.scratch(), string, Record.stringLength(view));
+            }
+        }
+        return isDense;
     }
 
     // ---- PFADD
 
     private static void add(Call call) {
         Key key = call.key(1);
-        long record = find(call, key, Access.WRITE);
-        if (record != 0 && Header.form(string(record)) == Header.DENSE) {
+        long record = findToModify(call, key);
+        if (record != 0 && Header.form(Record.valueAddress(record)) == Header.DENSE) {
             call.reply().integer(addInPlace(call, key, record) ? 1 : 0);
         } else {
             addToDraft(call, key, record);
@@ -90,13 +96,13 @@ public final class HyperLogLogCommands {
             long hash = Element.hash(call.address(i), call.length(i));
             int register = Element.register(hash);
             int rank = Element.rank(hash);
-            if (Dense.rank(string(record), register) < rank) {
-                Dense.put(string(record), register, rank, call.scratch());
+            if (Dense.rank(Record.valueAddress(record), register) < rank) {
+                Dense.put(Record.valueAddress(record), register, rank, call.scratch());
                 record = write(call, key, record, Dense.offset(register), Dense.FOUR);
                 changed = true;
             }
         }
-        if (changed && Header.estimate(string(record)) >= 0) {
+        if (changed && Header.estimate(Record.valueAddress(record)) >= 0) {
             Memory.putByte(call.scratch(), Header.STALE);
             write(call, key, record, Header.STALE_BYTE, 1);
         }
@@ -114,15 +120,17 @@ public final class HyperLogLogCommands {
 
     private static void count(Call call) {
         if (call.count() > 2) {
-            countTogether(call);
+            union(call);
+            call.reply().integer(Cardinality.estimate(Registers.histogram(call.scratch())));
             return;
         }
         Key key = call.key(1);
-        long record = findWhole(call, 1);
-        long estimate = record == 0 ? 0 : Header.estimate(string(record));
+        long record = call.findView(key);
+        long string = record == 0 ? 0 : openWhole(call, record);
+        long estimate = record == 0 ? 0 : Header.estimate(string);
         if (estimate < 0) {
-            estimate = Cardinality.estimate(Registers.histogram(string(record), length(record)));
-            if (call.keyspace().mayDelete()) {
+            estimate = Cardinality.estimate(Registers.histogram(string, Record.stringLength(record)));
+            if (call.values().mayCacheIn(record)) {
                 Memory.putLong(call.scratch(), estimate);
                 write(call, key, record, Header.ESTIMATE, Long.BYTES);
             }
@@ -130,33 +138,13 @@ public final class HyperLogLogCommands {
         call.reply().integer(estimate);
     }
 
-    private static void countTogether(Call call) {
-        long registers = call.scratch();
-        Registers.clear(registers);
-        for (int i = 1; i < call.count(); i++) {
-            long record = findWhole(call, i);
-            if (record != 0) {
-                Registers.raise(registers, string(record), length(record));
-            }
-        }
-        call.reply().integer(Cardinality.estimate(Registers.histogram(registers)));
-    }
-
     // ---- PFMERGE
 
     private static void merge(Call call) {
         long registers = call.scratch();
-        Registers.clear(registers);
-        boolean isDense = false;
-        for (int i = 1; i < call.count(); i++) {
-            long record = findWhole(call, i);
-            if (record != 0) {
-                isDense |= Header.form(string(record)) == Header.DENSE;
-                Registers.raise(registers, string(record), length(record));
-            }
-        }
+        boolean isDense = union(call);
         Key key = call.key(1);
-        long record = call.find(key, Access.WRITE);
+        long record = call.findToModify(key);
         Draft draft = new Draft(call, record);
         if (isDense) {
             draft.makeDense();

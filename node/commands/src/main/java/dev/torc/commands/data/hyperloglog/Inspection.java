@@ -2,7 +2,7 @@ package dev.torc.commands.data.hyperloglog;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
-import dev.torc.store.Partition.Access;
+import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
 /** PFDEBUG: shows how a HyperLogLog is stored. */
@@ -11,25 +11,25 @@ final class Inspection {
 
     static void debug(Call call) {
         Key key = call.key(2);
-        long record = HyperLogLogCommands.find(call, key, Access.WRITE);
+        long record = HyperLogLogCommands.findToModify(call, key);
         if (record == 0) {
             throw new CommandException(HyperLogLogErrors.KEY_MISSING);
         }
-        long string = HyperLogLogCommands.string(record);
+        long string = Record.valueAddress(record);
         boolean isSparse = Header.form(string) == Header.SPARSE;
         if (call.is(1, "getreg")) {
-            HyperLogLogCommands.requireWhole(record);
+            HyperLogLogCommands.openWhole(call, record);
             replyRegisters(call, makeDense(call, key, record));
         } else if (call.is(1, "decode")) {
             if (isSparse) {
-                call.reply().bulk(runs(string, HyperLogLogCommands.length(record)));
+                call.reply().bulk(runs(string, Record.stringLength(record)));
             } else {
                 call.reply().error(HyperLogLogErrors.HYPERLOGLOG_NOT_SPARSE);
             }
         } else if (call.is(1, "encoding")) {
             call.reply().simple(isSparse ? "sparse" : "dense");
         } else if (call.is(1, "todense")) {
-            HyperLogLogCommands.requireWhole(record);
+            HyperLogLogCommands.openWhole(call, record);
             makeDense(call, key, record);
             call.reply().integer(isSparse ? 1 : 0);
         } else {
@@ -39,7 +39,7 @@ final class Inspection {
 
     /** Converts a sparse HyperLogLog to the dense form. Returns the record. */
     private static long makeDense(Call call, Key key, long record) {
-        if (Header.form(HyperLogLogCommands.string(record)) == Header.DENSE) {
+        if (Header.form(Record.valueAddress(record)) == Header.DENSE) {
             return record;
         }
         Draft draft = new Draft(call, record);
@@ -50,7 +50,7 @@ final class Inspection {
     private static void replyRegisters(Call call, long record) {
         call.reply().array(Element.REGISTERS);
         for (int i = 0; i < Element.REGISTERS; i++) {
-            call.reply().integer(Dense.rank(HyperLogLogCommands.string(record), i));
+            call.reply().integer(Dense.rank(Record.valueAddress(record), i));
         }
     }
 

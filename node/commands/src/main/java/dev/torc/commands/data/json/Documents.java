@@ -81,7 +81,7 @@ final class Documents {
 
     /** Finds the command's key to read it. */
     @Nullable Document read() {
-        return open(call.find(call.key()));
+        return open(call.findView(call.key()));
     }
 
     /**
@@ -89,7 +89,7 @@ final class Documents {
      * of date: they may lack the change.
      */
     @Nullable Document findToChange() {
-        Document document = open(call.find(call.key(), Access.WRITE));
+        Document document = open(call.findToModify(call.key()));
         if (document == null) {
             call.partition(call.key()).outdate(call.db(), call.key());
         }

@@ -84,7 +84,7 @@ final class GetCommands {
 
     /** Returns the key's document, or replies null. */
     private static @Nullable Document read(Call call, Documents documents) {
-        long record = call.find(call.key());
+        long record = call.findView(call.key());
         Documents.exists(record);
         Document document =
                 documents.open(ShieldedReads.filter(call, call.key(), record, JsonType.TYPE.number(), true));
@@ -141,7 +141,7 @@ final class GetCommands {
         call.reply().array(keys);
         for (int i = 1; i <= keys; i++) {
             Key key = call.key(i);
-            long record = ShieldedReads.filter(call, key, call.find(key), JsonType.TYPE.number(), keys == 1);
+            long record = ShieldedReads.filter(call, key, call.findView(key), JsonType.TYPE.number(), keys == 1);
             boolean isWanted = record != 0
                     && OpaqueValues.isDocument(Record.type(record))
                     && !call.reply().output().discarding();

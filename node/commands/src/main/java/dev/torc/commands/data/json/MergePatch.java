@@ -41,7 +41,7 @@ final class MergePatch {
         }
         JsonPath path = documents.path(2);
         Document patch = documents.given.parse(3);
-        if (path.isRoot() && !Documents.exists(call.find(call.key(), Access.PEEK))) {
+        if (path.isRoot() && !Documents.exists(call.findView(call.key(), Access.PEEK))) {
             SetCommands.reply(call, SetCommands.store(call, call.key(), 0, documents.given.bytes()));
             return;
         }

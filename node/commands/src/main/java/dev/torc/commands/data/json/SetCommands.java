@@ -43,7 +43,7 @@ final class SetCommands {
         }
         boolean isSet;
         if (path.isRoot()) {
-            Documents.exists(call.findKey(call.key(), Access.PEEK));
+            Documents.exists(call.findMetadata(call.key(), Access.PEEK));
             isSet = store(call, call.key(), options, documents.given.bytes());
         } else {
             isSet = setPart(call, documents, path, options, value);

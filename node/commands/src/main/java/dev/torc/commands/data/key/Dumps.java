@@ -44,7 +44,7 @@ final class Dumps {
     private Dumps() {}
 
     static void dump(Call call) {
-        long record = call.findStored(call.key(), Access.READ);
+        long record = call.findView(call.key());
         if (record == 0) {
             call.reply().nullValue();
             return;
@@ -53,9 +53,7 @@ final class Dumps {
         int encoding = Record.encoding(record);
         long extension = Record.extension(record, Record.layout(record));
         if (type == Record.STRING) {
-            try (PackedValue value = new PackedValue(call.keyspace().pages())) {
-                reply(call, type, encoding, value.of(call.partition(call.key()), record), extension);
-            }
+            reply(call, type, encoding, call.values().address(record), Record.stringLength(record), extension);
             return;
         }
         if (Record.isOpaque(record)) {
@@ -68,7 +66,8 @@ final class Dumps {
         call.finish(new Collection[] {collection}, work, copies -> {
             try (PackedValue value = new PackedValue(call.keyspace().pages());
                     NativeBuffer copy = attributes.length == 0 ? null : NativeBuffer.copyOf(attributes)) {
-                reply(call, type, encoding, value.of(copies[0]), copy == null ? 0 : copy.address());
+                value.of(copies[0]);
+                reply(call, type, encoding, value.address(), value.length(), copy == null ? 0 : copy.address());
             }
         });
     }
@@ -87,14 +86,14 @@ final class Dumps {
         }
     }
 
-    private static void reply(Call call, int type, int encoding, PackedValue value, long extension) {
-        long room = DumpPayload.room(call.rdbWriter(), type, value.address(), value.length());
+    private static void reply(Call call, int type, int encoding, long value, int length, long extension) {
+        long room = DumpPayload.room(call.rdbWriter(), type, value, length);
         try (NativeBuffer large = room <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(room)) {
             RdbWriter writer = large == null
                     ? call.rdbWriter().to(call.scratch(), Call.SCRATCH_BYTES)
                     : call.rdbWriter().to(large);
             long start = writer.position();
-            DumpPayload.write(writer, type, encoding, value.address(), value.length(), extension);
+            DumpPayload.write(writer, type, encoding, value, length, extension);
             call.reply().bulk(start, (int) (writer.position() - start));
         }
     }
@@ -133,7 +132,7 @@ final class Dumps {
     static void restore(Call call) {
         Options options = new Options(call);
         Key key = call.key();
-        if (!options.replace && call.findKey(key, Access.WRITE) != 0) {
+        if (!options.replace && call.findMetadata(key, Access.WRITE) != 0) {
             throw new CommandException(KeyErrors.BUSY_KEY);
         }
         long ttl = call.requireInteger(2);

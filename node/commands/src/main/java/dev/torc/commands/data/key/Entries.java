@@ -46,7 +46,7 @@ final class Entries {
 
     /** ENTRY GET key: replies with an array of effects. */
     static void get(Call call) {
-        long record = call.findStored(call.key(), Access.READ);
+        long record = call.findView(call.key());
         if (record == 0) {
             call.reply().nullValue();
             return;
@@ -85,7 +85,7 @@ final class Entries {
         if (call.count() > EFFECTS + 1 && !onlyIfMissing) {
             throw new CommandException(Errors.SYNTAX);
         }
-        if (onlyIfMissing && call.findKey(call.key(KEY), Access.PEEK) != 0) {
+        if (onlyIfMissing && call.findMetadata(call.key(KEY), Access.PEEK) != 0) {
             call.reply().nullValue();
             return;
         }

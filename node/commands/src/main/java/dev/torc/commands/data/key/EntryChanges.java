@@ -59,7 +59,7 @@ final class EntryChanges {
                 replaces = true;
             }
         }
-        long record = replaces ? call.findKey(key, Access.WRITE) : call.find(key, Access.WRITE);
+        long record = replaces ? call.findMetadata(key, Access.WRITE) : call.findToModify(key);
         long rest = address + length - from;
         StreamEditCheck edits = replaces || !isStream(record) ? null : editsOf(open(record), effects.of(from, rest));
         boolean isEdited = false;

@@ -59,7 +59,7 @@ final class Expiry {
 
     private static boolean expireAt(Call call, long expireAtMs, int options) {
         Key key = call.key();
-        long record = call.findKey(key, Access.WRITE);
+        long record = call.findMetadata(key, Access.WRITE);
         if (record == 0 && expireAtMs <= call.nowMs()) {
             Declaration.of(call).keyChanged();
             call.partition(key).outdate(call.db(), key);
@@ -87,7 +87,7 @@ final class Expiry {
 
     static void persist(Call call) {
         Key key = call.key();
-        long record = call.findKey(key, Access.WRITE);
+        long record = call.findMetadata(key, Access.WRITE);
         if (record == 0 || !Record.hasExpiry(record)) {
             call.reply().integer(0);
             return;

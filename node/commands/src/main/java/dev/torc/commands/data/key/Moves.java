@@ -3,12 +3,8 @@ package dev.torc.commands.data.key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.store.CollectionView;
-import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
-import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
-import dev.torc.values.Collection;
 
 /** RENAME, MOVE and COPY. */
 final class Moves {
@@ -23,18 +19,19 @@ final class Moves {
     static void rename(Call call, boolean onlyIfNew) {
         Key from = call.key(1, new Key());
         Key to = call.key(2, new Key());
-        long record = call.findStored(from, Access.WRITE);
+        long record = call.findView(from, Access.WRITE);
         if (record == 0) {
             throw new CommandException(Errors.NO_SUCH_KEY);
         }
         boolean same = call.areEqual(1, 2);
         if (!same) {
             // Looked up in any case: an old value whose time has passed expires, and counts as expired.
-            if (call.findKey(to, Access.WRITE) != 0 && onlyIfNew) {
+            if (call.findMetadata(to, Access.WRITE) != 0 && onlyIfNew) {
                 call.reply().integer(0);
                 return;
             }
-            moveTo(call, from, record, to, call.db());
+            // As in Redis, eviction does not remember how the old key was used.
+            call.partition(from).move(call.db(), from, record, call.db(), to, call.nowMs());
         }
         if (onlyIfNew) {
             call.reply().integer(same ? 0 : 1);
@@ -55,12 +52,12 @@ final class Moves {
         if (target == call.db()) {
             throw new CommandException(KeyErrors.SAME_OBJECT);
         }
-        long record = call.findStored(key, Access.WRITE);
+        long record = call.findView(key, Access.WRITE);
         if (record == 0 || call.partition(key).find(target, key, call.nowMs(), Access.WRITE) != 0) {
             call.reply().integer(0);
             return;
         }
-        moveTo(call, key, record, key, target);
+        call.partition(key).move(call.db(), key, record, target, key, call.nowMs());
         call.reply().integer(1);
     }
 
@@ -105,44 +102,12 @@ final class Moves {
         if (same && target == call.db()) {
             throw new CommandException(KeyErrors.SAME_OBJECT);
         }
-        long record = call.findStored(from, Access.READ);
+        long record = call.findView(from);
         if (record == 0 || call.partition(to).find(target, to, call.nowMs(), Access.WRITE) != 0 && !replace) {
             call.reply().integer(0);
             return;
         }
-        copyTo(call, from, record, to, target);
+        call.partition(to).copy(call.partition(from), record, target, to, call.nowMs());
         call.reply().integer(1);
-    }
-
-    /** Stores the value under another key. As in Redis, eviction does not remember how the old key was used. */
-    private static void moveTo(Call call, Key from, long record, Key to, int db) {
-        Partition source = call.partition(from);
-        Partition target = call.partition(to);
-        if (source.number() == target.number()) {
-            source.move(call.db(), from, record, db, to, call.nowMs());
-        } else {
-            copyTo(call, from, record, to, db);
-            source.delete(call.db(), from);
-        }
-    }
-
-    /** Copies a value. Both partitions are locked, so the source's record does not move. */
-    private static void copyTo(Call call, Key from, long record, Key to, int db) {
-        int encoding = Record.encoding(record);
-        long layout = Record.layout(record);
-        int type = Record.type(record);
-        long expireAtMs = Record.expireAtMs(record, layout);
-        long extension = Record.extension(record, layout);
-        Partition target = call.partition(to);
-        if (Record.isCompressed(record)) {
-            target.compressed().setCopy(db, to, record, call.nowMs());
-        } else if (!Record.hasCollection(record)) {
-            long value = Record.valueAddress(record, layout);
-            int length = Record.valueLength(layout);
-            target.setExtended(db, to, type, encoding, value, length, expireAtMs, extension, call.nowMs());
-        } else {
-            Collection value = new CollectionView().open(call.partition(from), record);
-            target.setCollection(db, to, type, encoding, value, expireAtMs, extension, call.nowMs());
-        }
     }
 }

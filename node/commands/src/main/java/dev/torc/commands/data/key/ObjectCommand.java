@@ -41,7 +41,7 @@ public final class ObjectCommand {
         boolean mayBeInteger = Record.encoding(record) != Record.EMBEDDED
                 && !Record.isOffloaded(record)
                 && length <= Numbers.MAX_LONG_LENGTH;
-        if (mayBeInteger && Numbers.isLong(call.stringAddress(record), length)) {
+        if (mayBeInteger && Numbers.isLong(call.values().address(record), length)) {
             return "int";
         }
         return key.length() + (long) length <= EMBEDDED_MAX ? "embstr" : "raw";
@@ -99,7 +99,7 @@ public final class ObjectCommand {
 
     /** Returns the record of the key, or 0 after a null reply. */
     private static long find(Call call) {
-        long record = call.findStored(call.key(), Access.INSPECT);
+        long record = call.findView(call.key(), Access.INSPECT);
         if (record == 0) {
             call.reply().nullValue();
         }

@@ -12,8 +12,8 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionView;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.hashing.Key;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -37,7 +37,11 @@ final class Sort {
         final long address;
         final int length;
         double weight;
+
+        /** The address of the text to sort by, or a view of it if {@link #isView}. */
         long text;
+
+        boolean isView;
 
         /** Bytes of the text to sort by; -1 if there is none. */
         int textLength = -1;
@@ -120,7 +124,7 @@ final class Sort {
     }
 
     private void run() {
-        long record = call.find(call.key(1), Access.READ);
+        long record = call.findView(call.key(1));
         int type = record == 0 ? Record.LIST : Record.plainType(record);
         if (type != Record.LIST && type != Record.SET && type != Record.SORTED_SET) {
             throw new CommandException(Errors.WRONG_TYPE);
@@ -223,10 +227,13 @@ final class Sort {
             element.text = element.address;
             element.textLength = element.length;
         } else if (look(by, element)) {
-            element.text = found;
+            element.isView = foundView != 0;
+            element.text = element.isView ? foundView : found;
             element.textLength = foundLength;
         }
-        return alpha || element.textLength <= 0 ? 0 : Numbers.parseDouble(element.text, element.textLength);
+        return alpha || element.textLength <= 0
+                ? 0
+                : Numbers.parseDouble(by == 0 ? element.text : found, element.textLength);
     }
 
     private double[] lookUpWeights(Collection from) {
@@ -244,7 +251,11 @@ final class Sort {
         if (alpha) {
             order = a.textLength < 0 || b.textLength < 0
                     ? Boolean.compare(a.textLength >= 0, b.textLength >= 0)
-                    : Bytes.compare(a.text, a.textLength, b.text, b.textLength);
+                    : Bytes.compare(
+                            a.isView ? call.values().address(a.text) : a.text,
+                            a.textLength,
+                            b.isView ? call.values().secondAddress(b.text) : b.text,
+                            b.textLength);
         } else {
             order = a.weight < b.weight ? -1 : a.weight > b.weight ? 1 : 0;
             order = order == 0 ? Bytes.compare(a.address, a.length, b.address, b.length) : order;
@@ -255,6 +266,11 @@ final class Sort {
     // ---- other keys
 
     private final CollectionView view = new CollectionView();
+    private final Key other = new Key();
+
+    /** The view of the string that was found, or 0. Unlike {@link #found}, it outlasts the next lookup. */
+    private long foundView;
+
     private long found;
     private int foundLength;
 
@@ -278,23 +294,28 @@ final class Sort {
         }
         boolean isField = arrow + 2 < length;
         int keyEnd = isField ? arrow : length;
-        byte[] name = new byte[keyEnd - 1 + element.length];
-        Memory.copy(text, name, 0, star);
-        Memory.copy(element.address, name, star, element.length);
-        Memory.copy(text + star + 1, name, star + element.length, keyEnd - star - 1);
-        return look(name, isField ? text + arrow + 2 : 0, isField ? length - arrow - 2 : 0);
+        int nameLength = keyEnd - 1 + element.length;
+        try (NativeBuffer large = nameLength <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(nameLength)) {
+            long name = large == null ? call.scratch() : large.address();
+            Memory.copy(text, name, star);
+            Memory.copy(element.address, name + star, element.length);
+            Memory.copy(text + star + 1, name + star + element.length, keyEnd - star - 1);
+            other.set(name, nameLength, call.keyspace().hasher());
+            return look(other, isField ? text + arrow + 2 : 0, isField ? length - arrow - 2 : 0);
+        }
     }
 
-    private boolean look(byte[] name, long field, int fieldLength) {
-        long record = call.findCopy(name, Access.READ);
+    private boolean look(Key key, long field, int fieldLength) {
+        long record = call.findView(key);
         if (record == 0 || Record.plainType(record) != (field == 0 ? Record.STRING : Record.HASH)) {
             return false;
         }
-        long layout = Record.layout(record);
-        found = Record.valueAddress(record, layout);
-        foundLength = Record.valueLength(layout);
-        if (field != 0) {
-            Collection hash = view.open(call.partitionOfCopy(), record);
+        foundView = field == 0 ? record : 0;
+        if (field == 0) {
+            found = call.values().address(record);
+            foundLength = Record.stringLength(record);
+        } else {
+            Collection hash = view.open(call.partition(key), record);
             hash.hideExpired(call.nowMs());
             long entry = hash.find(field, fieldLength);
             if (entry == 0) {

@@ -10,7 +10,6 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionBuffer;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
@@ -129,7 +128,7 @@ final class Combination {
     }
 
     private Collection open(int i) {
-        long record = call.find(call.key(i), Access.READ);
+        long record = call.findView(call.key(i));
         int type = record == 0 ? Record.SORTED_SET : Record.type(record);
         if (type != Record.SORTED_SET && type != Record.SET) {
             throw new CommandException(Errors.WRONG_TYPE);

@@ -9,7 +9,6 @@ import dev.torc.protocol.text.LongDouble;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.settings.KeyspaceEventsSetting;
 import dev.torc.store.Extension;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -26,7 +25,7 @@ final class BoundedCounter {
     static void increment(Call call) {
         CounterOptions options = new CounterOptions();
         options.parse(call);
-        long record = call.findString(call.key(), Access.WRITE);
+        long record = Call.requireString(call.findToModify(call.key()));
         if (options.isFloat) {
             addFloat(call, options, record);
         } else {

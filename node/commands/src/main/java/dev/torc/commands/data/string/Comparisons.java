@@ -25,7 +25,7 @@ final class Comparisons {
      * @param at the argument to compare it with
      */
     static boolean holds(Call call, long record, int condition, int at) {
-        long value = call.stringAddress(record);
+        long value = call.values().address(record);
         int length = Record.stringLength(record);
         boolean same;
         if ((condition & (Options.IFEQ | Options.IFNE)) != 0) {
@@ -49,11 +49,11 @@ final class Comparisons {
     }
 
     static void digest(Call call) {
-        long record = call.findStoredString(call.key());
+        long record = Call.requireString(call.findView(call.key()));
         if (record == 0) {
             call.reply().nullValue();
         } else {
-            long hash = Xxh3.hash(call.stringAddress(record), Record.stringLength(record));
+            long hash = Xxh3.hash(call.values().address(record), Record.stringLength(record));
             long text = call.scratch();
             for (int i = 0; i < DIGITS; i++) {
                 Memory.putByte(text + i, Character.forDigit((int) (hash >>> 60 - 4 * i) & 15, 16));
@@ -73,7 +73,7 @@ final class Comparisons {
     /** Runs DELEX, or Valkey's DELIFEQ, which is DELEX with IFEQ and has three words. */
     static void delete(Call call) {
         Key key = call.key();
-        long record = call.count() == 2 ? call.findKey(key, Access.PEEK) : call.findStored(key, Access.PEEK);
+        long record = call.count() == 2 ? call.findMetadata(key, Access.PEEK) : call.findView(key, Access.PEEK);
         if (record == 0) {
             call.partition(key).outdate(call.db(), key);
             call.reply().integer(0);
@@ -88,7 +88,7 @@ final class Comparisons {
 
     private static boolean allowsDeletion(Call call, long record) {
         if (call.count() == 3) {
-            StringCommands.requireString(record);
+            Call.requireString(record);
             return holds(call, record, Options.IFEQ, 2);
         }
         int condition = Options.comparison(call, 2);

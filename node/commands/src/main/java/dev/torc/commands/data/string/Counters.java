@@ -7,7 +7,6 @@ import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.LongDouble;
 import dev.torc.protocol.text.Numbers;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -30,7 +29,7 @@ final class Counters {
 
     static void add(Call call, long by) {
         Key key = call.key();
-        long record = call.findString(key, Access.WRITE);
+        long record = Call.requireString(call.findToModify(key));
         long before = integer(record);
         long after = before + by;
         if (((before ^ after) & (by ^ after)) < 0) {
@@ -51,7 +50,7 @@ final class Counters {
 
     static void incrByFloat(Call call) {
         Key key = call.key();
-        long record = call.findString(key, Access.WRITE);
+        long record = Call.requireString(call.findToModify(key));
         LongDouble after = number(record).plus(number(call.address(2), call.length(2)));
         if (!after.isFinite()) {
             throw new CommandException(Errors.NAN_OR_INFINITY);

@@ -4,7 +4,6 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Declaration;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedReads;
-import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -15,12 +14,12 @@ final class GetCommands {
 
     static void get(Call call) {
         Key key = call.key();
-        StringCommands.replyValue(call, ShieldedReads.filter(call, key, call.findStored(key, Access.READ), true));
+        StringCommands.replyValue(call, ShieldedReads.filter(call, key, call.findView(key), true));
     }
 
     static void getDel(Call call) {
         Key key = call.key();
-        long record = call.findStored(key, Access.READ);
+        long record = call.findView(key);
         StringCommands.replyValue(call, record);
         if (record != 0) {
             call.partition(key).delete(call.db(), key);
@@ -33,7 +32,7 @@ final class GetCommands {
     static void getEx(Call call) {
         long options = Options.parse(call, 2, Options.OF_GETEX);
         Key key = call.key();
-        long record = call.findStored(key, Access.READ);
+        long record = call.findView(key);
         if (record == 0) {
             if (Options.isPast(call, options)) {
                 Declaration.of(call).keyChanged();
@@ -44,7 +43,7 @@ final class GetCommands {
             call.reply().nullValue();
             return;
         }
-        StringCommands.requireString(record);
+        Call.requireString(record);
         long expireAtMs = Options.expireAtMs(call, options);
         StringCommands.replyValue(call, record);
         if (Options.has(options, Options.EXAT | Options.PXAT) && expireAtMs <= call.nowMs()) {
@@ -55,12 +54,6 @@ final class GetCommands {
     }
 
     static void strlen(Call call) {
-        long record = call.findKey(call.key(), Partition.Access.READ);
-        if (record == 0) {
-            call.reply().integer(0);
-        } else {
-            StringCommands.requireString(record);
-            call.reply().integer(Record.stringLength(record));
-        }
+        call.reply().integer(Record.stringLength(Call.requireString(call.findMetadata(call.key(), Access.READ))));
     }
 }

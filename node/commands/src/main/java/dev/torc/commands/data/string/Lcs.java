@@ -5,7 +5,6 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Record;
-import dev.torc.store.hashing.Key;
 
 /** LCS: the longest common subsequence of two strings, as text, as its length, or as the ranges that match. */
 final class Lcs {
@@ -15,9 +14,8 @@ final class Lcs {
     private Lcs() {}
 
     static void lcs(Call call) {
-        Key second = new Key();
-        long a = call.find(call.key(1));
-        long b = call.find(call.key(2, second));
+        long a = call.findView(call.key(1));
+        long b = call.findView(call.key(2));
         if (a != 0 && Record.type(a) != Record.STRING || b != 0 && Record.type(b) != Record.STRING) {
             throw new CommandException(StringErrors.LCS_NOT_STRINGS);
         }
@@ -41,16 +39,14 @@ final class Lcs {
         if (ranges && onlyLength) {
             throw new CommandException(StringErrors.LCS_LEN_AND_IDX);
         }
-        long layoutA = a == 0 ? 0 : Record.layout(a);
-        long layoutB = b == 0 ? 0 : Record.layout(b);
-        int lengthA = Record.valueLength(layoutA);
-        int lengthB = Record.valueLength(layoutB);
+        int lengthA = Record.stringLength(a);
+        int lengthB = Record.stringLength(b);
         long limit = call.server().settings().network.maxBulkLength.longValue();
         if ((lengthA + 1L) * (lengthB + 1L) > limit / REDIS_CELL_BYTES) {
             throw new CommandException(StringErrors.LCS_MEMORY);
         }
-        long addressA = a == 0 ? 0 : Record.valueAddress(a, layoutA);
-        long addressB = b == 0 ? 0 : Record.valueAddress(b, layoutB);
+        long addressA = call.values().address(a);
+        long addressB = call.values().secondAddress(b);
         try (LcsTable table = new LcsTable(addressA, lengthA, addressB, lengthB, !onlyLength)) {
             if (onlyLength) {
                 call.reply().integer(table.length());

@@ -3,7 +3,6 @@ package dev.torc.commands.data.string;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.text.Numbers;
-import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.StringEditor;
 import dev.torc.store.hashing.Key;
@@ -14,13 +13,13 @@ final class Ranges {
 
     static void append(Call call) {
         Key key = call.key();
-        long record = call.findString(key, Access.WRITE);
+        long record = Call.requireString(call.findToModify(key));
         if (record == 0) {
             StringCommands.store(call, key, 2, Record.NEVER);
             call.reply().integer(call.length(2));
             return;
         }
-        int before = Record.valueLength(Record.layout(record));
+        int before = Record.stringLength(record);
         StringCommands.checkLength(call, before, call.length(2));
         write(call, key, record, before, 2);
         call.reply().integer(before + call.length(2));
@@ -32,8 +31,8 @@ final class Ranges {
             throw new CommandException(StringErrors.OFFSET_OUT_OF_RANGE);
         }
         Key key = call.key();
-        long record = call.findString(key, Access.WRITE);
-        int before = record == 0 ? 0 : Record.valueLength(Record.layout(record));
+        long record = Call.requireString(call.findToModify(key));
+        int before = Record.stringLength(record);
         int length = call.length(3);
         if (length == 0) {
             call.reply().integer(before); // an empty value changes nothing
@@ -81,8 +80,8 @@ final class Ranges {
     static void getRange(Call call) {
         long start = call.requireInteger(2);
         long end = call.requireInteger(3);
-        long record = call.findStoredString(call.key());
-        int length = record == 0 ? 0 : Record.stringLength(record);
+        long record = Call.requireString(call.findView(call.key()));
+        int length = Record.stringLength(record);
         // Both before the first byte: Redis answers with the first byte unless they are the wrong way round.
         boolean reversed = start < 0 && end < 0 && start > end;
         long from = Math.max(0, start < 0 ? start + length : start);
@@ -90,7 +89,7 @@ final class Ranges {
         if (reversed || from > to) {
             call.reply().bulk(0, 0);
         } else {
-            call.reply().bulk(call.stringAddress(record) + from, (int) (to - from + 1));
+            call.reply().bulk(call.values().address(record) + from, (int) (to - from + 1));
         }
     }
 }

@@ -54,7 +54,7 @@ public final class SetCommand {
             boolean onlyNew = Options.has(options, Options.NX);
             Access access = get ? Access.READ : onlyNew ? Access.WRITE : Access.PEEK;
             boolean needsValue = get || Options.has(options, Options.COMPARISONS);
-            record = needsValue ? call.findStored(key, access) : call.findKey(key, access);
+            record = needsValue ? call.findView(key, access) : call.findMetadata(key, access);
             record = onlyNew ? ShieldedStores.filter(call, key, record) : record;
         }
         long lastInvalidation = Options.has(options, Options.TAGS) ? numberOfTags(call, key, options) : 0;
@@ -175,13 +175,13 @@ public final class SetCommand {
             int missing = Options.NX | Options.IFNE | Options.IFDNE;
             return (record == 0) == ((condition & missing) != 0);
         }
-        StringCommands.requireString(record);
+        Call.requireString(record);
         return Comparisons.holds(call, record, condition, Options.argumentOf(call, condition));
     }
 
     static void setNx(Call call) {
         Key key = call.key();
-        if (ShieldedStores.filter(call, key, call.findKey(key, Access.WRITE)) != 0) {
+        if (ShieldedStores.filter(call, key, call.findMetadata(key, Access.WRITE)) != 0) {
             call.reply().integer(0);
             return;
         }
@@ -197,7 +197,7 @@ public final class SetCommand {
 
     static void getSet(Call call) {
         Key key = call.key();
-        StringCommands.replyValue(call, call.findStored(key, Access.READ));
+        StringCommands.replyValue(call, call.findView(key));
         StringCommands.offer(call, key, 2, Record.NEVER);
     }
 }

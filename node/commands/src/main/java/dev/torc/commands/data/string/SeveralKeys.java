@@ -17,7 +17,7 @@ final class SeveralKeys {
     static void mGet(Call call) {
         for (int i = 1; i < call.count(); i++) {
             Key key = call.key(i);
-            long record = ShieldedReads.filter(call, key, call.findStored(key, Access.READ), call.count() == 2);
+            long record = ShieldedReads.filter(call, key, call.findView(key), call.count() == 2);
             if (i == 1) {
                 call.reply().array(call.count() - 1); // only now, since the shield may end the command with an error
             }
@@ -63,14 +63,14 @@ final class SeveralKeys {
         for (int i = 2; i < end && mayStore && Options.has(options, Options.CONDITIONS); i += 2) {
             mayStore = Options.has(options, Options.NX)
                     ? isMissing(call, i)
-                    : call.findKey(call.key(i), Access.WRITE) != 0;
+                    : call.findMetadata(call.key(i), Access.WRITE) != 0;
         }
         for (int i = 2; i < end && mayStore; i += 2) {
             Key key = call.key(i);
             if (!ShieldedStores.keeps(call, key, call.address(i + 1), call.length(i + 1), null)) {
                 continue;
             }
-            long old = Options.has(options, Options.KEEP_TTL) ? call.findKey(key, Access.PEEK) : 0;
+            long old = Options.has(options, Options.KEEP_TTL) ? call.findMetadata(key, Access.PEEK) : 0;
             long until = ProvisionalExpiry.ofNewValue(
                     call, key, old == 0 ? expireAtMs : Record.expireAtMs(old, Record.layout(old)));
             long kept = old == 0 ? 0 : Record.extension(old, Record.layout(old));
@@ -85,7 +85,7 @@ final class SeveralKeys {
 
     private static boolean isMissing(Call call, int i) {
         Key key = call.key(i);
-        return ShieldedStores.filter(call, key, call.findKey(key, Access.WRITE)) == 0;
+        return ShieldedStores.filter(call, key, call.findMetadata(key, Access.WRITE)) == 0;
     }
 
     private static void requirePairs(Call call) {

@@ -5,7 +5,6 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.feature.shield.ProvisionalExpiry;
 import dev.torc.commands.feature.shield.ShieldedStores;
-import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -49,15 +48,7 @@ public final class StringCommands {
             call.reply().nullValue();
             return;
         }
-        requireString(record);
-        call.replyString(record);
-    }
-
-    /** Checks that an existing record is a string. */
-    static void requireString(long record) {
-        if (Record.type(record) != Record.STRING) {
-            throw new CommandException(Errors.WRONG_TYPE);
-        }
+        call.replyString(Call.requireString(record));
     }
 
     /** Stores a value like {@link #store}, unless the shield takes it for an outdated load's. */

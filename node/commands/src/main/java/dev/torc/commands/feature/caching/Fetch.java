@@ -71,7 +71,7 @@ final class Fetch implements ValueLoader {
      * a value.
      */
     private static long find(Call call, Key key, Access access) {
-        long record = call.findStored(key, access);
+        long record = call.findView(key, access);
         boolean vacant = record != 0
                 && Extension.freshUntil(Record.extension(record, Record.layout(record))) == Extension.VACANT;
         return vacant ? 0 : record;

@@ -36,9 +36,9 @@ final class MultiFetch {
         int room = VALUE_BYTES_MAX;
         for (int i = FIRST_KEY; i < call.count(); i++) {
             Key key = call.key(i);
-            long record = call.findKey(key, Access.PEEK);
+            long record = call.findMetadata(key, Access.PEEK);
             if (record == 0 ? any : isQuick(record, room) && (any || Fetch.isFresh(call, record))) {
-                long found = call.findStored(key, Access.READ);
+                long found = call.findView(key);
                 int type = found == 0 ? Record.STRING : Record.type(found);
                 room -= reply(call, any ? ShieldedReads.filter(call, key, found, type, false) : found);
             } else {
@@ -67,7 +67,7 @@ final class MultiFetch {
         if (Record.isOpaque(record)) {
             length = OpaqueValues.of(call).replyText(record);
         } else {
-            call.reply().bulk(call.stringAddress(record), length);
+            call.reply().bulk(call.values().address(record), length);
         }
         call.reply().integer(expireAtMs == Record.NEVER ? -1 : Math.max(0, expireAtMs - call.nowMs()));
         return length;

@@ -52,7 +52,7 @@ public final class Tags {
     /** TAG key tag [tag …]: adds tags to a key of any type. */
     static void tag(Call call) {
         Key key = call.key();
-        long record = call.findKey(key, Access.PEEK);
+        long record = call.findMetadata(key, Access.PEEK);
         if (record == 0) {
             call.reply().integer(0);
             return;
@@ -83,7 +83,7 @@ public final class Tags {
 
     /** TORC TAGS key [tag …]. The names of a key's tags are not known, only hashes. */
     static void count(Call call) {
-        long record = call.findKey(call.key(), Access.PEEK);
+        long record = call.findMetadata(call.key(), Access.PEEK);
         Extension extension =
                 record == 0 ? new Extension() : new Extension().read(Record.extension(record, Record.layout(record)));
         int found = call.count() == 3 ? extension.tagCount() : 0;

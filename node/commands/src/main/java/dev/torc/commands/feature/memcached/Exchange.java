@@ -89,7 +89,7 @@ final class Exchange {
 
     /** Finds the entry. Returns false after an error reply if memcached has no such type. */
     boolean find(Access access) {
-        record = call().findStored(key(), access);
+        record = call().findView(key(), access);
         if (record == 0 || Record.type(record) == Record.STRING) {
             return true;
         }
@@ -120,7 +120,7 @@ final class Exchange {
     }
 
     long value() {
-        return call().stringAddress(record);
+        return call().values().address(record);
     }
 
     int valueLength() {
@@ -302,7 +302,7 @@ final class Exchange {
     void markStale() {
         extension.read(extension()).freshUntilMs(nowMs() - 1).unique(0);
         partition().extensions().set(call().db(), key(), record, extension.write(extensionBytes.address()));
-        record = call().findStored(key(), Access.PEEK);
+        record = call().findView(key(), Access.PEEK);
     }
 
     /**

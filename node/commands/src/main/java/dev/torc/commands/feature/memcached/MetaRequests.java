@@ -57,7 +57,7 @@ final class MetaRequests {
         if (made) {
             // A miss is no change, so other regions keep their value.
             x.partition().load(() -> x.store(x.call().scratch(), 0, 0, flags.vivify(), Extension.VACANT));
-            x.record = x.call().findStored(x.key(), Access.PEEK);
+            x.record = x.call().findView(x.key(), Access.PEEK);
             numberAsAsked(x, flags);
         }
         boolean ends = flags.has('T') && x.isOver(flags.exptime());
@@ -189,7 +189,7 @@ final class MetaRequests {
     /** Gives a value that was just changed the number that the client has chosen by the flag E, if any. */
     private static void numberAsAsked(Exchange x, MetaFlags flags) {
         if (flags.has('E')) {
-            x.record = x.call().findStored(x.key(), Access.PEEK);
+            x.record = x.call().findView(x.key(), Access.PEEK);
             if (x.record != 0 && Record.type(x.record) == Record.STRING) {
                 x.number(flags.newUnique());
             }
@@ -201,7 +201,7 @@ final class MetaRequests {
     private static void delete(Exchange x) {
         MetaFlags flags = x.request.flags();
         x.count(Counter.CMD_META);
-        x.record = x.call().findStored(x.key(), Access.PEEK);
+        x.record = x.call().findView(x.key(), Access.PEEK);
         boolean exists = x.record != 0;
         x.declareDelete();
         x.count(exists ? Counter.DELETE_HITS : Counter.DELETE_MISSES);
@@ -252,7 +252,7 @@ final class MetaRequests {
             }
             sum = flags.initial();
             x.store(x.call().scratch(), TextRequests.putDigits(x, sum), 0, flags.vivify());
-            x.record = x.call().findStored(x.key(), Access.PEEK);
+            x.record = x.call().findView(x.key(), Access.PEEK);
             left = x.record == 0 ? 0 : x.secondsLeft();
         } else if (x.valueLength() > 0 && flags.has('C') && flags.unique() != 0 && !x.has(flags.unique())) {
             reply(x, "EX");
@@ -359,7 +359,7 @@ final class MetaRequests {
         }
         long unique = 0;
         if (done && flags.has('c')) {
-            x.record = x.call().findStored(x.key(), Access.PEEK);
+            x.record = x.call().findView(x.key(), Access.PEEK);
             unique = x.unique();
         }
         x.answer.text(code);

@@ -154,7 +154,7 @@ final class TextRequests {
     }
 
     private static void touch(Exchange x) {
-        x.record = x.call().findStored(x.key(), Access.WRITE);
+        x.record = x.call().findView(x.key(), Access.WRITE);
         x.count(x.record == 0 ? Counter.TOUCH_MISSES : Counter.TOUCH_HITS);
         if (x.record == 0) {
             if (x.isOver(x.request.exptime())) {
@@ -169,7 +169,7 @@ final class TextRequests {
 
     private static void delete(Exchange x) {
         // The look-up deletes an expired key, which then does not count.
-        x.record = x.call().findStored(x.key(), Access.PEEK);
+        x.record = x.call().findView(x.key(), Access.PEEK);
         boolean deleted = x.record != 0;
         x.declareDelete();
         x.delete();

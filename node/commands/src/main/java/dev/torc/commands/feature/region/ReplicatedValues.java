@@ -19,7 +19,6 @@ import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
-import dev.torc.store.SsdTier;
 import dev.torc.store.TagHistory;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
@@ -55,11 +54,7 @@ final class ReplicatedValues {
 
     /** Returns a live key's record with its value in memory, or 0. */
     long find(Partition partition, Key key, long nowMs) {
-        long record = partition.find(DB, key, nowMs, Access.OBSERVE);
-        SsdTier tier = keyspace.ssd();
-        return record != 0 && Record.isOffloaded(record) && tier != null
-                ? tier.fetchNow(partition, DB, key, record)
-                : record;
+        return partition.fetch(DB, key, partition.find(DB, key, nowMs, Access.OBSERVE));
     }
 
     // ---- reading

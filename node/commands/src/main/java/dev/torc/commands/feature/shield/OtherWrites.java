@@ -63,7 +63,7 @@ public final class OtherWrites implements CommandHandler {
 
     private void written(Call call, PartitionShield shield) {
         ActiveRule rule = shield.ruleOf(key);
-        long record = rule == null ? 0 : call.findKey(key, Access.OBSERVE);
+        long record = rule == null ? 0 : call.findMetadata(key, Access.OBSERVE);
         if (rule == null || record == 0) {
             return;
         }

@@ -47,7 +47,7 @@ public final class ProvisionalExpiry {
     /** Shortens the TTL of a value that is already stored, if it is provisional. */
     public static void enforce(Call call, Key key) {
         long limitMs = ofNewValue(call, key, Record.NEVER);
-        long record = limitMs == Record.NEVER ? 0 : call.findKey(key, Access.PEEK);
+        long record = limitMs == Record.NEVER ? 0 : call.findMetadata(key, Access.PEEK);
         if (record != 0
                 && isProtected(record)
                 && earlier(Record.expireAtMs(record, Record.layout(record)), limitMs) == limitMs) {

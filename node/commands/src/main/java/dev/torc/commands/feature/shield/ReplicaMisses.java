@@ -105,7 +105,7 @@ public final class ReplicaMisses {
     }
 
     private static void open(Call call, PartitionShield shield, Key key, ActiveRule rule, boolean isEarly) {
-        long record = call.findKey(key, Access.PEEK); // reports an invalidated tag before the load opens
+        long record = call.findMetadata(key, Access.PEEK); // reports an invalidated tag before the load opens
         long nowMs = shield.shield.nowMs();
         ShieldedKey known = shield.open(call.db(), key.hash(), rule, nowMs);
         known.isRefreshing = record != 0 && (isEarly || known.isRefreshing(record));

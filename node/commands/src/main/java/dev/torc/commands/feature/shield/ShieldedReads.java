@@ -86,7 +86,7 @@ public final class ShieldedReads {
      * connection of a pool, so a key that was seen gets no early miss, and a key with an early miss is not seen.
      */
     public static long probe(Call call, Key key) {
-        long record = call.findKey(key, Access.INSPECT);
+        long record = call.findMetadata(key, Access.INSPECT);
         PartitionShield shield = PartitionShield.of(call.partition(key));
         ActiveRule rule = shield == null || onlyObserves(call.client()) ? null : shield.ruleOf(key);
         if (shield == null || rule == null) {

@@ -41,7 +41,7 @@ public final class ShieldedStores {
             return true;
         }
         // The look-up reports a value whose tag was invalidated while it was being refreshed.
-        boolean exists = call.findKey(key, Access.PEEK) != 0;
+        boolean exists = call.findMetadata(key, Access.PEEK) != 0;
         long nowMs = shield.shield.nowMs();
         shield.holdOffIfInherited(call.db(), key, rule, nowMs);
         boolean isKept = (tags == null || admits(call, shield, key, rule, tags, nowMs))

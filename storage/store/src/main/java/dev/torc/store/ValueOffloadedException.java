@@ -1,6 +1,4 @@
-package dev.torc.commands.call;
-
-import dev.torc.store.SsdTier;
+package dev.torc.store;
 
 /**
  * Ends a command that has changed nothing yet, because a value that it needs is on the SSD. The command comes again

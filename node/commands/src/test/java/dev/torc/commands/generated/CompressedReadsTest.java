@@ -1,0 +1,175 @@
+package dev.torc.commands.generated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.commands.CommandFixture;
+import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.store.Compression;
+import dev.torc.store.KeyspaceMemory;
+import dev.torc.store.eviction.EvictionPolicy;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Reading compressed values takes no memory from a full cache, and replies as a server without compression does. */
+class CompressedReadsTest {
+    /** Enough reads to make a value hot. */
+    private static final int READS = 60;
+
+    @AutoClose
+    private final CommandFixture cache = new CommandFixture();
+
+    @AutoClose
+    private final CommandFixture plain = new CommandFixture();
+
+    private final KeyspaceMemory memory = cache.keyspace().memory();
+    private final Compression compression = cache.keyspace().useCompression();
+
+    @BeforeEach
+    void turnOn() {
+        memory.evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, cache.nowMs());
+        compression.mode(Compression.Mode.YES);
+    }
+
+    private String runOnBoth(String... words) {
+        String reply = cache.run(words);
+        assertThat(reply).as(String.join(" ", words)).isEqualTo(plain.run(words));
+        return reply;
+    }
+
+    private void storeStrings() {
+        runOnBoth("set", "s1", "tea".repeat(300));
+        runOnBoth("set", "s2", "coffee".repeat(120));
+        runOnBoth("set", "s3", "milk".repeat(201));
+        runOnBoth("rpush", "ids", "1", "2", "3", "1", "4");
+        runOnBoth("pfadd", "visitors", "a", "b");
+        runOnBoth("pfdebug", "todense", "visitors");
+        compression.drain();
+        assertThat(compression.stats().keys()).isEqualTo(4);
+    }
+
+    /** Leaves no room for any plain value, and returns the memory in use. */
+    private long fillUp() {
+        memory.maxmemory(memory.usedBytesNow() + 200);
+        return memory.usedBytesNow();
+    }
+
+    @Test
+    void noReadOnlyCommandTakesMemory() {
+        Stage.OWN_KEYS.forEach(key -> cache.run("set", key, key.repeat(100)));
+        compression.drain();
+        assertThat(compression.stats().keys()).isEqualTo(Stage.OWN_KEYS.size());
+        long used = fillUp();
+        Random random = new Random(GeneratedCommandsTest.SEED);
+        List<CommandSpec> reads = GeneratedCommandsTest.commandsOnKeys()
+                .filter(CommandSpec::isReadonly)
+                .toList();
+        assertThat(reads).hasSizeGreaterThan(80);
+
+        for (CommandSpec spec : reads) {
+            Samples samples = new Samples(spec, random, Map.of("encoding", List.of("u8"), "path", List.of("$")));
+            for (int i = 0; i < READS; i++) {
+                Sample sample = samples.next();
+                Client client = cache.newClient(); // the command may block
+                cache.run(client, sample.texts().toArray(String[]::new));
+                cache.disconnect(client);
+                assertThat(memory.usedBytesNow()).as("after %s", sample).isEqualTo(used);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "get s1",
+                "mget s1 s2 s1",
+                "getrange s1 5 20",
+                "dump s1",
+                "bitcount s1",
+                "bitfield_ro s1 get u8 3 get i9 7195",
+                "bitfield s1 get u8 3",
+                "lcs s1 s2",
+                "lcs s1 s1 len",
+                "pfcount visitors",
+                "pfcount visitors visitors",
+                "sort ids by s* alpha",
+                "sort_ro ids by s* alpha desc get s* get #"
+            })
+    void aReadTakesNoMemoryAloneInATransactionOrInAScript(String command) {
+        storeStrings();
+        long used = fillUp();
+        String[] words = command.split(" ");
+
+        for (int i = 0; i < READS; i++) {
+            assertThat(runOnBoth(words)).doesNotStartWith("-");
+        }
+        runOnBoth("multi");
+        runOnBoth(words);
+        runOnBoth("exec");
+        runOnBoth("eval", "return redis.call('" + String.join("','", words) + "')", "0");
+
+        assertThat(compression.stats().keys()).isEqualTo(4);
+        assertThat(memory.usedBytesNow()).isEqualTo(used);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"and", "or", "xor", "diff", "diff1", "andor", "one"})
+    void aViewSurvivesItsValueBecomingHotWithinTheCommand(String operation) {
+        storeStrings();
+
+        runOnBoth(("bitop " + operation + " result s2" + " s1".repeat(READS) + " s3").split(" "));
+
+        runOnBoth("get", "result");
+        assertThat(compression.stats().keys()).isEqualTo(4);
+        runOnBoth("get", "s1");
+        assertThat(compression.stats().keys())
+                .as("the next command makes it plain")
+                .isEqualTo(3);
+    }
+
+    @Test
+    void hotValuesStayCompressedInACacheThatIsEvicting() {
+        memory.maxmemory(1 << 20);
+        for (int i = 0; i < 12_000; i++) {
+            cache.run("set", "record:" + i, "r".repeat(100));
+        }
+        assertThat(cache.keyspace().size()).isLessThan(12_000);
+        storeStrings();
+        long used = fillUp();
+
+        for (int i = 0; i < READS; i++) {
+            runOnBoth("get", "s1");
+        }
+
+        assertThat(memory.usedBytesNow()).isEqualTo(used);
+    }
+
+    @Test
+    void readingSparseBitmapsEvictsNothing() {
+        memory.maxmemory(4 << 20);
+        List<String> days =
+                IntStream.range(0, 365).mapToObj(day -> "day:" + day).toList();
+        for (int i = 0; i < days.size(); i++) {
+            cache.run("setbit", days.get(i), String.valueOf(999_999 - i), "1");
+            compression.drain();
+        }
+        for (int i = 0; i < 3_000; i++) {
+            cache.run("set", "record:" + i, "r".repeat(100));
+        }
+
+        days.forEach(day -> cache.run("bitfield_ro", day, "get", "u8", "0"));
+        cache.run(Stream.concat(Stream.of("bitop", "or", "year"), days.stream()).toArray(String[]::new));
+
+        assertThat(cache.run("bitcount", "year")).isEqualTo(":365\r\n");
+        assertThat(memory.usedBytesNow()).isLessThan(memory.maxmemory());
+        assertThat(cache.keyspace().size()).isEqualTo(365 + 3_000 + 1);
+    }
+}

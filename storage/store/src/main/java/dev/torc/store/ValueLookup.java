@@ -1,0 +1,107 @@
+package dev.torc.store;
+
+import dev.torc.store.Partition.Access;
+import dev.torc.store.hashing.Key;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Finds values for the commands of one event loop. A command says what it needs, and this class decides what that means
+ * for each form of a value. The caller holds the lock of the key's partition.
+ *
+ * <pre>
+ * need                        plain      compressed                   on the SSD
+ * metadata (Partition.find)   untouched  untouched                    untouched
+ * a read-only view            in place   decompressed into a buffer   fetched
+ * a value to modify           in place   decompressed in the store    fetched
+ * </pre>
+ *
+ * <p>A view is a record whose bytes are read through {@link #address}. It takes no memory, and stays valid until the
+ * command changes the key or looks it up for modification. A command may hold any number of views, but the bytes of
+ * only two at a time. Viewing a hot string makes it plain if there is room ({@link CompressedValues#forReading}).
+ */
+public final class ValueLookup {
+    private final Keyspace keyspace;
+    private final BooleanSupplier mayRerun;
+    private final PackedValue first;
+    private final PackedValue second;
+
+    /** A Bloom filter of the keys whose compressed records the command holds, and which must not be replaced. */
+    private long viewed;
+
+    /** @param mayRerun whether the command can take a {@link ValueOffloadedException} instead of blocking on the SSD */
+    public ValueLookup(Keyspace keyspace, BooleanSupplier mayRerun) {
+        this.keyspace = keyspace;
+        this.mayRerun = mayRerun;
+        this.first = new PackedValue(keyspace.pages());
+        this.second = new PackedValue(keyspace.pages());
+    }
+
+    /** Invalidates all views, because another command begins. */
+    public void releaseViews() {
+        viewed = 0;
+    }
+
+    /** Returns a read-only view of a key's value, or 0 if the key is missing. */
+    public long view(int db, Key key, long nowMs, Access access) {
+        long record = keyspace.partitionOf(key).find(db, key, nowMs, access);
+        if (record == 0 || !Record.hasTrailer(record)) {
+            return record;
+        }
+        return Record.isCompressed(record) ? viewCompressed(db, key, record) : fetch(db, key, record, access);
+    }
+
+    /** Returns a key's record with its plain value inside, or 0 if the key is missing. */
+    public long toModify(int db, Key key, long nowMs, Access access) {
+        Partition partition = keyspace.partitionOf(key);
+        long record = partition.find(db, key, nowMs, access);
+        if (record == 0 || !Record.hasTrailer(record)) {
+            return record;
+        }
+        return Record.isCompressed(record)
+                ? partition.compressed().inflate(db, key, record)
+                : fetch(db, key, record, access);
+    }
+
+    private long viewCompressed(int db, Key key, long record) {
+        long bit = 1L << key.hash();
+        long view = keyspace.partitionOf(key).compressed().forReading(db, key, record, (viewed & bit) == 0);
+        viewed |= view == record ? bit : 0;
+        return view;
+    }
+
+    private long fetch(int db, Key key, long record, Access access) {
+        Partition partition = keyspace.partitionOf(key);
+        int counted = access == Access.READ || access == Access.INSPECT ? 1 : 0;
+        if (Record.isOffloaded(record) && mayRerun.getAsBoolean()) {
+            partition.hits -= counted; // the rerun counts it
+            throw new ValueOffloadedException(SsdTier.place(db, key.hash(), record));
+        }
+        long fetched = partition.fetch(db, key, record);
+        if (fetched == 0) {
+            partition.hits -= counted;
+            partition.misses += counted;
+        }
+        return fetched;
+    }
+
+    /** Returns the address of a view's {@link Record#stringLength} bytes, valid until the next call; 0 for no view. */
+    public long address(long view) {
+        return view == 0 ? 0 : first.plainAddress(keyspace, view);
+    }
+
+    /** Like {@link #address} with a buffer of its own, for comparing two values. */
+    public long secondAddress(long view) {
+        return view == 0 ? 0 : second.plainAddress(keyspace, view);
+    }
+
+    /** Whether a view's bytes are in its record, from where a reply can be sent without a copy. */
+    public static boolean isInPlace(long view) {
+        return !Record.isCompressed(view);
+    }
+
+    /** Whether a read may cache a result inside a viewed value, without risking an eviction. */
+    public boolean mayCacheIn(long view) {
+        return keyspace.mayDelete()
+                && (isInPlace(view) || keyspace.memory().hasPlentyOfRoom(Record.stringLength(view)));
+    }
+}
