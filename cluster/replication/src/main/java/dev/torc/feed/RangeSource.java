@@ -13,6 +13,7 @@ import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.SlotSet;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.ssd.Place;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -203,8 +204,8 @@ public final class RangeSource implements AutoCloseable {
     /**
      * Returns the places of the next slice's values that are only on the SSD. They are read before the slice is locked.
      */
-    private List<SsdTier.Place> away(Partition partition, HashRange range) {
-        List<SsdTier.Place> places = new ArrayList<>();
+    private List<Place> away(Partition partition, HashRange range) {
+        List<Place> places = new ArrayList<>();
         partition.lock();
         try {
             walk(range, (db, hash, record) -> {

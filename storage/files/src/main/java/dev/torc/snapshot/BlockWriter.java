@@ -8,10 +8,10 @@ import dev.torc.store.Change;
 import dev.torc.store.Cut;
 import dev.torc.store.Extension;
 import dev.torc.store.Keyspace;
-import dev.torc.store.OffloadedStringReader;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Record;
-import dev.torc.store.SsdTier;
+import dev.torc.store.ssd.OffloadedStringReader;
+import dev.torc.store.ssd.Place;
 import dev.torc.values.opaque.DamagedValueException;
 import dev.torc.values.opaque.OpaqueBytes;
 import java.util.concurrent.atomic.LongAdder;
@@ -74,7 +74,7 @@ final class BlockWriter {
      */
     boolean serialise(Copies from) {
         for (Change copy = from.next(asEntries); copy != null; copy = from.next(asEntries)) {
-            SsdTier.Place place = from.place();
+            Place place = from.place();
             if (place != null && ssdReader != null) {
                 long value = ssdReader.read(place, from::nextPlaces);
                 if (value == 0) {

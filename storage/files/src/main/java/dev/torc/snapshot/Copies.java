@@ -9,6 +9,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Slots;
+import dev.torc.store.ssd.Place;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -89,30 +90,30 @@ final class Copies implements Cut.Saver {
         return true;
     }
 
-    private static void putPlace(long to, SsdTier.Place place) {
+    private static void putPlace(long to, Place place) {
         Memory.putLong(to, place.position());
         Memory.putLong(to + 8, place.hash());
         Memory.putInt(to + 16, place.length());
     }
 
     /** Returns where the value of the {@link #next} copy is, or null if the copy has it. */
-    SsdTier.@Nullable Place place() {
+    @Nullable Place place() {
         return place(next);
     }
 
-    private static SsdTier.@Nullable Place place(long copy) {
+    private static @Nullable Place place(long copy) {
         long at = value(copy);
         return (Memory.getInt(copy + FORM) & OFFLOADED) == 0
                 ? null
-                : new SsdTier.Place(db(copy), Memory.getLong(at + 8), Memory.getLong(at), Memory.getInt(at + 16));
+                : new Place(db(copy), Memory.getLong(at + 8), Memory.getLong(at), Memory.getInt(at + 16));
     }
 
     /** Returns the places of the next values that are on the SSD only, of about {@code bytes} bytes. */
-    List<SsdTier.Place> nextPlaces(long bytes) {
-        List<SsdTier.Place> places = new ArrayList<>();
+    List<Place> nextPlaces(long bytes) {
+        List<Place> places = new ArrayList<>();
         long left = bytes;
         for (long copy = next; copy != end && left > 0; copy = after(copy)) {
-            SsdTier.Place place = place(copy);
+            Place place = place(copy);
             if (place != null) {
                 places.add(place);
                 left -= place.length();

@@ -159,7 +159,8 @@ public final class ChangeReplay {
             case SET -> {
                 requireValue(change);
                 if (change.trailer() != 0) {
-                    partition.compressed().load(db, key, change, extension, nowMs);
+                    partition.reporter.loaded(db, key, partition.compressed().load(db, key, change, extension, nowMs));
+                    partition.extensions().deleteIfInvalidated(db, key, extension);
                 } else {
                     partition.setExtended(
                             db,

@@ -30,8 +30,10 @@ final class ChangeReporter {
 
     private boolean isLoad;
 
-    private @Nullable KeyListener listener;
-    private @Nullable KeyListener observer;
+    @Nullable KeyListener listener;
+
+    @Nullable KeyListener observer;
+
     volatile @Nullable DeleteListener deleteListener;
 
     ChangeReporter(Keyspace keyspace, Partition partition, PartitionStats stats, SampledKeys sampled) {
@@ -59,18 +61,6 @@ final class ChangeReporter {
         return cause == Cause.COMMAND ? by : cause;
     }
 
-    @Nullable KeyListener listener() {
-        return listener;
-    }
-
-    void listener(@Nullable KeyListener to) {
-        listener = to;
-    }
-
-    void observer(@Nullable KeyListener to) {
-        observer = to;
-    }
-
     /** Reports that a key without a record gets one. */
     void added(int db, Key key) {
         KeyListener to = observer;
@@ -92,20 +82,6 @@ final class ChangeReporter {
     void fieldsExpiring(CollectionCursor hash, int count) {
         if (observer != null) {
             observer.fieldsExpiring(hash, count);
-        }
-    }
-
-    /** Reports an invalidated tag that keys of this partition may have. */
-    void invalidated(long tag) {
-        if (observer != null) {
-            observer.invalidated(tag);
-        }
-    }
-
-    /** Reports which keys of all partitions an invalidation may have ended. */
-    void invalidatedWithin(int reach) {
-        if (observer != null) {
-            observer.invalidatedWithin(reach);
         }
     }
 
@@ -304,7 +280,7 @@ final class ChangeReporter {
         if (sink != null) {
             Effect effect = record == 0 ? Effect.DELETE : Effect.EXPIRE_AT;
             Change c = describe(effect, Cause.COMMAND, db, key.hash(), key.address(), key.length());
-            c.expireAtMs = record == 0 ? Record.NEVER : Record.expireAtMs(record, Record.layout(record));
+            c.expireAtMs = record == 0 ? Record.NEVER : Record.expireAtMs(record);
             sink.changed(c);
         }
     }

@@ -84,7 +84,7 @@ public final class CollectionEditor implements AutoCloseable {
         if (collection.isEmpty()) {
             if (record != 0) {
                 partition.sampled.removed(db, key.hash(), 0, cause);
-                partition.collections.discard(record);
+                partition.discardValue(record);
                 partition.removeUnreported(db, key, record); // the edit implies it
             }
         } else {

@@ -2,11 +2,11 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.compression.Codec;
-import dev.torc.store.compression.Dictionaries;
 import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.StoredForm;
 import dev.torc.store.hashing.Key;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the strings of a partition between their plain and their compressed form. That is not a write: the journal,
@@ -16,30 +16,49 @@ final class CompressedValues {
     private final Partition partition;
     private final Keyspace keyspace;
 
+    /** Null while compression is off. */
+    @Nullable CompressionQueue queue;
+
     long keys;
     long plainBytes;
     long storedBytes;
     long reads;
 
-    CompressedValues(Partition partition) {
+    CompressedValues(Keyspace keyspace, Partition partition) {
         this.partition = partition;
-        this.keyspace = partition.keyspace;
+        this.keyspace = keyspace;
     }
 
-    private Dictionaries dictionaries() {
-        return Objects.requireNonNull(keyspace.compression()).dictionaries();
+    void used(long hash, long record) {
+        if (queue != null) {
+            queue.used(hash, record);
+        }
+    }
+
+    void written(long hash, int length) {
+        if (queue != null) {
+            queue.written(hash, length);
+        }
+    }
+
+    void databasesSwapped() {
+        if (queue != null) {
+            queue.databasesSwapped();
+        }
     }
 
     /** Returns the address of a string's plain bytes: in its record, or else in the codec. It needs no lock. */
     long plainAddress(long record, Codec codec) {
-        long value = Record.valueAddress(record, Record.layout(record));
+        long value = Record.valueAddress(record);
         return Record.isCompressed(record)
                 ? codec.decompress(dictionaryOf(record), value, Record.storedLength(record))
                 : value;
     }
 
     private Dictionary dictionaryOf(long record) {
-        return dictionaries().get(StoredForm.dictionary(Record.trailer(record)));
+        return Objects.requireNonNull(keyspace.compression())
+                .dictionaries()
+                .get(StoredForm.dictionary(Record.trailer(record)));
     }
 
     /**
@@ -51,7 +70,6 @@ final class CompressedValues {
     long forReading(int db, Key key, long record, boolean mayReplace) {
         reads++;
         KeyspaceMemory memory = keyspace.memory();
-        CompressionQueue queue = partition.compressionQueue;
         long bytes = partition.memory().plainBytes(record);
         boolean prefersPlain = queue == null ? memory.hasPlentyOfRoom(bytes) : queue.isHot(key.hash());
         if (!mayReplace
@@ -73,7 +91,7 @@ final class CompressedValues {
         }
         int length = Record.stringLength(record);
         try (PackedValue plain = new PackedValue(keyspace.pages())) {
-            long target = copy(record, plain.of(partition, record).address(), length, expiryOf(record), 0);
+            long target = copy(record, plain.of(partition, record).address(), length, Record.expireAtMs(record), 0);
             partition.stringWritten(db, key, length);
             return replace(db, key.hash(), record, target);
         }
@@ -81,19 +99,12 @@ final class CompressedValues {
 
     /** Replaces a string by an equal one in {@link StoredForm}. */
     void store(int db, long hash, long record, long stored, int length) {
-        store(db, hash, record, stored, length, expiryOf(record), 0);
+        store(db, hash, record, stored, length, Record.expireAtMs(record), 0);
     }
 
     /** Copies a compressed record, with another expiry time and spare bytes for an extension. */
     long rewrite(int db, long hash, long record, long expireAtMs, int room) {
-        return store(
-                db,
-                hash,
-                record,
-                Record.valueAddress(record, Record.layout(record)),
-                Record.storedLength(record),
-                expireAtMs,
-                room);
+        return store(db, hash, record, Record.valueAddress(record), Record.storedLength(record), expireAtMs, room);
     }
 
     /** Compresses a key's fresh copy of a compressed string, by reusing the source's bytes. */
@@ -105,14 +116,13 @@ final class CompressedValues {
     }
 
     /** Applies a SET from a base snapshot whose value is in {@link StoredForm}. The keyspace must have no sink. */
-    void load(int db, Key key, Change set, long extension, long nowMs) {
+    long load(int db, Key key, Change set, long extension, long nowMs) {
         long record = partition.place(
                 db, key, Record.STRING, set.encoding(), set.valueLength(), set.expireAtMs(), extension, nowMs);
-        Memory.copy(set.value(), Record.valueAddress(record, Record.layout(record)), set.valueLength());
+        Memory.copy(set.value(), Record.valueAddress(record), set.valueLength());
         Record.markCompressed(record, set.trailer());
         count(record, 1);
-        partition.reporter.loaded(db, key, record);
-        partition.extensions().deleteIfInvalidated(db, key, extension);
+        return record;
     }
 
     private long store(int db, long hash, long record, long stored, int length, long expireAtMs, int room) {
@@ -123,7 +133,7 @@ final class CompressedValues {
 
     private long copy(long record, long value, int length, long expireAtMs, int room) {
         long target = partition.allocateLike(record, length, expireAtMs, room);
-        Memory.copy(value, Record.valueAddress(target, Record.layout(target)), length);
+        Memory.copy(value, Record.valueAddress(target), length);
         return target;
     }
 
@@ -132,10 +142,6 @@ final class CompressedValues {
         count(record, -1);
         partition.replace(db, hash, record, target);
         return target;
-    }
-
-    private static long expiryOf(long record) {
-        return Record.expireAtMs(record, Record.layout(record));
     }
 
     /** Counts a record that enters (1) or leaves (-1) the index, if it is compressed. */

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ public final class Compression {
     /** The queues that have work, plus the steps that are running. */
     final AtomicInteger unfinished = new AtomicInteger();
 
-    private final Keyspace keyspace;
+    final Keyspace keyspace;
     private final KeyspaceMemory memory;
     private final Host host;
     private final Dictionaries dictionaries;
@@ -133,14 +134,14 @@ public final class Compression {
     private void activate(boolean on) {
         isActive = on;
         keyspace.forEachPartition(partition -> {
-            CompressionQueue queue = partition.compressionQueue;
+            CompressionQueue queue = partition.compressed().queue;
             if (isActive || mode != Mode.NO) {
                 isActive = true;
-                partition.compressionQueue = queue == null ? new CompressionQueue(this, partition) : queue;
-                partition.compressionQueue.requestScan();
+                partition.compressed().queue = queue == null ? new CompressionQueue(this, partition) : queue;
+                partition.compressed().queue.requestScan();
             } else if (queue != null) {
                 queue.setHasWork(false);
-                partition.compressionQueue = null;
+                partition.compressed().queue = null;
             }
         });
     }
@@ -243,10 +244,10 @@ public final class Compression {
     private boolean compressQueued(boolean isStrong) {
         for (int i = 0, first = nextPartition.get(); i < keyspace.partitions() && unfinished.get() > 0; i++) {
             Partition partition = keyspace.partition((first + i) % keyspace.partitions());
-            if (partition.compressionQueue instanceof CompressionQueue queue && queue.hasWork()) {
+            if (partition.compressed().queue instanceof CompressionQueue queue && queue.hasWork()) {
                 nextPartition.set(partition.number() + 1);
-                withCodec(
-                        (dictionary, codec) -> new CompressionStep(this, partition, dictionary, codec, isStrong).run());
+                withCodec((dictionary, codec) ->
+                        partition.runLocked(new CompressionStep(this, partition, dictionary, codec, isStrong)::run));
                 return true;
             }
         }
@@ -254,24 +255,19 @@ public final class Compression {
     }
 
     private IndexCursor newPass() {
-        return new IndexCursor(keyspace.partition(0));
+        return new IndexCursor(keyspace.partition(0), keyspace.databases());
     }
 
     /** Queues some strings for recompression. Returns where the pass continues, or null at its end. */
     private @Nullable IndexCursor advance(IndexCursor cursor, boolean isStrong) {
         Partition partition = cursor.partition();
-        partition.lock();
-        try {
-            if (partition.compressionQueue instanceof CompressionQueue queue
-                    && queue.refill(
-                            cursor, record -> CompressionStep.isImprovable(record, dictionaries.current(), isStrong))) {
-                return cursor;
-            }
-        } finally {
-            partition.unlock();
+        LongPredicate isWanted = record -> CompressionStep.isImprovable(record, dictionaries.current(), isStrong);
+        if (partition.callLocked(() ->
+                partition.compressed().queue instanceof CompressionQueue queue && queue.refill(cursor, isWanted))) {
+            return cursor;
         }
         int next = partition.number() + 1;
-        return next < keyspace.partitions() ? new IndexCursor(keyspace.partition(next)) : null;
+        return next < keyspace.partitions() ? new IndexCursor(keyspace.partition(next), keyspace.databases()) : null;
     }
 
     private void train(Dictionary current, Codec codec, LongSupplier random) {
@@ -311,7 +307,7 @@ public final class Compression {
 
     private void forEachQueue(Consumer<CompressionQueue> action) {
         keyspace.forEachPartition(partition -> {
-            if (partition.compressionQueue instanceof CompressionQueue queue) {
+            if (partition.compressed().queue instanceof CompressionQueue queue) {
                 action.accept(queue);
             }
         });

@@ -47,7 +47,7 @@ final class CompressionQueue {
     CompressionQueue(Compression compression, Partition partition) {
         this.compression = compression;
         this.partition = partition;
-        int partitions = partition.keyspace.partitions();
+        int partitions = compression.keyspace.partitions();
         ring = new long[SERVER_RING_ENTRIES / partitions];
         hot = new HotStrings(SERVER_HOT_CELLS / partitions, this::add);
         tick(false);
@@ -108,7 +108,7 @@ final class CompressionQueue {
     boolean hasNext() {
         if (head == tail && scan == null && needsScan) {
             needsScan = false;
-            scan = new IndexCursor(partition);
+            scan = new IndexCursor(partition, compression.keyspace.databases());
         }
         if (head == tail && scan != null && !refill(scan, this::isPlainCandidate)) {
             scan = null;
@@ -121,7 +121,7 @@ final class CompressionQueue {
     boolean refill(IndexCursor cursor, LongPredicate isWanted) {
         boolean hasMore = cursor.advance(BUCKETS_PER_REFILL, record -> {
             if (isWanted.test(record)) {
-                add(Record.hash(record, partition.keyspace.hasher()));
+                add(partition.hashOf(record));
             }
         });
         scannedEnd = tail;
@@ -167,7 +167,7 @@ final class CompressionQueue {
     /** Runs once per second. */
     void tick(boolean decays) {
         probesLeft = PROBES_PER_TICK;
-        long budget = partition.keyspace.memory().budgetFor(partition.memory().usedBytes());
+        long budget = compression.keyspace.memory().budgetFor(partition.memory().usedBytes());
         hot.limit(budget == 0 ? Long.MAX_VALUE : budget / HOT_SHARE);
         if (decays || hot.isCrowded()) {
             hot.decay();

@@ -42,28 +42,24 @@ final class CompressionStep {
         return StoredForm.dictionary(trailer) != current.id() || isStrong && !StoredForm.isStrong(trailer);
     }
 
+    /** The caller holds the partition's lock, which is released while zstd runs. */
     void run() {
-        partition.lock();
-        try {
-            for (int keys = 0;
-                    keys < MAX_KEYS
-                            && bytes < MAX_BYTES
-                            && partition.compressionQueue instanceof CompressionQueue queue
-                            && queue.hasNext();
-                    keys++) {
-                boolean isFromWrite = queue.isNextFromWrite();
-                long hash = queue.remove();
-                for (int db = 0; db < partition.keyspace.databases(); db++) {
-                    long record = candidate(queue, db, hash);
-                    if (record != 0) {
-                        compress(queue, db, hash, record, isFromWrite);
-                    }
+        for (int keys = 0;
+                keys < MAX_KEYS
+                        && bytes < MAX_BYTES
+                        && partition.compressed().queue instanceof CompressionQueue queue
+                        && queue.hasNext();
+                keys++) {
+            boolean isFromWrite = queue.isNextFromWrite();
+            long hash = queue.remove();
+            for (int db = 0; db < compression.keyspace.databases(); db++) {
+                long record = candidate(queue, db, hash);
+                if (record != 0) {
+                    compress(queue, db, hash, record, isFromWrite);
                 }
             }
-            partition.memory().publishNow();
-        } finally {
-            partition.unlock();
         }
+        partition.memory().publishNow();
     }
 
     /** Returns a key's record if it should be compressed now, or 0. */
@@ -73,7 +69,7 @@ final class CompressionStep {
         if (index == null || record == 0) {
             return 0;
         }
-        if (partition.memory().snapshotBytes() * partition.keyspace.partitions() > MAX_SNAPSHOT_BYTES
+        if (partition.memory().snapshotBytes() * compression.keyspace.partitions() > MAX_SNAPSHOT_BYTES
                 && index.isOwed(hash, record)) {
             queue.skipped();
             return 0;

@@ -3,13 +3,14 @@ package dev.torc.store;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
+import dev.torc.store.tags.TableMemory;
 
 /**
  * Memory outside the Java heap that counts as data, and belongs to no partition: the tables of tags, or a search index.
  * Every command reads the keyspace's total, so that learns of changes in steps, as it does from a partition. Any
  * thread.
  */
-public final class CountedHeap implements AutoCloseable {
+public final class CountedHeap implements TableMemory, AutoCloseable {
     private final Heap heap;
     private final KeyspaceMemory total;
     private volatile long usedBytes;
@@ -38,6 +39,7 @@ public final class CountedHeap implements AutoCloseable {
      *
      * @throws dev.torc.memory.MemoryExhaustedException if the system has none
      */
+    @Override
     public long allocate(long bytes) {
         long address;
         synchronized (this) {
@@ -48,6 +50,7 @@ public final class CountedHeap implements AutoCloseable {
         return address;
     }
 
+    @Override
     public synchronized void free(long address) {
         heap.free(address, Heap.OTHER);
         publish();

@@ -11,15 +11,17 @@ import dev.torc.memory.Memory;
  */
 final class DeadEntrySweeper {
     private final Partition partition;
-    private final TagSweeps sweeps;
+    private final Keyspace keyspace;
+    private final ExpiryCrawler crawler;
     private int joined;
     private int finished;
     private int db;
     private long hash;
 
-    DeadEntrySweeper(Partition partition, TagSweeps sweeps) {
+    DeadEntrySweeper(Keyspace keyspace, Partition partition, ExpiryCrawler crawler) {
         this.partition = partition;
-        this.sweeps = sweeps;
+        this.keyspace = keyspace;
+        this.crawler = crawler;
     }
 
     /** Starts the round again after databases were swapped, because a swap mixes visited and unvisited ones. */
@@ -33,7 +35,7 @@ final class DeadEntrySweeper {
      * @return whether more are to be visited
      */
     boolean run(int segments) {
-        int round = sweeps.round();
+        int round = keyspace.invalidations().sweeps().round();
         if (finished == round) {
             return false;
         }
@@ -55,10 +57,10 @@ final class DeadEntrySweeper {
             } else {
                 db++;
                 hash = partition.firstHash();
-                if (db == partition.databases.count()) {
+                if (db > keyspace.hidden()) {
                     finished = round;
                     partition.tags().dead().endSweep();
-                    sweeps.swept();
+                    keyspace.invalidations().sweeps().swept();
                     return false;
                 }
             }
@@ -72,7 +74,7 @@ final class DeadEntrySweeper {
         for (long slot = Segment.bucket(segment, 0); slot < slotsEnd; ) {
             long value = Memory.getLong(slot);
             if (value != 0 && partition.tags().isDead(Index.record(value))) {
-                partition.crawler.removeDead(db, index, slot); // another entry may have moved here
+                crawler.removeDead(db, index, slot); // another entry may have moved here
             } else {
                 if (value != 0) {
                     partition.tags().renew(Index.record(value));

@@ -82,7 +82,7 @@ final class DictionaryTraining implements AutoCloseable {
         long[] hashes = new long[MAX_RECENT_KEYS];
         keyspace.forEachPartition(partition -> {
             long[] recent =
-                    partition.compressionQueue instanceof CompressionQueue queue ? queue.recent(each) : new long[0];
+                    partition.compressed().queue instanceof CompressionQueue queue ? queue.recent(each) : new long[0];
             for (int i = 0; i < recent.length; i++) {
                 hashes[i * keyspace.partitions() + partition.number()] = recent[i];
             }
@@ -95,7 +95,7 @@ final class DictionaryTraining implements AutoCloseable {
         Partition partition = keyspace.partitionOf(hash);
         partition.lock();
         try {
-            int likely = partition.databases.sample(hash);
+            int likely = partition.randomDatabase(hash);
             for (int db = 0; db < keyspace.databases(); db++) {
                 Index index = partition.index(db);
                 if (index != null && isExact) {

@@ -1,7 +1,9 @@
 package dev.torc.store;
 
 import dev.torc.memory.Heap;
+import dev.torc.values.Nodes;
 import java.util.ArrayDeque;
+import java.util.function.LongConsumer;
 
 /**
  * Databases that FLUSHALL or FLUSHDB has emptied. Nobody finds their keys any more, and their memory is freed in
@@ -13,7 +15,8 @@ import java.util.ArrayDeque;
  */
 final class DiscardedDatabases {
     private final Heap heap;
-    private final LargeCollections collections;
+    private final Nodes nodes;
+    private final LongConsumer discardValue;
     private final ArrayDeque<Discarded> waiting = new ArrayDeque<>();
     private long bytes;
 
@@ -28,9 +31,10 @@ final class DiscardedDatabases {
         }
     }
 
-    DiscardedDatabases(Heap heap, LargeCollections collections) {
+    DiscardedDatabases(Heap heap, Nodes nodes, LongConsumer discardValue) {
         this.heap = heap;
-        this.collections = collections;
+        this.nodes = nodes;
+        this.discardValue = discardValue;
     }
 
     /**
@@ -54,9 +58,7 @@ final class DiscardedDatabases {
     }
 
     private long countedBytes() {
-        return heap.usedBytes(Heap.RECORDS)
-                + heap.usedBytes(Heap.INDEX)
-                + collections.nodes().liveBytes();
+        return heap.usedBytes(Heap.RECORDS) + heap.usedBytes(Heap.INDEX) + nodes.liveBytes();
     }
 
     /** Bytes that are still to be freed and do not count as used. */
@@ -85,7 +87,7 @@ final class DiscardedDatabases {
     }
 
     private void free(long record) {
-        collections.discard(record);
+        discardValue.accept(record);
         heap.free(record, Heap.RECORDS);
     }
 

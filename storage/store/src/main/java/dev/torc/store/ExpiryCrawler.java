@@ -132,7 +132,7 @@ final class ExpiryCrawler {
                 looked++;
                 long record = Index.record(value);
                 if (Record.hasExpiry(record)) {
-                    long at = Record.expireAtMs(record, Record.layout(record));
+                    long at = Record.expireAtMs(record);
                     boolean due = nowMs > at;
                     boolean kept = due && !partition.keyspace.mayDelete(db, record);
                     hasKept |= kept;
@@ -210,7 +210,7 @@ final class ExpiryCrawler {
     private void free(int db, Index index, long hash, long slot) {
         long value = Memory.getLong(slot);
         partition.stats().volatileKeys[db] -= Record.hasExpiry(Index.record(value)) ? 1 : 0;
-        partition.collections.discard(Index.record(value));
+        partition.discardValue(Index.record(value));
         index.removeKeepingSize(hash, slot);
         index.release(value);
     }

@@ -81,7 +81,7 @@ public final class FrozenCollection implements AutoCloseable {
     private static FrozenCollection inPlace(
             Partition partition, long record, int view, boolean backwards, PageHeap pages) {
         FrozenCollection made = new FrozenCollection(partition, Kind.of(Record.type(record)), view, pages);
-        made.value = Record.valueAddress(record, Record.layout(record));
+        made.value = Record.valueAddress(record);
         made.valueLength = Record.valueLength(Record.layout(record));
         made.range(0, CollectionHead.count(made.kind, made.value), backwards);
         return made;

@@ -5,10 +5,12 @@ import java.util.function.LongConsumer;
 /** A resumable walk over the records of a partition's visible databases. Guarded by the partition's lock. */
 final class IndexCursor {
     private final Partition partition;
+    private final int databases;
     private int db;
     private long hash;
 
-    IndexCursor(Partition partition) {
+    IndexCursor(Partition partition, int databases) {
+        this.databases = databases;
         this.partition = partition;
         this.hash = partition.firstHash();
     }
@@ -20,7 +22,7 @@ final class IndexCursor {
     /** Visits the records of the next buckets, which the visitor must not change. Returns false at the end. */
     boolean advance(int buckets, LongConsumer visitor) {
         LongConsumer ofSlot = slot -> visitor.accept(Index.recordAt(slot));
-        for (int i = 0; i < buckets && db < partition.keyspace.databases(); i++) {
+        for (int i = 0; i < buckets && db < databases; i++) {
             Index index = partition.index(db);
             if (index != null && index.covers(hash)) {
                 hash = index.scanBucket(hash, ofSlot);
@@ -29,6 +31,6 @@ final class IndexCursor {
                 hash = partition.firstHash();
             }
         }
-        return db < partition.keyspace.databases();
+        return db < databases;
     }
 }

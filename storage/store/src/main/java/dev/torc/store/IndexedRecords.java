@@ -5,7 +5,7 @@ import static dev.torc.store.SecondaryIndexes.DB;
 import dev.torc.memory.Memory;
 import dev.torc.memory.NativeBuffer;
 import dev.torc.store.hashing.Key;
-import dev.torc.tier.ReadBuffer;
+import dev.torc.store.ssd.Place;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ public final class IndexedRecords {
     private IndexedRecords() {}
 
     public static boolean hasTags(long record) {
-        return Extension.hasTags(Record.extension(record, Record.layout(record)));
+        return Extension.hasTags(Record.extension(record));
     }
 
     /** Returns when the first field of a hash expires, in Unix milliseconds, or {@link Long#MAX_VALUE}. */
@@ -46,7 +46,7 @@ public final class IndexedRecords {
      *
      * @return the place of its value if that is on the SSD only, or null
      */
-    public static SsdTier.@Nullable Place touch(Partition partition, Key key, long nowMs) {
+    public static @Nullable Place touch(Partition partition, Key key, long nowMs) {
         Index index = partition.index(DB);
         long slot = index == null ? 0 : index.locate(key.hash(), key.address(), key.length());
         if (slot == 0) {
@@ -63,10 +63,8 @@ public final class IndexedRecords {
      *
      * @return the record, which the caller closes; null if the value is no longer in that place
      */
-    public static @Nullable NativeBuffer copyFromSsd(SsdTier tier, SsdTier.Place place, int type, Key key) {
-        ReadBuffer buffer = tier.take();
-        try {
-            long value = tier.read(place, buffer);
+    public static @Nullable NativeBuffer copyFromSsd(SsdTier tier, Place place, int type, Key key) {
+        return tier.read(place, value -> {
             if (value == 0) {
                 return null;
             }
@@ -75,8 +73,6 @@ public final class IndexedRecords {
             long layout = Record.write(record, type, 0, key.address(), key.length(), place.length(), Record.NEVER);
             Memory.copy(value, Record.valueAddress(record, layout), place.length());
             return copy;
-        } finally {
-            tier.give(buffer);
-        }
+        });
     }
 }

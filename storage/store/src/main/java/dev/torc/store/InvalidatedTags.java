@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.hashing.TagHash;
+import dev.torc.store.tags.TagReach;
 
 /**
  * The tags of an {@code INVALIDATE} effect.

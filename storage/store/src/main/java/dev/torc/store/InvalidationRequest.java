@@ -2,6 +2,7 @@ package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
 import dev.torc.store.hashing.TagHash;
+import dev.torc.store.tags.TagReach;
 import java.util.function.IntToLongFunction;
 
 /** Tags to invalidate. A caller that uses one object again and again allocates nothing. */

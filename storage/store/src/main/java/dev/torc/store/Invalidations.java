@@ -1,15 +1,23 @@
 package dev.torc.store;
 
-import static dev.torc.store.InvalidationCounter.COUNT_BITS;
+import static dev.torc.store.tags.InvalidationCounter.COUNT_BITS;
 
 import dev.torc.store.Change.Cause;
 import dev.torc.store.KeyspaceMemory.KeyFilter;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.TagHash;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.tags.DeadTags;
+import dev.torc.store.tags.InvalidationCounter;
+import dev.torc.store.tags.InvalidationTimes;
+import dev.torc.store.tags.OldestLease;
+import dev.torc.store.tags.RecentTags;
+import dev.torc.store.tags.TagFigures;
+import dev.torc.store.tags.TagReach;
+import dev.torc.store.tags.TagSweeps;
+import dev.torc.store.tags.UsedTags;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
@@ -41,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  * partitions are locked, and {@link TagSweeps} when rows are freed. Thread-safe.
  */
 public final class Invalidations {
-    /** How long a tag that had entries is remembered, so that RESTORE does not bring one of them back. */
-    static final long KEPT_MS = 60_000;
 
     /** About how many rows one call of {@link #tidy} visits. */
     private static final int ROWS_AT_ONCE = 4_096;
@@ -83,9 +89,12 @@ public final class Invalidations {
         this.keyspace = keyspace;
         CountedHeap memory = keyspace.memory().tags();
         this.used = new UsedTags(memory);
-        this.oldestLease = new OldestLease(keyspace);
-        this.recent = new RecentTags(memory, keyspace.memory(), oldestLease, this::neededAbove);
-        this.sweeps = new TagSweeps(keyspace, used);
+        this.oldestLease = new OldestLease(this::oldestLoad);
+        this.recent = new RecentTags(
+                memory, keyspace.memory()::maxmemory, keyspace.memory()::isShortOf, oldestLease, this::neededAbove);
+        LongSupplier deadRows =
+                () -> keyspace.sum(partition -> partition.tags().dead().rows());
+        this.sweeps = new TagSweeps(keyspace.partitions(), keyspace::size, deadRows, used);
         this.invalidators =
                 new Invalidators(keyspace, new Invalidator.Shared(counter, used, recent, sweeps, deadByArea));
         this.remote = new RemoteInvalidations(this, invalidators);
@@ -94,6 +103,14 @@ public final class Invalidations {
 
     OldestLease oldestLease() {
         return oldestLease;
+    }
+
+    private long oldestLoad() {
+        long oldest = OldestLease.NONE;
+        for (int i = 0; i < keyspace.partitions(); i++) {
+            oldest = Math.min(oldest, keyspace.partition(i).tags().loadsSince());
+        }
+        return oldest;
     }
 
     DeadTags.Area deadIn(int area) {
@@ -348,12 +365,7 @@ public final class Invalidations {
      * Remembers all invalidations of the last {@code ms} by a monotonic clock, for loads without a lease. 0 ends that.
      */
     public void rememberFor(long ms, LongSupplier clockMs) {
-        InvalidationTimes times =
-                ms == 0 ? null : Objects.requireNonNullElseGet(counter.times, () -> new InvalidationTimes(clockMs));
-        if (times != null) {
-            times.span(ms);
-        }
-        counter.times = times;
+        counter.keepTimes(ms, clockMs);
     }
 
     /**
@@ -362,7 +374,7 @@ public final class Invalidations {
      */
     public long numberBefore(long ms) {
         long last = counter.last();
-        return counter.times instanceof InvalidationTimes times ? Math.min(last, times.floorOfLast(ms)) : last;
+        return counter.times() instanceof InvalidationTimes times ? Math.min(last, times.floorOfLast(ms)) : last;
     }
 
     /** Returns how long ago one of some tags may have been invalidated, or Long.MAX_VALUE if not within {@code ms}. */
@@ -372,7 +384,7 @@ public final class Invalidations {
         for (int i = 0; i < tags.tagCount(); i++) {
             latest = Math.max(latest, lastOf(TagHash.unmarked(tags.tagHash(i)), since));
         }
-        return latest > since && counter.times instanceof InvalidationTimes times
+        return latest > since && counter.times() instanceof InvalidationTimes times
                 ? times.ageMs(latest)
                 : Long.MAX_VALUE;
     }
@@ -387,7 +399,7 @@ public final class Invalidations {
     private long neededAbove(long nowMs) {
         Replicated now = replicated;
         long all = now == null ? Long.MAX_VALUE : nowMs - now.lateMs.getAsLong() << COUNT_BITS;
-        if (counter.times instanceof InvalidationTimes times) {
+        if (counter.times() instanceof InvalidationTimes times) {
             all = Math.min(all, numberBefore(times.spanMs()));
         }
         return Math.min(all, oldestLease.since());

@@ -4,6 +4,12 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.hashing.TagHash;
 import dev.torc.store.lock.PartitionLock;
+import dev.torc.store.tags.DeadTags;
+import dev.torc.store.tags.InvalidationCounter;
+import dev.torc.store.tags.RecentTags;
+import dev.torc.store.tags.TagReach;
+import dev.torc.store.tags.TagSweeps;
+import dev.torc.store.tags.UsedTags;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -113,7 +119,7 @@ final class Invalidator extends PartitionLock {
                 int first = Integer.numberOfTrailingZeros(areas) * inArea;
                 shared.deadByArea[Integer.numberOfTrailingZeros(areas)].add(tags[i], number, round);
                 for (int p = first; p < first + inArea; p++) {
-                    keyspace.partition(p).reporter.invalidated(tags[i]);
+                    keyspace.partition(p).tags().invalidated(tags[i]);
                 }
             }
         }
@@ -156,7 +162,7 @@ final class Invalidator extends PartitionLock {
             }
         }
         int first = Integer.numberOfTrailingZeros(union) * (keyspace.partitions() / TagReach.AREAS);
-        keyspace.partition(first).reporter.invalidatedWithin(union);
+        keyspace.partition(first).tags().invalidatedWithin(union);
     }
 
     /** Counts an invalidation of all tags as a hit. */

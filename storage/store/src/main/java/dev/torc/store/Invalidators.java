@@ -1,6 +1,11 @@
 package dev.torc.store;
 
+import dev.torc.store.tags.OldestLease;
+import dev.torc.store.tags.RecentTags;
+import dev.torc.store.tags.TagReach;
+import dev.torc.store.tags.UsedTags;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
@@ -98,7 +103,7 @@ final class Invalidators {
         int areas = 0;
         while (true) {
             int taken = areas;
-            lock(taken);
+            forEachIn(taken, Partition::lock);
             Invalidator own = lockOwn();
             try {
                 if (!isLocked && taken == 0 && closings != 0) {
@@ -115,27 +120,17 @@ final class Invalidators {
                 }
             } finally {
                 own.unlock();
-                unlock(taken);
+                forEachIn(taken, Partition::unlock);
             }
         }
     }
 
-    private void lock(int areas) {
+    private void forEachIn(int areas, Consumer<Partition> action) {
         int inArea = keyspace.partitions() / TagReach.AREAS;
         for (int left = areas; left != 0; left &= left - 1) {
             int first = Integer.numberOfTrailingZeros(left) * inArea;
             for (int p = first; p < first + inArea; p++) {
-                keyspace.partition(p).lock();
-            }
-        }
-    }
-
-    private void unlock(int areas) {
-        int inArea = keyspace.partitions() / TagReach.AREAS;
-        for (int left = areas; left != 0; left &= left - 1) {
-            int first = Integer.numberOfTrailingZeros(left) * inArea;
-            for (int p = first; p < first + inArea; p++) {
-                keyspace.partition(p).unlock();
+                action.accept(keyspace.partition(p));
             }
         }
     }
@@ -150,7 +145,7 @@ final class Invalidators {
         for (int p = 0; p < keyspace.partitions(); p++) {
             keyspace.partition(p).tags().dead().addAll(number);
         }
-        keyspace.partition(0).reporter.invalidatedWithin(TagReach.ALL);
+        keyspace.partition(0).tags().invalidatedWithin(TagReach.ALL);
         ChangeSink sink = keyspace.sink();
         if (sink != null) {
             sink.changed(effect);

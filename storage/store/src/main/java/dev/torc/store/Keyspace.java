@@ -733,6 +733,11 @@ public final class Keyspace {
         return kept == null || !kept.contains(whole.home(outer(db), Hasher.slot(Record.hash(record, hasher))));
     }
 
+    /** Returns whether a key must not be deleted now, for example on a replica or while its slot arrives. */
+    boolean mustStay(int db, long record) {
+        return !mayDelete() || !mayDelete(db, record);
+    }
+
     /**
      * Frees expired keys of one partition, and checks at most {@code budget} entries. Takes the partition's lock.
      *

@@ -306,7 +306,7 @@ public final class KeyspaceMemory {
 
     /** Whether the policy allows to evict an entry now. */
     boolean mayEvict(int db, long record) {
-        return mayChoose(record) && keyspace.mayDelete() && keyspace.mayDelete(db, record);
+        return mayChoose(record) && !keyspace.mustStay(db, record);
     }
 
     // ---- eviction

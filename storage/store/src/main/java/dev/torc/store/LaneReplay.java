@@ -70,7 +70,7 @@ public final class LaneReplay {
     public void endEntries(Change effect, boolean isLocked) {
         int within = InvalidatedTags.reach(effect);
         for (Partition partition : partitions) {
-            if (!TagReach.includes(within, partition)) {
+            if (!partition.tags().isWithin(within)) {
                 continue;
             }
             if (!isLocked) {
@@ -90,9 +90,9 @@ public final class LaneReplay {
         invalidations.raise(effect.number());
         for (int i = 0; i < InvalidatedTags.count(effect); i++) {
             long tag = InvalidatedTags.tag(effect, i);
-            if (TagReach.includes(invalidations.used().reach(tag), partition)) {
+            if (partition.tags().isWithin(invalidations.used().reach(tag))) {
                 partition.tags().dead().add(tag, effect.number());
-                partition.reporter.invalidated(tag);
+                partition.tags().invalidated(tag);
                 invalidations.sweeps().hit();
             }
         }

@@ -90,7 +90,7 @@ final class LargeCollectionWriter {
             long extension,
             long nowMs) {
         long record = partition.place(db, key, type, encoding, length, expireAtMs, extension, nowMs);
-        Memory.copy(head, Record.valueAddress(record, Record.layout(record)), length);
+        Memory.copy(head, Record.valueAddress(record), length);
         partition.memory().publish();
         return record;
     }

@@ -18,10 +18,8 @@ import dev.torc.values.Space;
 final class LargeCollections {
     private final Heap heap;
     private final Nodes nodes;
-    private final OffloadedValues offloaded;
 
-    LargeCollections(Heap heap, OffloadedValues offloaded) {
-        this.offloaded = offloaded;
+    LargeCollections(Heap heap) {
         this.heap = heap;
         this.nodes = new Nodes(heap);
     }
@@ -32,27 +30,20 @@ final class LargeCollections {
 
     /** Returns whether a record contains only the head of a collection. */
     static boolean isLarge(long record) {
-        return Record.hasCollection(record)
-                && CollectionHead.isLarge(Record.valueAddress(record, Record.layout(record)));
+        return Record.hasCollection(record) && CollectionHead.isLarge(Record.valueAddress(record));
     }
 
     /** Returns the size in bytes of the nodes that belong to a record, or 0. */
     static long nodeBytes(long record) {
         return isLarge(record)
-                ? CollectionHead.nodeBytes(
-                        Kind.of(Record.type(record)), Record.valueAddress(record, Record.layout(record)))
+                ? CollectionHead.nodeBytes(Kind.of(Record.type(record)), Record.valueAddress(record))
                 : 0;
     }
 
-    /**
-     * Gives up what belongs to a record whose key is removed or gets another value. Nodes are freed later, in slices.
-     */
+    /** Gives up the nodes of a record whose key is removed or gets another value. They are freed later, in slices. */
     void discard(long record) {
         if (isLarge(record)) {
-            CollectionHead.discard(
-                    Kind.of(Record.type(record)), Record.valueAddress(record, Record.layout(record)), nodes);
-        } else {
-            offloaded.count(record, -1);
+            CollectionHead.discard(Kind.of(Record.type(record)), Record.valueAddress(record), nodes);
         }
     }
 

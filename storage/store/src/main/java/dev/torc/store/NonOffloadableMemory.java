@@ -38,7 +38,7 @@ final class NonOffloadableMemory {
         long used = partition.memory().usedBytes();
         long structures = used - partition.memory().usedBytes(Heap.RECORDS);
         double records = (double) sampledBytes / Math.max(1, samples) * partition.databases.size();
-        share = Math.clamp((structures + records + partition.offloaded.recordBytes()) / Math.max(1, used), 0, 1);
+        share = Math.clamp((structures + records + partition.offloaded().recordBytes()) / Math.max(1, used), 0, 1);
     }
 
     long bytes() {

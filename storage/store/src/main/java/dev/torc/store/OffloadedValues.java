@@ -2,8 +2,9 @@ package dev.torc.store;
 
 import dev.torc.memory.Heap;
 import dev.torc.memory.MemoryExhaustedException;
-import dev.torc.store.SsdTier.Place;
+import dev.torc.store.ssd.Place;
 import dev.torc.tier.ValueLog;
+import java.util.Objects;
 
 /**
  * Moves strings and opaque values of a partition from memory to the SSD and back. The key's record stays in memory. A
@@ -14,15 +15,19 @@ import dev.torc.tier.ValueLog;
 final class OffloadedValues {
     private final Keyspace keyspace;
     private final Partition partition;
+    private final Databases databases;
     private final Heap heap;
+    private final PackedValue plain;
     private long keys;
     private long valueBytes;
     private long recordBytes;
 
-    OffloadedValues(Keyspace keyspace, Partition partition, Heap heap) {
+    OffloadedValues(Keyspace keyspace, Partition partition, Databases databases, Heap heap) {
         this.keyspace = keyspace;
         this.partition = partition;
+        this.databases = databases;
         this.heap = heap;
+        this.plain = new PackedValue(keyspace.pages());
     }
 
     /** Returns the number of keys whose value is offloaded. */
@@ -40,19 +45,13 @@ final class OffloadedValues {
         return recordBytes;
     }
 
-    /** Counts a record that comes (1) or goes (-1), if its value is offloaded or compressed. */
+    /** Counts a record that comes (1) or goes (-1), if its value is offloaded. */
     void count(long record, int sign) {
-        partition.compressed().count(record, sign);
         if (Record.isOffloaded(record)) {
             keys += sign;
             valueBytes += (long) sign * Record.stringLength(record);
             recordBytes += sign * heap.capacity(record);
         }
-    }
-
-    /** Returns whether a key must not be deleted now, for example on a replica or while its slot arrives. */
-    boolean mustStay(int db, long record) {
-        return !keyspace.mayDelete() || !keyspace.mayDelete(db, record);
     }
 
     /**
@@ -70,8 +69,8 @@ final class OffloadedValues {
         long position = ValueLog.NONE;
         if (isThere) {
             position = Record.ssdPosition(record);
-        } else if (isProven || mustStay(db, record) || log.isFilling() || tier.isMostlyDead()) {
-            position = append(log, hash, record, mustStay(db, record));
+        } else if (isProven || keyspace.mustStay(db, record) || log.isFilling() || tier.isMostlyDead()) {
+            position = append(log, hash, record, keyspace.mustStay(db, record));
         }
         if (position == ValueLog.NONE) {
             return false;
@@ -86,19 +85,15 @@ final class OffloadedValues {
 
     /** The SSD holds plain values, so that they outlive dictionaries. */
     private long append(ValueLog log, long hash, long record, boolean mustStay) {
-        if (!Record.isCompressed(record)) {
-            return log.append(
-                    hash, Record.valueAddress(record, Record.layout(record)), Record.stringLength(record), mustStay);
-        }
-        try (PackedValue plain = new PackedValue(keyspace.pages())) {
-            return log.append(hash, plain.of(partition, record).address(), plain.length(), mustStay);
+        try (PackedValue value = plain) {
+            return log.append(hash, value.plainAddress(keyspace, record), Record.stringLength(record), mustStay);
         }
     }
 
     /** Offloads a value that has come back from this position and was not changed. Returns whether it did. */
     boolean offloadAgain(SsdTier tier, Place from) {
         int db = keyspace.inner(from.db());
-        long slot = find(db, from.hash(), from.position(), false);
+        long slot = find(db, from, false);
         boolean isOffloaded = slot != 0
                 && !tier.log().isOver(from.position())
                 && keyspace.memory().mayChoose(Index.recordAt(slot))
@@ -107,20 +102,49 @@ final class OffloadedValues {
         return isOffloaded;
     }
 
+    /** Brings an offloaded value back, and waits for the SSD. Returns the new record, or 0 if the value is lost. */
+    long fetch(int db, long hash, long record) {
+        SsdTier tier = Objects.requireNonNull(keyspace.ssd());
+        tier.blockingReads.increment();
+        long slot = databases.indexForWriting(db).locateRecord(hash, record);
+        return tier.read(SsdTier.place(db, hash, record), value -> endRead(db, slot, hash, value));
+    }
+
+    /** Ends a read like {@link #endRead}, if a key of this database still needs it. */
+    void arrived(int db, Place from, long value) {
+        long slot = find(db, from, true);
+        if (slot != 0) {
+            endRead(db, slot, from.hash(), value);
+        }
+    }
+
+    /** Returns the database whose key has its value only in this place, or -1. SWAPDB may have changed it. */
+    int databaseOf(Place place) {
+        int db = 0;
+        while (db < databases.count() && find(db, place, true) == 0) {
+            db++;
+        }
+        return db < databases.count() ? db : -1;
+    }
+
+    boolean isOffloaded(Place place) {
+        return find(keyspace.inner(place.db()), place, true) != 0;
+    }
+
     /**
      * Ends a read: brings the value back to memory, or evicts the key if the value is lost.
      *
      * @param value address of its bytes, or 0 if it is lost
      * @return the key's new record, or 0
      */
-    long endRead(int db, long slot, long hash, long value) {
+    private long endRead(int db, long slot, long hash, long value) {
         long record = Index.recordAt(slot);
         if (value != 0) {
-            long expireAtMs = Record.expireAtMs(record, Record.layout(record));
+            long expireAtMs = Record.expireAtMs(record);
             return replace(db, slot, value, Record.ssdPosition(record), true, expireAtMs, 0);
         }
         Record.lose(record);
-        if (!mustStay(db, record)) {
+        if (!keyspace.mustStay(db, record)) {
             partition.evict(db, hash, slot);
         }
         return 0;
@@ -128,7 +152,7 @@ final class OffloadedValues {
 
     /** Copies a record whose value is offloaded, with another expiry time and surplus bytes for an extension. */
     long rewrite(int db, long hash, long record, long expireAtMs, int room) {
-        long slot = partition.databases.indexForWriting(db).locateRecord(hash, record);
+        long slot = databases.indexForWriting(db).locateRecord(hash, record);
         return replace(db, slot, 0, Record.ssdPosition(record), Record.wasReadSince(record), expireAtMs, room);
     }
 
@@ -141,34 +165,26 @@ final class OffloadedValues {
         long target = heap.allocate(size + room, Heap.RECORDS);
         Record.writeOnSsd(target, record, value, expireAtMs, position, wasRead);
         Record.extend(target, Record.layout(target), extension);
-        count(record, -1);
+        partition.discardValue(record);
         count(target, 1);
-        partition.databases.indexForWriting(db).replaceRecord(slot, target);
+        databases.indexForWriting(db).replaceRecord(slot, target);
         partition.memory().publish();
         return target;
     }
 
-    /**
-     * Returns the slot of the entry whose value is offloaded at this position, or 0.
-     *
-     * @param hash hash of the entry's key
-     */
-    long find(int db, long hash, long position) {
-        return find(db, hash, position, true);
-    }
-
-    private long find(int db, long hash, long position, boolean isOffloaded) {
+    /** Returns the slot of the entry whose value has a place's position, or 0. */
+    private long find(int db, Place place, boolean isOffloaded) {
         Index index = partition.index(db);
         if (index == null) {
             return 0;
         }
         long[] found = new long[1];
-        index.scanBucket(hash, slot -> {
+        index.scanBucket(place.hash(), slot -> {
             long record = Index.recordAt(slot);
             if (Record.isOnSsd(record)
                     && Record.isOffloaded(record) == isOffloaded
-                    && Record.ssdPosition(record) == position
-                    && Record.hash(record, keyspace.hasher()) == hash) {
+                    && Record.ssdPosition(record) == place.position()
+                    && partition.hashOf(record) == place.hash()) {
                 found[0] = slot;
             }
         });
@@ -181,21 +197,26 @@ final class OffloadedValues {
      *
      * @return false if the value must stay where it is
      */
-    boolean overwriting(SsdTier tier, int db, long slot, long hash, long value, int length) {
+    boolean overwriting(SsdTier tier, Place place, long value) {
+        int db = databaseOf(place);
+        if (db < 0) {
+            return true;
+        }
+        long slot = find(db, place, true);
         long record = Index.recordAt(slot);
         boolean mayEvict = keyspace.memory().mayEvict(db, record);
         if (!keyspace.mayDelete() && tier.isCrowded()) {
             return false; // writing everything again would wear the drive and gain no room
         }
         if (!mayEvict || Record.wasReadSince(record) || tier.isMostlyDead()) {
-            long position = tier.log().keep(hash, value, length, !mayEvict);
+            long position = tier.log().keep(place.hash(), value, place.length(), !mayEvict);
             if (position != ValueLog.NONE) {
                 Record.moveOnSsd(record, position);
                 return true;
             }
         }
         if (mayEvict) {
-            partition.evict(db, hash, slot);
+            partition.evict(db, place.hash(), slot);
         }
         return mayEvict;
     }

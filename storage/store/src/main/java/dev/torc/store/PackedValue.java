@@ -49,10 +49,7 @@ public final class PackedValue implements AutoCloseable {
             return readFromSsd(partition.keyspace, record);
         }
         if (Record.isCompressed(record)) {
-            return decompress(
-                    partition.keyspace,
-                    Record.valueAddress(record, Record.layout(record)),
-                    Record.storedLength(record));
+            return decompress(partition.keyspace, Record.valueAddress(record), Record.storedLength(record));
         }
         if (LargeCollections.isLarge(record)) {
             return of(view.open(partition, record));

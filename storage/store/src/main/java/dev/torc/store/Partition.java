@@ -14,7 +14,6 @@ import dev.torc.values.Collection;
 import dev.torc.values.CollectionHead;
 import dev.torc.values.Kind;
 import dev.torc.values.ShortScores;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * {@link FieldExpiry}             frees fields of hashes that have expired
  * {@link VictimSearch}            evicts the entries that {@link Evictor} chooses; {@link AgeSweeper} updates their state
  * {@link OffloadedValues}         moves strings to the SSD and back
- * {@link CompressedValues}        compresses strings in place; {@link CompressionQueue} knows which
- * {@link PartitionTags}           knows entries whose tags were invalidated; {@link DeadEntrySweeper} frees them
+ * {@link CompressedValues}        compresses strings in place, and knows which are due
+ * {@link PartitionTags}           knows entries whose tags were invalidated, and frees them
  * {@link PartitionMemory}         figures and compaction
  * {@link ChangeReporter}          reports to the sink and the {@link KeyListener}; {@link PartitionStats} has counters
  * {@link SampledKeys}             reports a sample of the keys, for the curve of hits by memory
@@ -70,10 +69,9 @@ public final class Partition extends PartitionCounters {
     /** Number of nodes that take about as long to free as the records of one segment. */
     private static final int NODES = 64;
 
-    // The partition's parts reach each other through these.
+    // The core's parts reach each other through these. Compression, the SSD tier and tags use only methods.
     final Keyspace keyspace;
     final Heap heap;
-    final OffloadedValues offloaded;
     final LargeCollections collections;
     final ExpiryCrawler crawler;
     final FieldExpiry fields;
@@ -85,9 +83,7 @@ public final class Partition extends PartitionCounters {
     final IndexLayout layout;
     final DiscardedDatabases discarded;
 
-    /** Null while compression is off. */
-    @Nullable CompressionQueue compressionQueue;
-
+    private final OffloadedValues offloaded;
     private final CompressedValues compressed;
     private final int number;
     private final long firstHash;
@@ -98,7 +94,6 @@ public final class Partition extends PartitionCounters {
     private final ExtensionEditor extensions;
     private final LargeCollectionWriter largeWriter;
     private final PartitionTags tags;
-    private final DeadEntrySweeper deadEntries;
     private @Nullable CollectionEditor replayed;
     private @Nullable PartitionCut cut;
 
@@ -107,12 +102,12 @@ public final class Partition extends PartitionCounters {
         this.number = number;
         this.firstHash = firstHash;
         this.heap = new Heap(pages);
-        this.compressed = new CompressedValues(this);
-        this.offloaded = new OffloadedValues(keyspace, this, heap);
-        this.collections = new LargeCollections(heap, offloaded);
+        this.compressed = new CompressedValues(keyspace, this);
+        this.collections = new LargeCollections(heap);
         this.layout = new IndexLayout(number);
         this.databases = new Databases(keyspace, heap, layout, firstHash);
-        this.discarded = new DiscardedDatabases(heap, collections);
+        this.offloaded = new OffloadedValues(keyspace, this, databases, heap);
+        this.discarded = new DiscardedDatabases(heap, collections.nodes(), this::discardValue);
         this.stats = new PartitionStats(this, keyspace.databases());
         this.evictor = new Evictor(heap, keyspace.databases(), firstHash, keyspace.partitionBits(), seed, nowMs);
         this.memory = new PartitionMemory(this, keyspace, heap, collections.nodes(), evictor);
@@ -124,8 +119,7 @@ public final class Partition extends PartitionCounters {
         this.crawler = new ExpiryCrawler(this);
         this.victims = new VictimSearch(keyspace, this, databases, heap);
         this.sweeper = new AgeSweeper(this);
-        this.tags = new PartitionTags(keyspace.invalidations(), firstHash);
-        this.deadEntries = new DeadEntrySweeper(this, keyspace.invalidations().sweeps());
+        this.tags = new PartitionTags(keyspace, this, crawler);
         this.fields = new FieldExpiry(this);
     }
 
@@ -141,6 +135,10 @@ public final class Partition extends PartitionCounters {
 
     long firstHash() {
         return firstHash;
+    }
+
+    long hashOf(long record) {
+        return Record.hash(record, keyspace.hasher());
     }
 
     public PartitionStats stats() {
@@ -173,9 +171,13 @@ public final class Partition extends PartitionCounters {
 
     /** Offers a plain string for compression. */
     void stringWritten(int db, Key key, int length) {
-        if (compressionQueue != null && db != keyspace.hidden()) {
-            compressionQueue.written(key.hash(), length);
+        if (keyspace.compression() != null && db != keyspace.hidden()) {
+            compressed.written(key.hash(), length);
         }
+    }
+
+    OffloadedValues offloaded() {
+        return offloaded;
     }
 
     public PartitionTags tags() {
@@ -184,16 +186,20 @@ public final class Partition extends PartitionCounters {
 
     /** Returns the listener for certain keys, or null. */
     public @Nullable KeyListener listener() {
-        return reporter.listener();
+        return reporter.listener;
     }
 
     public void listener(@Nullable KeyListener to) {
-        reporter.listener(to);
+        reporter.listener = to;
     }
 
     /** Sets the listener for all keys, or removes it by null. */
     public void observer(@Nullable KeyListener to) {
-        reporter.observer(to);
+        reporter.observer = to;
+    }
+
+    @Nullable KeyListener observer() {
+        return reporter.observer;
     }
 
     public @Nullable DeleteListener deleteListener() {
@@ -222,6 +228,11 @@ public final class Partition extends PartitionCounters {
     /** Returns the number of keys in a database, including expired ones that are not freed yet. */
     public long size(int db) {
         return databases.size(db);
+    }
+
+    /** See {@link Databases#sample}. */
+    int randomDatabase(long random) {
+        return databases.sample(random);
     }
 
     // ---- reading
@@ -268,16 +279,14 @@ public final class Partition extends PartitionCounters {
     }
 
     /**
-     * Brings a value back to memory if it is on the SSD, and blocks meanwhile. Commands use {@link ValueLookup}
+     * Brings a value back to memory if it is on the SSD, and blocks meanwhile. Handlers use {@link ValueLookup}
      * instead.
      *
      * @param record the key's record, or 0
      * @return the key's record now, or 0 if the key is missing or its value was lost
      */
     public long fetch(int db, Key key, long record) {
-        return record != 0 && Record.isOffloaded(record)
-                ? Objects.requireNonNull(keyspace.ssd()).fetchNow(this, db, key, record)
-                : record;
+        return record != 0 && Record.isOffloaded(record) ? offloaded.fetch(db, key.hash(), record) : record;
     }
 
     /** Fetches a key's value. Returns false if it was lost, so that a change which builds on it must be skipped. */
@@ -311,8 +320,8 @@ public final class Partition extends PartitionCounters {
             if (used != state) {
                 Index.setState(slot, value, used);
             }
-            if (compressionQueue != null) {
-                compressionQueue.used(key.hash(), record);
+            if (keyspace.compression() != null) {
+                compressed.used(key.hash(), record);
             }
         }
         if (access == Access.READ || access == Access.INSPECT) {
@@ -386,7 +395,7 @@ public final class Partition extends PartitionCounters {
         }
         SsdTier tier = keyspace.ssd();
         if (tier != null && tier.isLost(record)) {
-            if (!offloaded.mustStay(db, record)) {
+            if (!keyspace.mustStay(db, record)) {
                 evict(db, key.hash(), slot);
             }
         } else if (keyspace.mayDelete()) {
@@ -458,7 +467,7 @@ public final class Partition extends PartitionCounters {
         if (type == Record.SORTED_SET && ShortScores.wouldFit(value, valueLength)) {
             int length = valueLength - ShortScores.savedBytes(value);
             long record = place(db, key, type, encoding, length, expireAtMs, extension, nowMs);
-            ShortScores.shorten(value, Record.valueAddress(record, Record.layout(record)));
+            ShortScores.shorten(value, Record.valueAddress(record));
             reporter.set(db, key, record, value, valueLength);
             return record;
         }
@@ -474,7 +483,7 @@ public final class Partition extends PartitionCounters {
             reporter.set(db, key, record, value, valueLength);
         } finally {
             if (offered == 0) {
-                Memory.copy(value, Record.valueAddress(record, Record.layout(record)), valueLength);
+                Memory.copy(value, Record.valueAddress(record), valueLength);
             }
         }
         return record;
@@ -541,7 +550,7 @@ public final class Partition extends PartitionCounters {
         Partition target = keyspace.partitionOf(to);
         if (target.number == number && LargeCollections.isLarge(view)) {
             long moved = largeWriter.move(db, from, view, toDb, to, nowMs);
-            extensions.deleteIfInvalidated(toDb, to, Record.extension(moved, Record.layout(moved)));
+            extensions.deleteIfInvalidated(toDb, to, Record.extension(moved));
         } else {
             target.copy(this, view, toDb, to, nowMs);
             delete(db, from);
@@ -608,7 +617,7 @@ public final class Partition extends PartitionCounters {
             } else {
                 record = offered == 0 ? heap.allocate(size, Heap.RECORDS) : heap.adopt(offered, Heap.RECORDS);
                 Record.write(record, type, encoding, key.address(), key.length(), valueLength, expireAtMs);
-                collections.discard(old);
+                discardValue(old);
                 index.replaceRecord(slot, record);
                 value = Memory.getLong(slot);
             }
@@ -646,10 +655,7 @@ public final class Partition extends PartitionCounters {
         }
         long layout = Record.layout(record);
         long target = allocateLike(record, valueLength, expireAtMs, room);
-        Memory.copy(
-                Record.valueAddress(record, layout),
-                Record.valueAddress(target, Record.layout(target)),
-                Record.valueLength(layout));
+        Memory.copy(Record.valueAddress(record, layout), Record.valueAddress(target), Record.valueLength(layout));
         replace(db, key.hash(), record, target);
         return target;
     }
@@ -799,8 +805,18 @@ public final class Partition extends PartitionCounters {
     private void remove(int db, long hash, long slot, Cause cause) {
         long record = Index.recordAt(slot);
         reporter.delete(db, hash, record, cause);
-        collections.discard(record);
+        discardValue(record);
         takeOut(db, hash, slot);
+    }
+
+    /** Gives up what belongs to the value of a record that leaves the index. */
+    void discardValue(long record) {
+        if (Record.hasTrailer(record)) {
+            compressed.count(record, -1);
+            offloaded.count(record, -1);
+        } else {
+            collections.discard(record);
+        }
     }
 
     /** Removes a key without a report, and leaves the nodes of its value alone. */
@@ -858,10 +874,8 @@ public final class Partition extends PartitionCounters {
         databases.swap(a, b);
         stats.swap(a, b);
         crawler.restart();
-        deadEntries.restart();
-        if (compressionQueue != null) {
-            compressionQueue.databasesSwapped();
-        }
+        tags.databasesSwapped();
+        compressed.databasesSwapped();
         reporter.replaced(a, b);
     }
 
@@ -884,16 +898,6 @@ public final class Partition extends PartitionCounters {
         return crawler.isDue(atMs);
     }
 
-    /**
-     * Frees entries whose tags were invalidated.
-     *
-     * @param segments maximum number of segments to visit
-     * @return whether more are to be visited
-     */
-    public boolean sweepDead(int segments) {
-        return deadEntries.run(segments);
-    }
-
     /** Returns the part of a snapshot's cut that is not saved yet, or null. */
     @Nullable PartitionCut cut() {
         return cut;
@@ -904,10 +908,10 @@ public final class Partition extends PartitionCounters {
         if (before != null) {
             collections.nodes().closeView(before.view());
             before.holdNodes(0);
-            tags.dead().endCut();
+            tags.endCut();
         }
         if (to != null) {
-            tags.dead().beginCut();
+            tags.beginCut();
         }
         cut = to;
     }

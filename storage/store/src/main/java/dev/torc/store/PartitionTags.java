@@ -2,6 +2,9 @@ package dev.torc.store;
 
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.TagHash;
+import dev.torc.store.tags.DeadTags;
+import dev.torc.store.tags.OldestLease;
+import dev.torc.store.tags.TagReach;
 import java.util.function.LongSupplier;
 
 /**
@@ -10,13 +13,14 @@ import java.util.function.LongSupplier;
  */
 public final class PartitionTags {
     /** Value of {@link #loadsSince} while the partition has no lease. */
-    public static final long NO_LOADS = Long.MAX_VALUE;
+    public static final long NO_LOADS = OldestLease.NONE;
 
     /** How many reports are remembered, so that a tag which most entries have takes no shared lock. */
     private static final int REMEMBERED = 32;
 
     private final Invalidations invalidations;
-    private final long firstHash;
+    private final Partition partition;
+    private final DeadEntrySweeper sweeper;
     private final DeadTags dead;
     private final long[] tags = new long[Extension.TAGS_MAX];
     private final long[] reportedTags = new long[REMEMBERED];
@@ -26,14 +30,34 @@ public final class PartitionTags {
 
     private volatile long loadsSince = NO_LOADS;
 
-    PartitionTags(Invalidations invalidations, long firstHash) {
-        this.firstHash = firstHash;
-        this.invalidations = invalidations;
-        this.dead = invalidations.deadIn((int) (firstHash >>> 60)).join();
+    PartitionTags(Keyspace keyspace, Partition partition, ExpiryCrawler crawler) {
+        this.partition = partition;
+        this.invalidations = keyspace.invalidations();
+        this.dead = invalidations.deadIn(TagReach.areaOf(partition.firstHash())).join();
+        this.sweeper = new DeadEntrySweeper(keyspace, partition, crawler);
     }
 
     DeadTags dead() {
         return dead;
+    }
+
+    /** Returns whether the partition is in one of the areas of a {@link TagReach}. */
+    public boolean isWithin(int reach) {
+        return (reach >>> TagReach.areaOf(partition.firstHash()) & 1) != 0;
+    }
+
+    /** Tells the observer of an invalidated tag that keys of this partition may have. */
+    void invalidated(long tag) {
+        if (partition.observer() instanceof KeyListener observer) {
+            observer.invalidated(tag);
+        }
+    }
+
+    /** Tells the observer which keys of all partitions an invalidation may have ended. */
+    void invalidatedWithin(int reach) {
+        if (partition.observer() instanceof KeyListener observer) {
+            observer.invalidatedWithin(reach);
+        }
     }
 
     // ---- tags that entries get
@@ -72,7 +96,9 @@ public final class PartitionTags {
         long layout = Record.layout(record);
         long extension = Record.extension(record, layout);
         if (Extension.hasTags(extension)) {
-            add(extension, TagReach.of(firstHash, Record.keyAddress(record, layout), Record.keyLength(layout)));
+            add(
+                    extension,
+                    TagReach.of(partition.firstHash(), Record.keyAddress(record, layout), Record.keyLength(layout)));
         }
     }
 
@@ -98,7 +124,7 @@ public final class PartitionTags {
 
     /** Returns whether a record's entry is dead. */
     boolean isDead(long record) {
-        return !dead.isEmpty() && Record.isExtended(record) && ending(extensionOf(record)) != 0;
+        return !dead.isEmpty() && Record.isExtended(record) && ending(Record.extension(record)) != 0;
     }
 
     /** Returns the highest number of an invalidation that ends an entry with this extension, or 0 if it lives. */
@@ -115,7 +141,7 @@ public final class PartitionTags {
 
     /** Returns whether a record's entry was dead at the cut of the snapshot that is under way. */
     boolean wasDeadAtCut(long record) {
-        long extension = dead.hadRowsAtCut() ? extensionOf(record) : 0;
+        long extension = dead.hadRowsAtCut() ? Record.extension(record) : 0;
         for (int i = Extension.readTags(extension, tags) - 1; i >= 0; i--) {
             if (dead.numberAtCut(tags[i]) > Extension.tagged(extension)) {
                 return true;
@@ -124,8 +150,21 @@ public final class PartitionTags {
         return false;
     }
 
-    private static long extensionOf(long record) {
-        return Record.extension(record, Record.layout(record));
+    void beginCut() {
+        dead.beginCut();
+    }
+
+    void endCut() {
+        dead.endCut();
+    }
+
+    /** Frees the dead entries of at most so many segments. Returns whether more are to be visited. */
+    public boolean sweep(int segments) {
+        return sweeper.run(segments);
+    }
+
+    void databasesSwapped() {
+        sweeper.restart();
     }
 
     // ---- values that were on their way

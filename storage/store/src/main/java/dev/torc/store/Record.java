@@ -222,6 +222,10 @@ public final class Record {
         return (trailer(record, layout) & TRAILER_EXTENDED) != 0 ? record + size(layout) + TRAILER_BYTES : 0;
     }
 
+    public static long extension(long record) {
+        return extension(record, layout(record));
+    }
+
     /** Returns the size in bytes of a whole record, including its extension. */
     static long footprint(long record, long layout) {
         return size(layout) + (hasTrailer(record) ? TRAILER_BYTES : 0) + Extension.length(extension(record, layout));
@@ -448,6 +452,10 @@ public final class Record {
             case EXPIRY_LONG -> Memory.getLong(header - 8);
             default -> NEVER;
         };
+    }
+
+    public static long expireAtMs(long record) {
+        return expireAtMs(record, layout(record));
     }
 
     /** Returns the size in bytes of a record with this key, value and expiry time. */

@@ -123,11 +123,11 @@ final class RecordSpace extends Space {
             partition.reportExpired(db, key);
             fresh = partition.place(db, key, type, 0, valueLength, Record.NEVER, 0, nowMs);
         } else {
-            long expireAtMs = Record.expireAtMs(record, Record.layout(record));
+            long expireAtMs = Record.expireAtMs(record);
             int room = valueLength > length ? roomToGrow(valueLength) : 0;
             fresh = partition.allocateLike(record, valueLength, expireAtMs, room);
         }
-        return Record.valueAddress(fresh, Record.layout(fresh));
+        return Record.valueAddress(fresh);
     }
 
     private int roomToGrow(int newLength) {

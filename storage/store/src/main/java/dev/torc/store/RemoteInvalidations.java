@@ -2,6 +2,8 @@ package dev.torc.store;
 
 import dev.torc.store.Change.Cause;
 import dev.torc.store.hashing.TagHash;
+import dev.torc.store.tags.RecentTags;
+import dev.torc.store.tags.TagReach;
 import java.util.function.IntToLongFunction;
 
 /**

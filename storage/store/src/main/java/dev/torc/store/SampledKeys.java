@@ -125,12 +125,12 @@ final class SampledKeys {
     }
 
     private static long expireAtMs(long record) {
-        long expireAtMs = Record.expireAtMs(record, Record.layout(record));
+        long expireAtMs = Record.expireAtMs(record);
         return expireAtMs == Record.NEVER ? CurveSampler.NEVER : expireAtMs;
     }
 
     private long tags(long record) {
-        int count = Extension.readTags(Record.extension(record, Record.layout(record)), tags);
+        int count = Extension.readTags(Record.extension(record), tags);
         return count == 0 ? 0 : tags[0] << 32 | tags[count > 1 ? 1 : 0] & 0xFFFF_FFFFL;
     }
 }

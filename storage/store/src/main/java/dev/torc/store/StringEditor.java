@@ -51,12 +51,12 @@ public final class StringEditor {
                     own(db, key, partition.compressed().inflate(db, key, record), Math.max(oldLength, offset + length));
             Record.setEncoding(target, Record.RAW);
         }
-        long value = Record.valueAddress(target, Record.layout(target));
+        long value = Record.valueAddress(target);
         if (offset > oldLength) {
             Memory.fill(value + oldLength, offset - oldLength, 0);
         }
         Memory.copy(bytes, value + offset, length);
-        Extension.forgetUnique(Record.extension(target, Record.layout(target)));
+        Extension.forgetUnique(Record.extension(target));
         partition.stringWritten(db, key, Math.max(oldLength, offset + length));
         partition.reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
         return target;
@@ -73,7 +73,7 @@ public final class StringEditor {
         int oldLength = Record.valueLength(Record.layout(record));
         int newLength = Patch.valueLength(patch);
         long target = own(db, key, record, newLength);
-        long value = Record.valueAddress(target, Record.layout(target));
+        long value = Record.valueAddress(target);
         Memory.fill(value + oldLength, newLength - oldLength, 0);
         Patch.apply(patch, length, value);
         partition.reporter.patch(db, key, target, oldLength, patch, length);

@@ -2,7 +2,8 @@ package dev.torc.store;
 
 import dev.torc.store.hashing.TagHash;
 import dev.torc.store.notes.Notes;
-import java.util.stream.LongStream;
+import dev.torc.store.tags.InvalidationCounter;
+import dev.torc.store.tags.RecentTags;
 
 /**
  * The invalidations of tags that concern replicated values, for a region that has missed some of them. A replicated
@@ -34,13 +35,7 @@ public record TagHistory(Keyspace keyspace) {
 
     /** Returns the hash of each invalidated tag in a part, and behind each the number of its last invalidation. */
     public long[] part(int index) {
-        LongStream.Builder pairs = LongStream.builder();
-        keyspace.invalidations().recent().forEach(index, (tag, number) -> {
-            if (tag == TagHash.unmarked(tag)) {
-                pairs.add(tag).add(number);
-            }
-        });
-        return pairs.build().toArray();
+        return keyspace.invalidations().recent().unmarkedRows(index);
     }
 
     /**

@@ -87,8 +87,8 @@ final class VictimSearch {
         boolean isOffloaded = tier != null
                 && wantsOffloadable
                 && lost == 0
-                && partition.offloaded.offload(tier, db, slot, hash, evictor.isProven(Index.state(value)));
-        if (!isOffloaded && partition.offloaded.mustStay(db, record)) {
+                && partition.offloaded().offload(tier, db, slot, hash, evictor.isProven(Index.state(value)));
+        if (!isOffloaded && keyspace.mustStay(db, record)) {
             return 0;
         }
         // TinyLFU remembers only keys that are gone. If such a key returns, its value is admitted to the SSD.
@@ -177,8 +177,7 @@ final class VictimSearch {
             if (value != 0 && isCandidate(db, slot, Index.record(value))) {
                 long record = Index.record(value);
                 long known = Segment.prefix(segment) | (value >>> Segment.TAG_SHIFT) << (48 - depth);
-                long expireAtMs =
-                        evictor.wantsExpiry() ? Record.expireAtMs(record, Record.layout(record)) : Record.NEVER;
+                long expireAtMs = evictor.wantsExpiry() ? Record.expireAtMs(record) : Record.NEVER;
                 int state = Index.state(value);
                 long bytes = evictor.wantsBytes() ? heap.capacity(record) : 0;
                 int aged = evictor.offer(slot, known, mask, state, bytes, expireAtMs);
@@ -197,7 +196,7 @@ final class VictimSearch {
                 !keyspace.memory().isSpared(record) && (!evictor.policy().volatileOnly() || Record.hasExpiry(record));
         boolean isOffloadable = isAllowed && tier.takes(record);
         nonOffloadable.sample(record, isOffloadable);
-        if (tier.isLost(record) && !partition.offloaded.mustStay(db, record)) {
+        if (tier.isLost(record) && !keyspace.mustStay(db, record)) {
             lost = slot;
         }
         return wantsOffloadable ? isOffloadable : isAllowed && !isOffloadable && keyspace.mayDelete(db, record);

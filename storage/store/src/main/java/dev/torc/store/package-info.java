@@ -8,11 +8,11 @@
  *
  * <h2>Subpackages</h2>
  *
- * <p>Six are below this package, and independent of partitions and records: {@link dev.torc.store.hashing},
+ * <p>Eight are below this package, and independent of partitions and records: {@link dev.torc.store.hashing},
  * {@link dev.torc.store.lock}, {@link dev.torc.store.notes}, {@link dev.torc.store.eviction},
- * {@link dev.torc.store.compression} and {@link dev.torc.store.curve}. Two are above it, and use only its public API:
- * {@link dev.torc.store.types} and {@link dev.torc.store.marks}. A new class belongs in one of these unless it needs a
- * partition's internals.
+ * {@link dev.torc.store.compression}, {@link dev.torc.store.ssd}, {@link dev.torc.store.tags} and
+ * {@link dev.torc.store.curve}. Two are above it, and use only its public API: {@link dev.torc.store.types} and
+ * {@link dev.torc.store.marks}. A new class belongs in one of these unless it needs a partition's internals.
  *
  * <h2>Rooms</h2>
  *
@@ -20,6 +20,10 @@
  * methods that write are not public, and their users stay in one package. It is divided into rooms. A room may use the
  * {@code shared} classes of the rooms that it names under {@code uses}. No other room uses its {@code own} classes,
  * though other packages use the public ones. {@code RoomsTest} compares this table with the compiled classes.
+ *
+ * <p>Compression, the SSD tier and tags keep here only what touches records, partitions or changes. Each has one entry
+ * point per keyspace and one per partition. They use no field of {@code Partition}, and no other room uses their
+ * fields.
  *
  * <pre>
  * records: the bytes of an entry
@@ -38,7 +42,7 @@
  * editors: read values, and change them in place
  *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
  *   shared  LargeCollections LargeCollectionWriter PackedValue
- *   own     RecordSpace OpaqueView
+ *   own     RecordSpace OpaqueView ValueLookup ValueOffloadedException
  *   uses    records index keyspace expiry maxmemory ssd compression tags changes sampling
  *
  * walks: visit many keys, for SCAN, copies, counts and prefetching
@@ -57,19 +61,17 @@
  *
  * ssd: offloads strings to the SSD, and fetches them back
  *   shared  SsdTier OffloadedValues
- *   own     Fetcher LoopFetcher ThreadFetcher ReadOnceValues OffloadedStringReader
  *   uses    records index keyspace editors maxmemory compression
  *
  * compression: compresses cold strings in the background
- *   shared  Compression CompressedValues CompressionQueue
- *   own     CompressionStep DictionaryTraining IndexCursor
+ *   shared  Compression CompressedValues
+ *   own     CompressionQueue CompressionStep DictionaryTraining IndexCursor
  *   uses    records index keyspace editors maxmemory cuts changes
  *
  * tags: invalidates all entries with a tag at once, and frees them later
- *   shared  Invalidations InvalidatedTags PartitionTags DeadTags DeadEntrySweeper TagSweeps
- *   own     Invalidators Invalidator OldestLease RemoteInvalidations TagHistory TagFigures TagReach
- *   own     UsedTags RecentTags TagTable
- *   own     InvalidationCounter InvalidationTimes InvalidationRequest LaneReplay
+ *   shared  Invalidations InvalidatedTags PartitionTags
+ *   own     Invalidators Invalidator RemoteInvalidations TagHistory
+ *   own     DeadEntrySweeper InvalidationRequest LaneReplay
  *   uses    records index keyspace expiry maxmemory changes
  *
  * cuts: keep the data of one moment for a snapshot, by copy-on-write

@@ -101,7 +101,7 @@ class InvalidationRaceTest {
         keyspace.invalidations().tidy(nowMs);
         for (int i = 0; i < keyspace.partitions(); i++) {
             keyspace.partition(i).lock();
-            keyspace.partition(i).sweepDead(Integer.MAX_VALUE);
+            keyspace.partition(i).tags().sweep(Integer.MAX_VALUE);
             keyspace.partition(i).unlock();
         }
     }

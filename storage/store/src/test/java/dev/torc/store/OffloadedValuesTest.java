@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.Large;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.ssd.Place;
 import dev.torc.store.types.ValueDigest;
 import dev.torc.tier.MemoryDrive;
 import dev.torc.tier.MemoryDrive.Fault;
@@ -228,7 +229,7 @@ class OffloadedValuesTest {
     @Test
     void snapshotLeavesOutALostValueUnlessAPartOfItMayHaveChanged() {
         fill(1_000);
-        SsdTier.Place gone = new SsdTier.Place(0, store.key(name(0)).hash(), 8, 1_000);
+        Place gone = new Place(0, store.key(name(0)).hash(), 8, 1_000);
         tier.hold();
         assertThat(tier.drop(gone)).isTrue();
         store.locked(name(-1), (p, k) -> p.strings().setRange(0, k, 0, 5, store.put(value(0)), 1, NOW));
@@ -238,7 +239,7 @@ class OffloadedValuesTest {
     @Test
     void aValueThatASnapshotHasLostIsDeletedInTheDatabaseThatItWasSwappedTo() {
         fill(1_000);
-        List<SsdTier.Place> offloaded = new ArrayList<>();
+        List<Place> offloaded = new ArrayList<>();
         store.keyspace.lockAll();
         try {
             Partition partition = store.keyspace.partition(0);
@@ -266,13 +267,13 @@ class OffloadedValuesTest {
         List<Runnable> reads = new ArrayList<>();
         List<String> done = new ArrayList<>();
         SsdTier slow = new SsdTier(store.keyspace, tier.log(), reads::add, () -> NOW, chance::nextLong);
-        slow.threads().fetch(new SsdTier.Place(0, 1, 8, 1_000), true, () -> done.add("first"));
-        slow.threads().fetch(new SsdTier.Place(0, 1, 8, 1_000), true, () -> done.add("second"));
+        slow.threads().fetch(new Place(0, 1, 8, 1_000), true, () -> done.add("first"));
+        slow.threads().fetch(new Place(0, 1, 8, 1_000), true, () -> done.add("second"));
         assertThat(reads).hasSize(1);
         reads.removeFirst().run();
         assertThat(done).containsExactlyInAnyOrder("first", "second");
         for (int i = 0; i < 5_000; i++) {
-            slow.threads().prefetch(new SsdTier.Place(0, i, 8, 1_000), true);
+            slow.threads().prefetch(new Place(0, i, 8, 1_000), true);
         }
         assertThat(reads).hasSize(1_024);
     }

@@ -6,6 +6,8 @@ import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.TagHash;
+import dev.torc.store.tags.RecentTags;
+import dev.torc.store.tags.TagReach;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -162,7 +164,7 @@ class ParallelInvalidationsTest {
         assertThat(lives(1)).isFalse();
         sweep(home);
         assertThat(deadRows()).isZero();
-        invalidations.tidy(NOW_MS + 2 * Invalidations.KEPT_MS);
+        invalidations.tidy(NOW_MS + 2 * RecentTags.KEPT_MS);
         assertThat(keyspace.memory().tags().usedBytes()).isLessThan(bytesBefore);
     }
 
@@ -173,7 +175,7 @@ class ParallelInvalidationsTest {
         invalidate(TAG);
         forEachPartition(partition -> {
             partition.lock();
-            assertThat(partition.sweepDead(1)).as("the sweep is not over").isTrue();
+            assertThat(partition.tags().sweep(1)).as("the sweep is not over").isTrue();
             partition.unlock();
         });
 
@@ -256,7 +258,7 @@ class ParallelInvalidationsTest {
 
     private void sweep(Partition partition) {
         partition.lock();
-        partition.sweepDead(Integer.MAX_VALUE);
+        partition.tags().sweep(Integer.MAX_VALUE);
         partition.unlock();
     }
 

@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A keyspace with byte-array access, one partition locked per call. */
-final class StoreFixture implements AutoCloseable {
+public final class StoreFixture implements AutoCloseable {
     static final int SCRATCH = 4 << 20;
 
-    final Keyspace keyspace;
+    public final Keyspace keyspace;
     final PageHeap pages;
     final CollectionEditor editor;
     private final Arena arena = Arena.ofShared();
@@ -26,19 +26,19 @@ final class StoreFixture implements AutoCloseable {
     private final long valueAddress = arena.allocate(SCRATCH).address();
     private final Key key = new Key();
 
-    StoreFixture(long seed) {
+    public StoreFixture(long seed) {
         this(seed, 16);
     }
 
-    StoreFixture(long seed, int databases) {
+    public StoreFixture(long seed, int databases) {
         this(seed, databases, 4L << 30);
     }
 
-    StoreFixture(long seed, int databases, long limitBytes) {
+    public StoreFixture(long seed, int databases, long limitBytes) {
         this(seed, databases, limitBytes, 16);
     }
 
-    StoreFixture(long seed, int databases, long limitBytes, int partitions) {
+    public StoreFixture(long seed, int databases, long limitBytes, int partitions) {
         this.pages = new PageHeap(limitBytes);
         SplittableRandom random = new SplittableRandom(seed);
         this.keyspace = new Keyspace(partitions, databases, pages, random::nextLong, 1_700_000_000_000L);
@@ -46,19 +46,26 @@ final class StoreFixture implements AutoCloseable {
     }
 
     /** Adds an SSD to which values leave. */
-    SsdTier addSsd(MemoryDrive drive, int segmentBytes, LongSupplier nowMs) {
+    public SsdTier addSsd(MemoryDrive drive, int segmentBytes, LongSupplier nowMs) {
         ValueLog log = new ValueLog(drive, segmentBytes, Drive.BLOCK, nowMs);
         SsdTier tier = new SsdTier(keyspace, log, Runnable::run, nowMs, new SplittableRandom(7)::nextLong);
         keyspace.ssd(tier);
         return tier;
     }
 
+    /** Moves the value of a key in database 0 to the SSD, and returns whether the SSD took it. */
+    public boolean offload(byte[] name) {
+        return locked(name, (partition, key) -> {
+            long slot =
+                    partition.databases.indexForWriting(0).locateRecord(key.hash(), partition.findDeadOrAlive(0, key));
+            return partition.offloaded().offload(Objects.requireNonNull(keyspace.ssd()), 0, slot, key.hash(), true);
+        });
+    }
+
     /** Returns the record of a found key with its value in memory, or 0 if that was lost. */
     long whole(Partition partition, int db, Key of, long record) {
         SsdTier tier = keyspace.ssd();
-        return tier == null || record == 0 || !Record.isOffloaded(record)
-                ? record
-                : tier.fetchNow(partition, db, of, record);
+        return tier == null || record == 0 || !Record.isOffloaded(record) ? record : partition.fetch(db, of, record);
     }
 
     /** Returns a string's bytes, wherever they are. */
@@ -77,7 +84,7 @@ final class StoreFixture implements AutoCloseable {
         return found;
     }
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
@@ -92,11 +99,11 @@ final class StoreFixture implements AutoCloseable {
     }
 
     /** What a caller does with a locked partition. */
-    interface Action<T extends @Nullable Object> {
+    public interface Action<T extends @Nullable Object> {
         T on(Partition partition, Key key);
     }
 
-    <T extends @Nullable Object> T locked(byte[] name, Action<T> action) {
+    public <T extends @Nullable Object> T locked(byte[] name, Action<T> action) {
         Key k = key(name);
         Partition partition = keyspace.partitionOf(k);
         partition.lock();
@@ -107,16 +114,16 @@ final class StoreFixture implements AutoCloseable {
         }
     }
 
-    void set(int db, byte[] name, byte[] value, long expireAtMs, long nowMs) {
+    public void set(int db, byte[] name, byte[] value, long expireAtMs, long nowMs) {
         locked(name, (p, k) -> p.set(db, k, Record.STRING, 0, put(value), value.length, expireAtMs, nowMs));
     }
 
-    byte @Nullable [] get(int db, byte[] name, long nowMs) {
+    public byte @Nullable [] get(int db, byte[] name, long nowMs) {
         long record = locked(name, (p, k) -> whole(p, db, k, p.find(db, k, nowMs, Partition.Access.READ)));
         return record == 0 ? null : string(db, key, record); // single-threaded: nothing moves between
     }
 
-    boolean delete(int db, byte[] name) {
+    public boolean delete(int db, byte[] name) {
         return locked(name, (p, k) -> p.delete(db, k));
     }
 

@@ -1,7 +1,7 @@
 package dev.torc.feed.tool;
 
 import dev.torc.journal.Journal;
-import dev.torc.store.TagSweeps;
+import dev.torc.store.tags.TagSweeps;
 
 /**
  * Knows whether a feed has passed the deletes of all keys that its invalidations have ended. While a tool wants them,

@@ -6,7 +6,6 @@ import dev.torc.store.Change;
 import dev.torc.store.ChangeReplay;
 import dev.torc.store.InvalidatedTags;
 import dev.torc.store.Keyspace;
-import dev.torc.store.TagReach;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.marks.MarkNotes;
 
@@ -74,7 +73,7 @@ final class GroupApplier {
     private void addAreas(int reach) {
         int bits = Integer.numberOfTrailingZeros(keyspace.partitions());
         for (int p = 0; reach != 0 && p < keyspace.partitions(); p++) {
-            if (TagReach.includes(reach, keyspace.partition(p))) {
+            if (keyspace.partition(p).tags().isWithin(reach)) {
                 locks.add((long) p << Long.SIZE - bits); // the partition's first hash
             }
         }

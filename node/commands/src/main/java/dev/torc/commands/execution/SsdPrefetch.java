@@ -15,6 +15,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.ssd.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +37,7 @@ final class SsdPrefetch implements AdmissionCheck {
     private final ServerState server;
     private final Call call;
     private final Key key = new Key();
-    private final List<SsdTier.Place> places = new ArrayList<>();
+    private final List<Place> places = new ArrayList<>();
     private final AdmissionCheck addQueued = (queued, _, _) -> {
         add(queued.spec(), queued.db());
         return Verdict.RUN;
@@ -104,17 +105,17 @@ final class SsdPrefetch implements AdmissionCheck {
         places.clear();
         add(spec, client.db());
         boolean mayOffloadSoon = tier.mayOffloadSoon(places);
-        for (SsdTier.Place place : places) {
+        for (Place place : places) {
             client.connection().fetcher(tier).prefetch(place, mayOffloadSoon);
         }
     }
 
     /** Postpones a client until all these values were read or lost. */
-    static void await(ServerState server, SsdTier tier, Client client, List<SsdTier.Place> places) {
+    static void await(ServerState server, SsdTier tier, Client client, List<Place> places) {
         Wait<?> wait = server.waitingForSsd().add(client);
         AtomicInteger left = new AtomicInteger(places.size());
         boolean mayOffloadSoon = tier.mayOffloadSoon(places);
-        for (SsdTier.Place place : places) {
+        for (Place place : places) {
             client.connection().fetcher(tier).fetch(place, mayOffloadSoon, () -> {
                 if (left.decrementAndGet() == 0) {
                     wait.wake();

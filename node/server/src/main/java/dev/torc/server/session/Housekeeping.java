@@ -210,7 +210,7 @@ final class Housekeeping implements LoopTask {
         }
         try {
             boolean more = p.freeDiscarded(FREED_SEGMENTS);
-            more |= keyspace.maySweep() && p.sweepDead(SWEPT_SEGMENTS);
+            more |= keyspace.maySweep() && p.tags().sweep(SWEPT_SEGMENTS);
             more |= keyspace.memory().prepareEviction(p);
             if (more) {
                 Arrays.fill(dueMs, 0);

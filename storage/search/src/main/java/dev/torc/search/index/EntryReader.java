@@ -12,6 +12,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.ssd.Place;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -73,11 +74,11 @@ final class EntryReader {
     /** Returns what the visitor makes of a live entry, or null if the key has none of the schema's type. */
     <T> @Nullable T read(Key key, long nowMs, Visitor<T> visitor) {
         Partition partition = keyspace.partitionOf(key);
-        SsdTier.Place copied = null;
+        Place copied = null;
         NativeBuffer copy = null;
         try {
             while (true) {
-                SsdTier.Place place;
+                Place place;
                 partition.lock();
                 try {
                     long record = find(partition, key, nowMs);

@@ -7,6 +7,7 @@ import dev.torc.store.Partition;
 import dev.torc.store.SecondaryIndexes;
 import dev.torc.store.SsdTier;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.ssd.Place;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +111,7 @@ public final class Indexes implements AutoCloseable {
             for (String name : keys) {
                 Key key = buffer.set(name);
                 Partition partition = keyspace.partitionOf(key);
-                SsdTier.Place offloaded;
+                Place offloaded;
                 partition.lock();
                 try {
                     offloaded = IndexedRecords.touch(partition, key, nowMs);

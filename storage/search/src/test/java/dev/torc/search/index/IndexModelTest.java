@@ -212,7 +212,7 @@ class IndexModelTest {
             for (int i = 0; i < store.keyspace.partitions(); i++) {
                 Partition partition = store.keyspace.partition(i);
                 partition.lock();
-                partition.sweepDead(Integer.MAX_VALUE);
+                partition.tags().sweep(Integer.MAX_VALUE);
                 partition.unlock();
             }
         }

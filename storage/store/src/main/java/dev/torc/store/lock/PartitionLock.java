@@ -4,6 +4,7 @@ import dev.torc.memory.CheckedMode;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +105,26 @@ public abstract class PartitionLock extends LockPadding {
                 holder = null;
             }
             HELD.setRelease(this, 0);
+        }
+    }
+
+    /** Runs an action under the lock. Not for the request path, where the lambda would be allocated. */
+    public final void runLocked(Runnable action) {
+        lock();
+        try {
+            action.run();
+        } finally {
+            unlock();
+        }
+    }
+
+    /** Like {@link #runLocked}, with a result. */
+    public final <T extends @Nullable Object> T callLocked(Supplier<T> action) {
+        lock();
+        try {
+            return action.get();
+        } finally {
+            unlock();
         }
     }
 

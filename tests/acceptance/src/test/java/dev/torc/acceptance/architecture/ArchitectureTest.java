@@ -103,6 +103,33 @@ class ArchitectureTest {
         store().check(main);
     }
 
+    /** The tables are public only because the store's own package uses them. */
+    @Test
+    void onlyTheStoreUsesTheTablesOfTags() {
+        assertThat(accessesFrom(resideOutsideOfPackages("dev.torc.store.."))
+                        .filter(target -> target.startsWith("dev.torc.store.tags.")))
+                .isNotEmpty()
+                .allMatch(target ->
+                        target.matches(".*[.](TagReach|TagFigures|TagSweeps.sweepSoon|TagSweeps.isSwept)[.(].*"));
+    }
+
+    /** {@code ValueLookup} decides how a value is read. */
+    @Test
+    void commandsDoNotAskWhetherAValueIsCompressed() {
+        assertThat(accessesFrom(resideInAPackage("dev.torc.commands.."))
+                        .filter(target -> target.startsWith("dev.torc.store.Record.")))
+                .isNotEmpty()
+                .noneMatch(target -> target.matches(".*(isCompressed|storedLength).*"));
+    }
+
+    private static Stream<String> accessesFrom(DescribedPredicate<JavaClass> origin) {
+        return main.stream()
+                .filter(origin)
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .map(access -> access.getTarget().getFullName())
+                .distinct();
+    }
+
     @Test
     void arrowsBetweenPackagesOfSearchRunDownward() {
         search().check(main);
@@ -359,6 +386,8 @@ class ArchitectureTest {
                         "store.types",
                         "store.curve",
                         "store.compression",
+                        "store.ssd",
+                        "store.tags",
                         "store.eviction",
                         "store.notes",
                         "store.lock",
@@ -377,6 +406,10 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("store.hashing")
                 .whereLayer("store.compression")
                 .mayNotAccessAnyLayer()
+                .whereLayer("store.ssd")
+                .mayNotAccessAnyLayer()
+                .whereLayer("store.tags")
+                .mayOnlyAccessLayers("store.hashing")
                 .whereLayer("store.lock")
                 .mayNotAccessAnyLayer()
                 .whereLayer("store.hashing")

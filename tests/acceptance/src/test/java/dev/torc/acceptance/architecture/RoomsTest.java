@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.Project;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.FieldRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.nio.file.DirectoryStream;
@@ -20,9 +21,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the table of rooms in a large package's {@code package-info.java} with the compiled classes. */
 class RoomsTest {
@@ -48,6 +51,51 @@ class RoomsTest {
         assertThat(faults(Files.readString(table), references(root.resolve("target/classes"), packagePath)))
                 .as("move the code to the room that may do this, or change the table in " + table)
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compression", "ssd", "tags"})
+    void aFeatureAndTheRestOfTheStoreMeetOnlyInMethods(String feature) throws IOException {
+        assertThat(fieldsAcrossTheWallOf(feature))
+                .as("call a method, or pass the object to the constructor")
+                .isEmpty();
+    }
+
+    @Test
+    void theRuleAboutFieldsFindsThoseOfTheCore() throws IOException {
+        assertThat(fieldsAcrossTheWallOf("editors")).contains("StringEditor uses Partition.heap");
+    }
+
+    /**
+     * Returns where a room of the store uses a field of Partition, and where others use its fields or one of its types.
+     */
+    private static Set<String> fieldsAcrossTheWallOf(String name) throws IOException {
+        Path root = Project.ROOT.resolve("storage/store");
+        List<String> inside =
+                rooms(Files.readString(root.resolve("src/main/java/dev/torc/store/package-info.java"))).stream()
+                        .filter(room -> room.name.equals(name))
+                        .flatMap(room -> Stream.concat(room.shared.stream(), room.own.stream()))
+                        .toList();
+        assertThat(inside).isNotEmpty();
+        Set<String> found = new TreeSet<>();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(root.resolve("target/classes/dev/torc/store"), "[A-Z]*.class")) {
+            for (Path file : files) {
+                String user = file.getFileName().toString().replaceFirst("[$.].*", "");
+                for (PoolEntry entry : ClassFile.of().parse(file).constantPool()) {
+                    if (entry instanceof FieldRefEntry field) {
+                        String owner = field.owner().asSymbol().displayName();
+                        boolean reachesIn = inside.contains(owner)
+                                || !owner.equals(user)
+                                        && inside.contains(field.typeSymbol().displayName());
+                        if (inside.contains(user) ? owner.equals("Partition") : reachesIn) {
+                            found.add(user + " uses " + owner + "." + field.name());
+                        }
+                    }
+                }
+            }
+        }
+        return found;
     }
 
     @Test
@@ -79,14 +127,7 @@ class RoomsTest {
     private static Set<String> faults(String table, Map<String, Set<String>> references) {
         Set<String> faults = new TreeSet<>();
         Map<String, Room> roomOf = new HashMap<>();
-        List<Room> rooms = ROOM.matcher(table)
-                .results()
-                .map(room -> new Room(
-                        room.group(1),
-                        names(room.group(2), "shared"),
-                        names(room.group(2), "own"),
-                        names(room.group(2), "uses")))
-                .toList();
+        List<Room> rooms = rooms(table);
         for (Room room : rooms) {
             for (List<String> types : List.of(room.shared, room.own)) {
                 for (String type : types) {
@@ -102,6 +143,17 @@ class RoomsTest {
                 .filter(type -> !roomOf.containsKey(type))
                 .forEach(type -> faults.add(type + " is in no room"));
         return faults.isEmpty() ? faultsOfUse(rooms, roomOf, references) : faults;
+    }
+
+    private static List<Room> rooms(String table) {
+        return ROOM.matcher(table)
+                .results()
+                .map(room -> new Room(
+                        room.group(1),
+                        names(room.group(2), "shared"),
+                        names(room.group(2), "own"),
+                        names(room.group(2), "uses")))
+                .toList();
     }
 
     private static Set<String> faultsOfUse(

@@ -9,6 +9,7 @@ import dev.torc.store.Record;
 import dev.torc.store.SsdTier;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.hashing.Key;
+import dev.torc.store.ssd.Place;
 import dev.torc.tier.ValueLog;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -84,7 +85,7 @@ final class ModelCache implements AutoCloseable {
     private boolean get(Partition partition, TraceRequest request) {
         long record = find(partition);
         if (tier != null && record != 0 && Record.isOffloaded(record)) {
-            SsdTier.Place place = SsdTier.place(0, key.hash(), record);
+            Place place = SsdTier.place(0, key.hash(), record);
             tier.threads().fetch(place, tier.mayOffloadSoon(List.of(place)), () -> ssdHits++);
             record = find(partition);
         }

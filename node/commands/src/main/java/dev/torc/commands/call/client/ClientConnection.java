@@ -2,8 +2,8 @@ package dev.torc.commands.call.client;
 
 import dev.torc.protocol.reply.BufferPool;
 import dev.torc.protocol.reply.Push;
-import dev.torc.store.Fetcher;
 import dev.torc.store.SsdTier;
+import dev.torc.store.ssd.Fetcher;
 
 /** A client's connection as commands see it. Any thread. */
 public interface ClientConnection {

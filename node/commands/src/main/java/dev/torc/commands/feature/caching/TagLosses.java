@@ -1,7 +1,7 @@
 package dev.torc.commands.feature.caching;
 
 import dev.torc.commands.call.ServerState;
-import dev.torc.store.TagFigures;
+import dev.torc.store.tags.TagFigures;
 import dev.torc.text.Plural;
 
 /** Says in the log that values were refused because of their tags, or that wrong numbers came. One thread. */

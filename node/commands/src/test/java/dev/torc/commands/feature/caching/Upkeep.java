@@ -15,7 +15,7 @@ final class Upkeep {
         for (int i = 0; i < keyspace.partitions(); i++) {
             Partition partition = keyspace.partition(i);
             partition.lock();
-            while (partition.sweepDead(1)) {}
+            while (partition.tags().sweep(1)) {}
             partition.unlock();
         }
         while (keyspace.invalidations().tidy(server.nowMs())) {}

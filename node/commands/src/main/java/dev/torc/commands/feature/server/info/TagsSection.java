@@ -1,6 +1,6 @@
 package dev.torc.commands.feature.server.info;
 
-import dev.torc.store.TagFigures;
+import dev.torc.store.tags.TagFigures;
 
 /** INFO's section about invalidations of tags. A server without tags has none. */
 final class TagsSection {

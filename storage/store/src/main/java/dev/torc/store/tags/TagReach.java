@@ -1,4 +1,4 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
 import dev.torc.memory.Memory;
 
@@ -14,23 +14,23 @@ public final class TagReach {
     /** The reach of all keys. */
     public static final int ALL = -1;
 
-    static final int AREAS = 16;
+    public static final int AREAS = 16;
 
     /** Only so many bytes of a name are searched for a colon. */
     private static final int FAMILY_BYTES_MAX = 32;
 
     private TagReach() {}
 
-    static int of(long hash, long key, int keyLength) {
+    public static int of(long hash, long key, int keyLength) {
         int name = 0;
         for (int i = 0; i < Math.min(keyLength, FAMILY_BYTES_MAX); i++) {
             byte next = Memory.getByte(key + i);
             if (next == ':') {
-                return 1 << (hash >>> 60) | family(name);
+                return 1 << areaOf(hash) | family(name);
             }
             name = 31 * name + next;
         }
-        return 1 << (hash >>> 60);
+        return 1 << areaOf(hash);
     }
 
     private static int family(int name) {
@@ -51,12 +51,12 @@ public final class TagReach {
     }
 
     /** Returns the areas of a reach, one bit each. */
-    static int areas(int reach) {
+    public static int areas(int reach) {
         return reach & (1 << AREAS) - 1;
     }
 
-    /** Returns whether a partition lies in one of a reach's areas. */
-    public static boolean includes(int reach, Partition partition) {
-        return (reach >>> (partition.firstHash() >>> 60) & 1) != 0;
+    /** Returns the area of a key's hash. */
+    public static int areaOf(long hash) {
+        return (int) (hash >>> 60);
     }
 }

@@ -1,8 +1,11 @@
-package dev.torc.store;
+package dev.torc.store.ssd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.store.SsdTier.Place;
+import dev.torc.store.KeyspaceMemory;
+import dev.torc.store.Record;
+import dev.torc.store.SsdTier;
+import dev.torc.store.StoreFixture;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.tier.HeldReads;
 import dev.torc.tier.MemoryDrive;
@@ -41,12 +44,7 @@ class LoopFetcherTest {
         memory.evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW);
         for (int i = 0; i < KEYS; i++) {
             store.set(0, name(i), value(i), Record.NEVER, NOW);
-            boolean left = store.locked(name(i), (partition, key) -> {
-                Index index = partition.databases.indexForWriting(0);
-                long slot = index.locateRecord(key.hash(), partition.findDeadOrAlive(0, key));
-                return partition.offloaded.offload(tier, 0, slot, key.hash(), true);
-            });
-            assertThat(left).isTrue();
+            assertThat(store.offload(name(i))).isTrue();
             while (tier.work()) {}
         }
     }

@@ -1,4 +1,4 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
 import dev.torc.store.hashing.TagHash;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,22 +14,22 @@ import java.util.concurrent.atomic.LongAdder;
  *
  * <p>Thread-safe: each part is its own lock.
  */
-final class UsedTags {
+public final class UsedTags {
     static final int PARTS = 1 << 10;
 
     private final TagTable[] parts;
     private final LongAdder size = new LongAdder();
 
-    UsedTags(CountedHeap memory) {
+    public UsedTags(TableMemory memory) {
         this.parts = TagTable.parts(PARTS, memory);
     }
 
-    long size() {
+    public long size() {
         return size.sum();
     }
 
     /** Notes that an entry within this reach has the tag during a round. */
-    void add(long tag, int reach, int round) {
+    public void add(long tag, int reach, int round) {
         TagTable part = parts[TagTable.partOf(tag, PARTS)];
         synchronized (part) {
             if (part.put(tag, part.get(tag) | bits(reach, round))) {
@@ -42,7 +42,7 @@ final class UsedTags {
      * Returns the reach of the entries that an invalidation of this tag may concern, or 0 if there are none. Families
      * are seldom invalidated, so writes do not report them, and they reach all keys.
      */
-    int reach(long tag) {
+    public int reach(long tag) {
         if (TagHash.isFamily(tag)) {
             return TagReach.ALL;
         }

@@ -1,26 +1,42 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers the invalidations. A number is a Unix time in milliseconds, followed by a count. Thread-safe. */
-final class InvalidationCounter {
-    static final int COUNT_BITS = 16;
+public final class InvalidationCounter {
+    public static final int COUNT_BITS = 16;
 
     /** How far another server's clock may be behind. */
-    static final long SKEW_MS = 5_000;
+    public static final long SKEW_MS = 5_000;
 
     private final AtomicLong last = new AtomicLong();
 
-    /** Null while nobody asks for the age of invalidations. */
-    volatile @Nullable InvalidationTimes times;
+    private volatile @Nullable InvalidationTimes times;
 
-    long last() {
+    public long last() {
         return last.get();
     }
 
+    /** Returns null while nobody asks for the age of invalidations. */
+    public @Nullable InvalidationTimes times() {
+        return times;
+    }
+
+    /** Keeps the times of the invalidations of the last {@code ms}, or none for 0. */
+    public void keepTimes(long ms, LongSupplier clockMs) {
+        InvalidationTimes kept =
+                ms == 0 ? null : Objects.requireNonNullElseGet(times, () -> new InvalidationTimes(clockMs));
+        if (kept != null) {
+            kept.span(ms);
+        }
+        times = kept;
+    }
+
     /** Makes sure that later numbers are above this one. */
-    void raise(long number) {
+    public void raise(long number) {
         if (number > last.get()) {
             last.accumulateAndGet(number, Math::max);
         }
@@ -29,7 +45,7 @@ final class InvalidationCounter {
     /**
      * Takes the number of an invalidation from a primary or a journal. It counts as recent unless it is clearly old.
      */
-    void repeat(long number, long nowMs) {
+    public void repeat(long number, long nowMs) {
         if (times instanceof InvalidationTimes wanted && number >>> COUNT_BITS >= nowMs - wanted.spanMs() - SKEW_MS) {
             wanted.add(Math.min(last.get(), number - 1));
         }
@@ -37,7 +53,7 @@ final class InvalidationCounter {
     }
 
     /** Returns a new number for this time. No two calls get the same. */
-    long draw(long nowMs) {
+    public long draw(long nowMs) {
         if (times instanceof InvalidationTimes wanted) {
             wanted.add(last.get());
         }

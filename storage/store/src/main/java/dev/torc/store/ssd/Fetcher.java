@@ -1,4 +1,4 @@
-package dev.torc.store;
+package dev.torc.store.ssd;
 
 /** Brings values from the SSD back to memory. Its caller does not wait for the drive. */
 public interface Fetcher {
@@ -8,11 +8,11 @@ public interface Fetcher {
     /**
      * Begins to bring a value back. If it cannot be read, the key is missing afterwards.
      *
-     * @param mayOffloadSoon see {@link SsdTier#mayOffloadSoon}
+     * @param mayOffloadSoon whether the value may join the {@link ReadOnceValues}
      * @param whenDone called on any thread
      */
-    void fetch(SsdTier.Place from, boolean mayOffloadSoon, Runnable whenDone);
+    void fetch(Place from, boolean mayOffloadSoon, Runnable whenDone);
 
     /** Begins to bring back a value that nobody waits for yet, unless the SSD is busy. */
-    void prefetch(SsdTier.Place from, boolean mayOffloadSoon);
+    void prefetch(Place from, boolean mayOffloadSoon);
 }

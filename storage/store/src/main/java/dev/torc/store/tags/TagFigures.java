@@ -1,4 +1,4 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
 /**
  * What invalidations have done so far, and what they take now.

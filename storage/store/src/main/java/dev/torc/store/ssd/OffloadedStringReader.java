@@ -1,4 +1,4 @@
-package dev.torc.store;
+package dev.torc.store.ssd;
 
 import dev.torc.memory.Memory;
 import dev.torc.tier.ReadBuffer;
@@ -11,11 +11,11 @@ public final class OffloadedStringReader implements AutoCloseable {
     /** Bytes of the strings that are read together. */
     private static final long AHEAD = 1 << 20;
 
-    private final SsdTier tier;
+    private final SsdReader tier;
     private final ReadBuffer buffer;
     private Map<Long, byte[]> known = Map.of();
 
-    public OffloadedStringReader(SsdTier tier) {
+    public OffloadedStringReader(SsdReader tier) {
         this.tier = tier;
         this.buffer = tier.take();
     }
@@ -28,7 +28,7 @@ public final class OffloadedStringReader implements AutoCloseable {
      * @throws IllegalStateException if it is lost and its key must stay. The journal may have a later change of a part
      *     of it, which needs the rest
      */
-    public long read(SsdTier.Place place, LongFunction<List<SsdTier.Place>> next) {
+    public long read(Place place, LongFunction<List<Place>> next) {
         byte[] value = known.get(place.position());
         if (value == null) {
             known = tier.readAll(next.apply(AHEAD));

@@ -1,6 +1,5 @@
-package dev.torc.store;
+package dev.torc.store.ssd;
 
-import dev.torc.store.SsdTier.Place;
 import dev.torc.tier.ReadBuffer;
 import dev.torc.tier.ReadQueue;
 import dev.torc.tier.ValueLog;
@@ -30,7 +29,7 @@ public final class LoopFetcher implements Fetcher {
 
     private record Fetch(Place place, boolean mayOffloadSoon, List<Runnable> whenDone) {}
 
-    private final SsdTier tier;
+    private final SsdReader tier;
     private final ValueLog log;
     private final ReadQueue queue;
     private final Executor later;
@@ -50,7 +49,7 @@ public final class LoopFetcher implements Fetcher {
     private boolean willSubmit;
 
     /** @param later runs a task on the loop, after the turns of its connections and with no lock held */
-    LoopFetcher(SsdTier tier, ReadQueue queue, Executor later) {
+    LoopFetcher(SsdReader tier, ReadQueue queue, Executor later) {
         this.tier = tier;
         this.log = tier.log();
         this.queue = queue;

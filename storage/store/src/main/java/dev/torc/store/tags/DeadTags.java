@@ -1,4 +1,4 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
 import dev.torc.store.hashing.TagHash;
 import java.util.ArrayList;
@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Guarded by the partition's lock.
  */
-final class DeadTags {
+public final class DeadTags {
     private static final int PARTS = 32;
 
     /** The dead tags of the partitions in one area of a {@link TagReach}. Guarded by all of their locks together. */
-    static final class Area {
-        private final CountedHeap memory;
+    public static final class Area {
+        private final TableMemory memory;
         private final List<DeadTags> partitions = new ArrayList<>();
 
-        Area(CountedHeap memory) {
+        public Area(TableMemory memory) {
             this.memory = memory;
         }
 
         /** Returns the dead tags of a further partition. Called only while the keyspace is created. */
-        DeadTags join() {
+        public DeadTags join() {
             partitions.add(new DeadTags(memory));
             return partitions.getLast();
         }
@@ -41,7 +41,7 @@ final class DeadTags {
          *
          * @param round the current {@link TagSweeps#round}
          */
-        void add(long tag, long number, int round) {
+        public void add(long tag, long number, int round) {
             DeadTags first = partitions.getFirst();
             if (partitions.size() == 1) {
                 first.add(tag, number);
@@ -123,7 +123,7 @@ final class DeadTags {
         }
     }
 
-    private final CountedHeap memory;
+    private final TableMemory memory;
     private final List<Layer> layers = new ArrayList<>();
     private final List<Layer> atCut = new ArrayList<>();
     private final List<Layer> inSweep = new ArrayList<>();
@@ -136,21 +136,21 @@ final class DeadTags {
 
     private volatile int rows;
 
-    private DeadTags(CountedHeap memory) {
+    private DeadTags(TableMemory memory) {
         this.memory = memory;
     }
 
     /** Returns the number of rows. Shared ones count in one partition only. Needs no lock. */
-    int rows() {
+    public int rows() {
         return rows;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return layers.isEmpty();
     }
 
     /** Returns the highest number of all rows, or 0. */
-    long newest() {
+    public long newest() {
         long newest = 0;
         for (int i = 0; i < layers.size(); i++) {
             newest = Math.max(newest, layers.get(i).newest);
@@ -159,12 +159,12 @@ final class DeadTags {
     }
 
     /** Adds a row for this partition alone. */
-    void add(long tag, long number) {
+    public void add(long tag, long number) {
         ownLayer().add(tag, number);
     }
 
     /** Adds a row that concerns every tag. */
-    void addAll(long number) {
+    public void addAll(long number) {
         ownLayer().addAll(number);
     }
 
@@ -177,12 +177,12 @@ final class DeadTags {
     }
 
     /** Returns the number of the last invalidation that concerns a tag, or 0. */
-    long numberOf(long tag) {
+    public long numberOf(long tag) {
         return numberIn(layers, tag);
     }
 
     /** Returns what {@link #numberOf} returned at the moment of {@link #beginCut}. */
-    long numberAtCut(long tag) {
+    public long numberAtCut(long tag) {
         return numberIn(atCut, tag);
     }
 
@@ -195,14 +195,14 @@ final class DeadTags {
     }
 
     /** Closes the layers that this round frees. A shared one of an earlier round gets no more rows anyway. */
-    void beginSweep(int round) {
+    public void beginSweep(int round) {
         own = null;
         inSweep.clear();
         layers.stream().filter(layer -> layer.round != round).forEach(inSweep::add);
     }
 
     /** Drops the rows that {@link #beginSweep} has closed, because their entries are freed. */
-    void endSweep() {
+    public void endSweep() {
         inSweep.stream().filter(layer -> !atCut.contains(layer)).forEach(Layer::letGo);
         layers.removeAll(inSweep);
         inSweep.clear();
@@ -213,7 +213,7 @@ final class DeadTags {
     }
 
     /** Drops all rows. Called for all partitions under all their locks. */
-    void clear() {
+    public void clear() {
         own = null;
         shared = null;
         inSweep.clear();
@@ -222,18 +222,18 @@ final class DeadTags {
     }
 
     /** Closes all layers. Called for all partitions under all their locks. */
-    void beginCut() {
+    public void beginCut() {
         own = null;
         shared = null;
         atCut.addAll(layers);
     }
 
     /** Returns whether there were rows at {@link #beginCut}. */
-    boolean hadRowsAtCut() {
+    public boolean hadRowsAtCut() {
         return !atCut.isEmpty();
     }
 
-    void endCut() {
+    public void endCut() {
         atCut.stream().filter(layer -> !layers.contains(layer)).forEach(Layer::letGo);
         atCut.clear();
     }

@@ -1,10 +1,13 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
 import dev.torc.store.hashing.TagHash;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * Invalidations that values on their way must still be checked against: values that clients load under a lease, and
@@ -15,8 +18,11 @@ import java.util.function.LongUnaryOperator;
  *
  * <p>Thread-safe: each part is its own lock.
  */
-final class RecentTags {
-    static final int PARTS = 1 << 8;
+public final class RecentTags {
+    public static final int PARTS = 1 << 8;
+
+    /** How long a tag that had entries is remembered, so that RESTORE does not bring one of them back. */
+    public static final long KEPT_MS = 60_000;
 
     /** The rows may take one in so many bytes of {@code maxmemory} while there is room. */
     private static final int SHARE = 16;
@@ -27,7 +33,8 @@ final class RecentTags {
     private static final long BYTES_WITHOUT_LIMIT = 256 << 20;
     private static final int PART_ROWS_MIN = 16;
 
-    private final KeyspaceMemory total;
+    private final LongSupplier maxmemory;
+    private final LongPredicate isShortOf;
     private final OldestLease oldestLease;
 
     /** Returns for a Unix time the number above which all invalidations are needed. */
@@ -53,26 +60,32 @@ final class RecentTags {
 
     private final AtomicInteger nextToTidy = new AtomicInteger();
 
-    RecentTags(CountedHeap memory, KeyspaceMemory total, OldestLease oldestLease, LongUnaryOperator neededAbove) {
+    public RecentTags(
+            TableMemory memory,
+            LongSupplier maxmemory,
+            LongPredicate isShortOf,
+            OldestLease oldestLease,
+            LongUnaryOperator neededAbove) {
         this.parts = TagTable.parts(PARTS, memory);
-        this.total = total;
+        this.maxmemory = maxmemory;
+        this.isShortOf = isShortOf;
         this.oldestLease = oldestLease;
         this.neededAbove = neededAbove;
     }
 
-    long size() {
+    public long size() {
         return size.sum();
     }
 
     /** Returns how many rows were dropped early for lack of memory. */
-    long dropped() {
+    public long dropped() {
         return dropped.get();
     }
 
     /** @param allAbove result of {@link #neededAbove}. Tags that had entries are kept for a while in any case */
     private static boolean isNeeded(long value, long allAbove, long nowMs) {
         return value >>> 1 > allAbove
-                || (value & 1) != 0 && value >>> 1 > nowMs - Invalidations.KEPT_MS << InvalidationCounter.COUNT_BITS;
+                || (value & 1) != 0 && value >>> 1 > nowMs - KEPT_MS << InvalidationCounter.COUNT_BITS;
     }
 
     /**
@@ -85,7 +98,7 @@ final class RecentTags {
     }
 
     /** Remembers an invalidation if it is needed, and returns whether it is. If not, nothing is written. */
-    boolean add(long tag, long number, boolean hadEntries, long nowMs) {
+    public boolean add(long tag, long number, boolean hadEntries, long nowMs) {
         long value = number << 1 | (hadEntries ? 1 : 0);
         if (!isNeeded(value, neededAbove.applyAsLong(nowMs), nowMs)) {
             return false;
@@ -144,22 +157,28 @@ final class RecentTags {
     }
 
     /** Returns the highest number of a row that was dropped. */
-    long forgotten() {
+    public long forgotten() {
         return forgotten.get();
     }
 
-    /** Visits the hash and the number of each row of a part. */
-    void forEach(int index, TagTable.RowVisitor visitor) {
+    /** Returns the hash and the number of each row of a part, in pairs. Marked hashes are left out. */
+    public long[] unmarkedRows(int index) {
+        LongStream.Builder pairs = LongStream.builder();
         synchronized (parts[index]) {
-            parts[index].forEach((tag, value) -> visitor.visit(tag, value >>> 1));
+            parts[index].forEach((tag, value) -> {
+                if (tag == TagHash.unmarked(tag)) {
+                    pairs.add(tag).add(value >>> 1);
+                }
+            });
         }
+        return pairs.build().toArray();
     }
 
     /** Returns how many rows a part may keep when it is rebuilt. It has room for almost twice as many then. */
     private int partRowsMax() {
-        long limit = total.maxmemory();
+        long limit = maxmemory.getAsLong();
         long bytes =
-                limit == 0 ? BYTES_WITHOUT_LIMIT : limit / (total.isShortOf(limit / SHARE) ? SHARE_WHEN_FULL : SHARE);
+                limit == 0 ? BYTES_WITHOUT_LIMIT : limit / (isShortOf.test(limit / SHARE) ? SHARE_WHEN_FULL : SHARE);
         return (int) Math.max(PART_ROWS_MIN, bytes / PARTS / TagTable.ROW_BYTES / 2);
     }
 
@@ -186,7 +205,7 @@ final class RecentTags {
     }
 
     /** Returns the number in the row with exactly this hash, or 0. */
-    long numberOf(long tag) {
+    public long numberOf(long tag) {
         TagTable part = parts[TagTable.partOf(tag, PARTS)];
         synchronized (part) {
             return part.get(tag) >>> 1;
@@ -194,12 +213,12 @@ final class RecentTags {
     }
 
     /** Returns whether an invalidation with a higher number than this one is known to concern a tag. */
-    boolean hasAfter(long tag, long number) {
+    public boolean hasAfter(long tag, long number) {
         return highest(tag) > number || number < lastOfFamily.get() && highest(TagHash.familyOf(tag)) > number;
     }
 
     /** Returns the highest number in the rows that concern a hash, or 0. */
-    long highest(long tag) {
+    public long highest(long tag) {
         TagTable part = parts[TagTable.partOf(tag, PARTS)];
         synchronized (part) {
             return part.highest(tag) >>> 1;
@@ -207,7 +226,7 @@ final class RecentTags {
     }
 
     /** Returns whether an invalidation with a higher number than this one was dropped, and may be needed. */
-    boolean mayHaveLost(long tag, long number) {
+    public boolean mayHaveLost(long tag, long number) {
         return mayHaveLostRow(tag, number)
                 || number < lastOfFamily.get() && mayHaveLostRow(TagHash.ALL_FAMILIES, number);
     }
@@ -220,7 +239,7 @@ final class RecentTags {
     }
 
     /** Frees rows that are not needed any more. Visits about so many rows, and each part once at most. */
-    void tidy(int rows, long nowMs) {
+    public void tidy(int rows, long nowMs) {
         tidiedMs = nowMs;
         if (size() == 0) {
             return;
@@ -242,7 +261,7 @@ final class RecentTags {
     }
 
     /** Forgets everything. */
-    void clear() {
+    public void clear() {
         for (int i = 0; i < PARTS; i++) {
             synchronized (parts[i]) {
                 rebuild(parts[i], _ -> 0);

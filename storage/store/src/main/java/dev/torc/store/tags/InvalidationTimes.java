@@ -1,4 +1,4 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
 import java.util.function.LongSupplier;
 
@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * <p>Time is divided into steps, and a ring has an entry for each step with an invalidation. All results err towards
  * "more recent". Thread-safe; readers take no lock.
  */
-final class InvalidationTimes {
+public final class InvalidationTimes {
     private static final int ENTRIES = 4_096;
 
     /** Readers use only the newer half of the ring, so that no writer overtakes them. */
@@ -35,7 +35,7 @@ final class InvalidationTimes {
         spanMs = ms;
     }
 
-    long spanMs() {
+    public long spanMs() {
         return spanMs;
     }
 
@@ -66,14 +66,14 @@ final class InvalidationTimes {
     /**
      * Returns a number below those of all invalidations of the last {@code ms}, or Long.MAX_VALUE if there was none.
      */
-    long floorOfLast(long ms) {
+    public long floorOfLast(long ms) {
         long end = count;
         long first = firstAtLeast(endsMs, clockMs.getAsLong() - ms, end);
         return first == end ? Long.MAX_VALUE : floors[indexOf(first)];
     }
 
     /** Returns how many milliseconds ago the invalidation with this number happened, or Long.MAX_VALUE if long ago. */
-    long ageMs(long number) {
+    public long ageMs(long number) {
         long end = count;
         long step = firstAtLeast(floors, number, end) - 1;
         return step < Math.max(0, end - READABLE)

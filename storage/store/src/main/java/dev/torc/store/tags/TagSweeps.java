@@ -1,12 +1,13 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /**
- * Decides when all partitions are swept. In one <em>round</em>, each {@link DeadEntrySweeper} frees its dead entries
- * and its {@link DeadTags}, and reports the tags of its living entries. Then the {@link UsedTags} drop all others.
+ * Decides when all partitions are swept. In one <em>round</em>, each partition frees its dead entries and its
+ * {@link DeadTags}, and reports the tags of its living entries. Then the {@link UsedTags} drop all others.
  *
  * <p>A round visits every entry, so a pause follows it. Only work in proportion to the entries, or a tool that waits,
  * ends the pause early.
@@ -21,7 +22,9 @@ public final class TagSweeps {
     /** Fewer rows than this are not worth a round of their own. */
     private static final int FEW_ROWS = 4_096;
 
-    private final Keyspace keyspace;
+    private final int partitions;
+    private final LongSupplier keyCount;
+    private final LongSupplier deadRowCount;
     private final UsedTags used;
     private final AtomicInteger round = new AtomicInteger();
     private final AtomicInteger swept = new AtomicInteger();
@@ -48,31 +51,33 @@ public final class TagSweeps {
     private long usedAfterRound;
     private long keysMostSinceRound;
 
-    TagSweeps(Keyspace keyspace, UsedTags used) {
-        this.keyspace = keyspace;
+    public TagSweeps(int partitions, LongSupplier keyCount, LongSupplier deadRowCount, UsedTags used) {
+        this.partitions = partitions;
+        this.keyCount = keyCount;
+        this.deadRowCount = deadRowCount;
         this.used = used;
         hits.increment();
     }
 
     /** Returns the number of the current round, or 0 before the first one. Needs no lock. */
-    int round() {
+    public int round() {
         return round.get();
     }
 
     /** Counts an invalidation that met entries. Their partition is locked. */
-    void hit() {
+    public void hit() {
         hits.increment();
     }
 
     /** Returns whether any invalidation has met entries. Needs no lock. */
-    boolean hasHits() {
+    public boolean hasHits() {
         return hits.sum() > 1;
     }
 
     /** Counts a partition that has finished the current round. */
-    void swept() {
+    public void swept() {
         long covered = sweeping;
-        if (swept.incrementAndGet() == keyspace.partitions()) {
+        if (swept.incrementAndGet() == partitions) {
             sweptUpTo = covered;
         }
     }
@@ -93,9 +98,9 @@ public final class TagSweeps {
      * @param rows about how many rows may be visited
      * @return whether there is more to do now
      */
-    boolean run(int rows, long nowMs) {
+    public boolean run(int rows, long nowMs) {
         if (nextPart < UsedTags.PARTS) {
-            if (swept.get() < keyspace.partitions()) {
+            if (swept.get() < partitions) {
                 return false;
             }
             for (int visited = 0; visited < rows && nextPart < UsedTags.PARTS; nextPart++) {
@@ -106,7 +111,7 @@ public final class TagSweeps {
             }
             pauseEndsMs = nowMs + Math.clamp(PAUSE_FACTOR * (nowMs - beganMs), PAUSE_MIN_MS, PAUSE_MAX_MS);
             usedAfterRound = used.size();
-            keysMostSinceRound = keyspace.size();
+            keysMostSinceRound = keyCount.getAsLong();
         }
         if (sweeping < wanted.get() || isDue(nowMs)) {
             beganMs = nowMs;
@@ -122,9 +127,9 @@ public final class TagSweeps {
         if (used.size() == 0 && (!hasHits() || sweeping >= hits.sum())) {
             return false;
         }
-        long keys = keyspace.size();
+        long keys = keyCount.getAsLong();
         keysMostSinceRound = Math.max(keysMostSinceRound, keys);
-        long deadRows = keyspace.sum(partition -> partition.tags().dead().rows());
+        long deadRows = deadRowCount.getAsLong();
         long newRows = used.size() - usedAfterRound;
         if (deadRows > FEW_ROWS + keys / 4 || newRows > FEW_ROWS + usedAfterRound / 2 + keys / 4) {
             return true;

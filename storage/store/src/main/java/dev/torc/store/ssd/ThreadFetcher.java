@@ -1,6 +1,5 @@
-package dev.torc.store;
+package dev.torc.store.ssd;
 
-import dev.torc.store.SsdTier.Place;
 import dev.torc.tier.ReadBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,14 +9,14 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Fetches values on threads that wait for the drive. That works on every system. Any thread may call this. */
 final class ThreadFetcher implements Fetcher {
-    private final SsdTier tier;
+    private final SsdReader tier;
     private final Executor readers;
     private final LongAdder reads = new LongAdder();
 
     /** All clients that need a value wait for the same read. */
     private final Map<Place, CompletableFuture<Place>> pending = new ConcurrentHashMap<>();
 
-    ThreadFetcher(SsdTier tier, Executor readers) {
+    ThreadFetcher(SsdReader tier, Executor readers) {
         this.tier = tier;
         this.readers = readers;
     }

@@ -1,4 +1,4 @@
-package dev.torc.store;
+package dev.torc.store.tags;
 
 import dev.torc.memory.Memory;
 import dev.torc.store.hashing.TagHash;
@@ -15,17 +15,17 @@ final class TagTable {
     static final int ROW_BYTES = 16;
     private static final int CAPACITY_MIN = 8;
 
-    private final CountedHeap memory;
+    private final TableMemory memory;
     private long rows;
     private int capacity;
     private int size;
 
-    TagTable(CountedHeap memory) {
+    TagTable(TableMemory memory) {
         this.memory = memory;
     }
 
     /** Returns so many empty tables, a power of two. They take no memory outside the Java heap yet. */
-    static TagTable[] parts(int count, CountedHeap memory) {
+    static TagTable[] parts(int count, TableMemory memory) {
         TagTable[] parts = new TagTable[count];
         for (int i = 0; i < count; i++) {
             parts[i] = new TagTable(memory);

@@ -1,9 +1,9 @@
-package dev.torc.store;
+package dev.torc.store.ssd;
 
-import dev.torc.store.SsdTier.Place;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Any thread may call this.
  */
-final class ReadOnceValues {
+public final class ReadOnceValues {
     /** Such values may take this part of the memory limit before the oldest has to leave. */
     private static final int MEMORY_PART = 16;
 
@@ -25,8 +25,7 @@ final class ReadOnceValues {
 
     private static final int REMEMBERED_MAX = 1 << 18;
 
-    private final SsdTier tier;
-    private final Keyspace keyspace;
+    private final LongSupplier maxmemory;
 
     /** Halves of the hashes of keys that were read lately. A key overwrites the one that had its cell. */
     private final int[] remembered = new int[REMEMBERED_MAX];
@@ -34,17 +33,16 @@ final class ReadOnceValues {
     private final Queue<Place> queue = new ArrayDeque<>();
     private long queuedBytes;
 
-    ReadOnceValues(SsdTier tier, Keyspace keyspace) {
-        this.tier = tier;
-        this.keyspace = keyspace;
+    public ReadOnceValues(LongSupplier maxmemory) {
+        this.maxmemory = maxmemory;
     }
 
     private long bytesMax() {
-        return keyspace.memory().maxmemory() / MEMORY_PART;
+        return maxmemory.getAsLong() / MEMORY_PART;
     }
 
-    /** See {@link SsdTier#mayOffloadSoon}. */
-    boolean haveRoomFor(List<Place> places) {
+    /** Whether all of a command's values can wait here until the last one has arrived. */
+    public boolean haveRoomFor(List<Place> places) {
         long bytes = 0;
         for (Place place : places) {
             bytes += place.length();
@@ -53,9 +51,9 @@ final class ReadOnceValues {
     }
 
     /** Queues a value that comes back to memory, unless it was read lately. */
-    synchronized void add(Place place) {
+    public synchronized void add(Place place) {
         // About as many keys are remembered as memory has room for such values.
-        int cells = Math.clamp(keyspace.memory().maxmemory() / Math.max(1, place.length()), 1, REMEMBERED_MAX);
+        int cells = Math.clamp(maxmemory.getAsLong() / Math.max(1, place.length()), 1, REMEMBERED_MAX);
         int cell = Integer.remainderUnsigned((int) place.hash(), cells);
         int mark = (int) (place.hash() >>> Integer.SIZE);
         if (remembered[cell] == mark) {
@@ -69,19 +67,8 @@ final class ReadOnceValues {
         queuedBytes += place.length();
     }
 
-    /** Sends the oldest values back to the SSD while memory lacks so many bytes. No lock may be held. */
-    void makeRoom(int bytes) {
-        long freed = 0;
-        while (freed < bytes && keyspace.memory().isShortOf(bytes)) {
-            Place oldest = nextToOffload();
-            if (oldest == null) {
-                return;
-            }
-            freed += offload(oldest) ? oldest.length() : 0;
-        }
-    }
-
-    private synchronized @Nullable Place nextToOffload() {
+    /** Removes and returns the oldest value if there are too many. */
+    public synchronized @Nullable Place nextToOffload() {
         return queue.size() < VALUES_MAX && queuedBytes <= bytesMax() ? null : removeOldest();
     }
 
@@ -89,15 +76,5 @@ final class ReadOnceValues {
         Place oldest = queue.remove();
         queuedBytes -= oldest.length();
         return oldest;
-    }
-
-    private boolean offload(Place oldest) {
-        Partition partition = keyspace.partitionOf(oldest.hash());
-        partition.lock();
-        try {
-            return partition.offloaded.offloadAgain(tier, oldest);
-        } finally {
-            partition.unlock();
-        }
     }
 }
