@@ -206,16 +206,13 @@ public final class RangeSource implements AutoCloseable {
      */
     private List<Place> away(Partition partition, HashRange range) {
         List<Place> places = new ArrayList<>();
-        partition.lock();
-        try {
+        partition.runLocked(() -> {
             walk(range, (db, hash, record) -> {
                 if (Record.isOffloaded(record)) {
                     places.add(SsdTier.place(db, hash, record));
                 }
             });
-        } finally {
-            partition.unlock();
-        }
+        });
         return places;
     }
 
@@ -246,8 +243,7 @@ public final class RangeSource implements AutoCloseable {
         try (NativeBuffer name = NativeBuffer.copyOf(partial.key)) {
             key.set(name.address(), partial.key.length, keyspace.hasher());
             Partition partition = keyspace.partitionOf(key);
-            partition.lock();
-            try {
+            return partition.callLocked(() -> {
                 if (swaps == keyspace.swaps()) {
                     goOn(to, partition, partial);
                 } else {
@@ -255,9 +251,7 @@ public final class RangeSource implements AutoCloseable {
                     lookEverywhere();
                 }
                 return position.getAsLong();
-            } finally {
-                partition.unlock();
-            }
+            });
         }
     }
 

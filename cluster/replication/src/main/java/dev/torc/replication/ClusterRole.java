@@ -174,12 +174,7 @@ public final class ClusterRole {
 
     private void empty() {
         Keyspace keyspace = server.keyspace();
-        keyspace.lockAll();
-        try {
-            keyspace.clear();
-        } finally {
-            keyspace.unlockAll();
-        }
+        keyspace.runAllLocked(keyspace::clear);
     }
 
     /** Follows a primary in this epoch or a later one. */

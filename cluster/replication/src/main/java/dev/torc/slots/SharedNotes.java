@@ -25,8 +25,7 @@ final class SharedNotes {
         if (!isUser && !text.startsWith(Notes.FUNCTION)) {
             return;
         }
-        keyspace.lockAll();
-        try {
+        keyspace.runAllLocked(() -> {
             if (isUser && change.number() != 0) {
                 String name = text.substring(0, text.indexOf(' ', Notes.USER.length()) + 1);
                 keyspace.notes().of(name).stream()
@@ -34,8 +33,6 @@ final class SharedNotes {
                         .forEach(old -> keyspace.note(old.db(), old.text(), 0));
             }
             keyspace.note(change.db(), text, change.number());
-        } finally {
-            keyspace.unlockAll();
-        }
+        });
     }
 }

@@ -107,8 +107,7 @@ final class LiveJournal {
         if (current == null) {
             return;
         }
-        keyspace.lockAll();
-        try {
+        keyspace.runAllLocked(() -> {
             current.beginEpoch(epoch);
             if (itsSink != null) {
                 itsSink.recentWrites().clear();
@@ -118,20 +117,15 @@ final class LiveJournal {
             }
             sink = itsSink;
             keyspace.sink(itsSink);
-        } finally {
-            keyspace.unlockAll();
-        }
+        });
     }
 
     /** Stops adding changes to the journal. */
     void silence() {
-        keyspace.lockAll();
-        try {
+        keyspace.runAllLocked(() -> {
             keyspace.sink(null);
             sink = null;
-        } finally {
-            keyspace.unlockAll();
-        }
+        });
     }
 
     /** Counts the files as closed, so that no rewrite begins. {@link #close} or {@link #detach} closes them. */

@@ -228,9 +228,7 @@ final class Reload {
             log.error("{}", e.getMessage());
             return "ERR " + complaint;
         } finally {
-            keyspace.lockAll();
-            keyspace.sink(current);
-            keyspace.unlockAll();
+            keyspace.runAllLocked(() -> keyspace.sink(current));
         }
     }
 }

@@ -130,12 +130,7 @@ public final class CheckedReplay implements Replay.Applier {
     private boolean exists(Change change, Key key) {
         Partition partition = keyspace.partitionOf(key.set(change.key(), change.keyLength(), keyspace.hasher()));
         int db = keyspace.inner(change.db());
-        partition.lock();
-        try {
-            return db <= keyspace.hidden() && partition.findDeadOrAlive(db, key) != 0;
-        } finally {
-            partition.unlock();
-        }
+        return partition.callLocked(() -> db <= keyspace.hidden() && partition.findDeadOrAlive(db, key) != 0);
     }
 
     /** Deletes a key. Returns whether a change of the journal may have created it. */
@@ -166,8 +161,7 @@ public final class CheckedReplay implements Replay.Applier {
         Map<Name, String> broken = new HashMap<>();
         StreamCheck check = new StreamCheck();
         CollectionView view = new CollectionView();
-        keyspace.lockAll();
-        try {
+        keyspace.runAllLocked(() -> {
             for (int i = 0; i < keyspace.databases() * keyspace.partitions(); i++) {
                 int db = i / keyspace.partitions();
                 Partition partition = keyspace.partition(i % keyspace.partitions());
@@ -181,9 +175,7 @@ public final class CheckedReplay implements Replay.Applier {
                     }
                 });
             }
-        } finally {
-            keyspace.unlockAll();
-        }
+        });
         return broken;
     }
 

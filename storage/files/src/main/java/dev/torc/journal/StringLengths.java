@@ -83,16 +83,13 @@ public final class StringLengths implements Replay.Applier {
     /** Returns the length that is kept for a key, {@link Change#MISSING}, or 0 for a collection. */
     private int length(Change change, Key key) {
         Partition partition = keyspace.partitionOf(key.set(change.key(), change.keyLength(), keyspace.hasher()));
-        partition.lock();
-        try {
+        return partition.callLocked(() -> {
             long record = partition.findDeadOrAlive(keyspace.inner(change.db()), key);
             if (record == 0) {
                 return Change.MISSING;
             }
             long end = record + Record.size(Record.layout(record));
             return Record.hasCollection(record) ? 0 : Memory.getInt(end - Integer.BYTES);
-        } finally {
-            partition.unlock();
-        }
+        });
     }
 }

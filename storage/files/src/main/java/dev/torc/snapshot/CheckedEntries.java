@@ -9,7 +9,6 @@ import dev.torc.store.CollectionView;
 import dev.torc.store.DivergedValueException;
 import dev.torc.store.Keyspace;
 import dev.torc.store.PackedValue;
-import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 import dev.torc.store.hashing.Slots;
@@ -67,23 +66,17 @@ final class CheckedEntries implements Replay.Applier, AutoCloseable {
     /** Looks for contradictions within the values of the keyspace. */
     void checkValues() {
         CollectionView view = new CollectionView();
-        for (int p = 0; p < keyspace.partitions(); p++) {
-            Partition partition = keyspace.partition(p);
-            partition.lock();
-            try {
-                for (int db = 0; db <= keyspace.hidden(); db++) {
-                    keyspace.walks().forEach(partition, db, Long.MIN_VALUE, record -> {
-                        if (Record.hasCollection(record)) {
-                            check(view.open(partition, record));
-                        } else if (Record.isOpaque(record)) {
-                            check(ofThread.get().packed.of(partition, record));
-                        }
-                    });
-                }
-            } finally {
-                partition.unlock();
+        keyspace.forEachPartition(partition -> {
+            for (int db = 0; db <= keyspace.hidden(); db++) {
+                keyspace.walks().forEach(partition, db, Long.MIN_VALUE, record -> {
+                    if (Record.hasCollection(record)) {
+                        check(view.open(partition, record));
+                    } else if (Record.isOpaque(record)) {
+                        check(ofThread.get().packed.of(partition, record));
+                    }
+                });
             }
-        }
+        });
     }
 
     private static void check(Collection value) {

@@ -16,6 +16,7 @@ import dev.torc.store.CollectionEditor;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Extension;
 import dev.torc.store.Keyspace;
+import dev.torc.store.OpaqueView;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
@@ -319,8 +320,7 @@ public final class HeldValue implements AutoCloseable {
     }
 
     private OpaqueBytes opaque() {
-        long layout = Record.layout(record());
-        return new OpaqueBytes().of(Record.valueAddress(record(), layout), Record.valueLength(layout));
+        return new OpaqueView().open(record());
     }
 
     private long extensionAddress() {

@@ -52,16 +52,7 @@ final class RdbDecoder implements AutoCloseable {
             Partition partition = keyspace.partitionOf(key.set(set.key(), set.keyLength(), keyspace.hasher()));
             partition.lock();
             try {
-                partition.setExtended(
-                        db,
-                        key,
-                        set.type(),
-                        set.encoding(),
-                        set.value(),
-                        set.valueLength(),
-                        set.expireAtMs(),
-                        set.extension(),
-                        atMs);
+                partition.set(db, key, set, set.extension(), atMs);
                 AccessHistory.restore(partition, db, key, set.history(), atMs);
             } finally {
                 partition.unlock();
@@ -221,13 +212,10 @@ final class RdbDecoder implements AutoCloseable {
     private void storeTree() {
         int db = keyspace.inner(set.db());
         Partition partition = keyspace.partitionOf(key.set(set.key(), set.keyLength(), keyspace.hasher()));
-        partition.lock();
-        try {
+        partition.runLocked(() -> {
             buffer.store(db, key, partition, set.expireAtMs(), set.extension(), load.nowMs);
             AccessHistory.restore(partition, db, key, set.history(), load.nowMs);
-        } finally {
-            partition.unlock();
-        }
+        });
         keyspace.moveSurplus();
         load.afterEntry.run();
         loaded++;

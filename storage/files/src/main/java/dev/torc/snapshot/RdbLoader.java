@@ -180,29 +180,23 @@ final class RdbLoader {
         String[] parts = field.split(" ", 3);
         if (parts.length == 3 && parts[0].matches("\\d{1,9}") && parts[1].matches("\\d{1,18}")) {
             int db = Integer.parseInt(parts[0]);
-            keyspace.lockAll();
-            try {
+            keyspace.runAllLocked(() -> {
                 if (db < keyspace.databases()) {
                     keyspace.note(db, parts[2], Long.parseLong(parts[1]));
                 }
-            } finally {
-                keyspace.unlockAll();
-            }
+            });
         }
     }
 
     private void addFunctions(String library) {
-        keyspace.lockAll();
-        try {
+        keyspace.runAllLocked(() -> {
             if (!keyspace.note(0, Notes.FUNCTION + library, 1)) {
                 throw new RdbFormatException(
                         "a library of functions of " + library.length() + " bytes (expected: at most "
                                 + (Notes.TEXT_MAX - Notes.FUNCTION.length()) + ", and 4 MB of all libraries)",
                         0);
             }
-        } finally {
-            keyspace.unlockAll();
-        }
+        });
     }
 
     private static String shown(RdbString string) {

@@ -443,12 +443,7 @@ public final class Snapshot {
         blocks.release(block);
         if (large != null) {
             Partition partition = large.partition();
-            partition.lock();
-            try {
-                cut.settle(partition.number());
-            } finally {
-                partition.unlock();
-            }
+            partition.runLocked(() -> cut.settle(partition.number()));
             synchronized (this) {
                 waiting.addLast(partition.number());
             }

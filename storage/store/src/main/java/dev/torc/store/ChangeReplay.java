@@ -34,19 +34,9 @@ public final class ChangeReplay {
         if (change.effect() == Change.Effect.INVALIDATE && !InvalidatedTags.isOfAll(change)) {
             keyspace.invalidations().repeat(change, false, nowMs);
         } else if (isMark(change)) {
-            keyspace.partition(0).lock();
-            try {
-                applyLocked(keyspace, change, key, nowMs);
-            } finally {
-                keyspace.partition(0).unlock();
-            }
+            keyspace.partition(0).runLocked(() -> applyLocked(keyspace, change, key, nowMs));
         } else if (concernsAllKeys(change)) {
-            keyspace.lockAll();
-            try {
-                applyLocked(keyspace, change, key, nowMs);
-            } finally {
-                keyspace.unlockAll();
-            }
+            keyspace.runAllLocked(() -> applyLocked(keyspace, change, key, nowMs));
         } else {
             key.set(change.key(), change.keyLength(), keyspace.hasher());
             Partition partition = keyspace.partitionOf(key);
@@ -162,16 +152,7 @@ public final class ChangeReplay {
                     partition.reporter.loaded(db, key, partition.compressed().load(db, key, change, extension, nowMs));
                     partition.extensions().deleteIfInvalidated(db, key, extension);
                 } else {
-                    partition.setExtended(
-                            db,
-                            key,
-                            change.type(),
-                            change.encoding(),
-                            change.value(),
-                            change.valueLength(),
-                            change.expireAtMs(),
-                            extension,
-                            nowMs);
+                    partition.set(db, key, change, extension, nowMs);
                 }
                 AccessHistory.restore(partition, db, key, change.history(), nowMs);
             }
@@ -257,8 +238,12 @@ public final class ChangeReplay {
 
     private static void edit(Partition partition, int db, Key key, Change change, long nowMs) {
         long record = recordToChange(partition, db, key, change);
-        if (record != 0 && Record.type(record) != change.type() && HashTypes.areHashes(record, change.type())) {
-            record = HashTypes.change(partition, db, key, record, change.type(), nowMs);
+        boolean isOfHash = change.type() == Record.HASH || change.type() == Record.EXPIRING_HASH;
+        if (record != 0
+                && Record.type(record) != change.type()
+                && isOfHash
+                && Record.plainType(record) == Record.HASH) {
+            record = convertHash(partition, db, key, record, change.type(), nowMs);
         }
         requireType(record, change.type());
         if (record == 0 && change.sizeBefore() == Change.UNKNOWN && removesExpiredFields(change)) {
@@ -275,6 +260,19 @@ public final class ChangeReplay {
         } catch (IllegalArgumentException e) {
             throw new DivergedValueException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Converts a hash into one whose fields may expire, or back, and returns its record. Files store a hash without
+     * such fields as a plain one, so after a restart a server and its journal or replicas may disagree about its type.
+     */
+    static long convertHash(Partition partition, int db, Key key, long record, int type, long nowMs) {
+        try (CollectionBuffer buffer = new CollectionBuffer(partition.keyspace)) {
+            Collection converted = buffer.begin(type);
+            converted.putAll(new CollectionView().open(partition, record));
+            partition.replaceCollection(db, key, record, Record.encoding(record), converted, nowMs);
+        }
+        return partition.find(db, key, NO_EXPIRY, Partition.Access.PEEK);
     }
 
     private static boolean removesExpiredFields(Change change) {

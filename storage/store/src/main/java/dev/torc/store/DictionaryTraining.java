@@ -93,8 +93,7 @@ final class DictionaryTraining implements AutoCloseable {
     /** Samples the key with a hash, or those near it. */
     private void sampleAt(long hash, boolean isExact) {
         Partition partition = keyspace.partitionOf(hash);
-        partition.lock();
-        try {
+        partition.runLocked(() -> {
             int likely = partition.randomDatabase(hash);
             for (int db = 0; db < keyspace.databases(); db++) {
                 Index index = partition.index(db);
@@ -104,9 +103,7 @@ final class DictionaryTraining implements AutoCloseable {
                     index.scanBucket(index.segments().sample(hash), slot -> add(partition, Index.recordAt(slot)));
                 }
             }
-        } finally {
-            partition.unlock();
-        }
+        });
     }
 
     private void add(Partition partition, long record) {

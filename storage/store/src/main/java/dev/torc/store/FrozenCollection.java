@@ -181,14 +181,8 @@ public final class FrozenCollection implements AutoCloseable {
     public void close() {
         headCopy.close();
         pieceCopy.close();
-        if (head == null) {
-            return;
-        }
-        partition.lock();
-        try {
-            partition.collections.nodes().closeView(view);
-        } finally {
-            partition.unlock();
+        if (head != null) {
+            partition.runLocked(() -> partition.collections.nodes().closeView(view));
         }
     }
 }

@@ -304,6 +304,16 @@ public final class Keyspace {
         }
     }
 
+    /** Runs an action between {@link #lockAll} and {@link #unlockAll}. */
+    public void runAllLocked(Runnable action) {
+        lockAll();
+        try {
+            action.run();
+        } finally {
+            unlockAll();
+        }
+    }
+
     // ---- whole databases
 
     /** Starts a bulk load. Until {@link #endBulk}, indexes grow faster and use more memory. Takes the locks. */
@@ -337,24 +347,16 @@ public final class Keyspace {
     }
 
     private static void endBulkOf(Partition partition) {
-        partition.lock();
-        try {
+        partition.runLocked(() -> {
             partition.databases.endBulk();
             partition.memory().publishNow();
-        } finally {
-            partition.unlock();
-        }
+        });
     }
 
     /** Runs an action on one partition after the other, each under its lock. */
-    void forEachPartition(Consumer<Partition> action) {
+    public void forEachPartition(Consumer<Partition> action) {
         for (Partition partition : partitions) {
-            partition.lock();
-            try {
-                action.accept(partition);
-            } finally {
-                partition.unlock();
-            }
+            partition.runLocked(() -> action.accept(partition));
         }
     }
 
@@ -394,10 +396,7 @@ public final class Keyspace {
         ChangeSink to = sink;
         // A replica that does not have the whole databases yet would refuse the effect, and lose its link.
         if (to != null && (hadKeys || !whole.has(db))) {
-            Change change = new Change();
-            change.effect = Change.Effect.FLUSH;
-            change.db = outer(db);
-            to.changed(change);
+            to.changed(new Change().begin(Change.Effect.FLUSH, Cause.COMMAND, outer(db), 0));
         }
     }
 
@@ -560,11 +559,8 @@ public final class Keyspace {
         }
         ChangeSink to = sink;
         if (to != null) {
-            Change change = new Change();
-            change.effect = Change.Effect.SWAP;
-            change.db = a;
-            change.offset = b;
-            to.changed(change);
+            to.changed(
+                    new Change().begin(Change.Effect.SWAP, Cause.COMMAND, a, 0).offset(b));
         }
     }
 
@@ -764,14 +760,11 @@ public final class Keyspace {
      * invariant.
      */
     public void check() {
-        lockAll();
-        try {
+        runAllLocked(() -> {
             for (Partition partition : partitions) {
                 partition.check();
             }
             memory.check();
-        } finally {
-            unlockAll();
-        }
+        });
     }
 }

@@ -4,6 +4,7 @@ import dev.torc.memory.CheckedMode;
 import dev.torc.memory.Heap;
 import dev.torc.memory.Loans;
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.Offers;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.Change.Cause;
@@ -451,6 +452,11 @@ public final class Partition extends PartitionCounters {
         extensions.deleteIfInvalidated(db, key, checked);
     }
 
+    /** Stores the plain value of a SET like {@link #setExtended}. */
+    public void set(int db, Key key, Change set, long extension, long nowMs) {
+        setExtended(db, key, set.type, set.encoding, set.value, set.valueLength, set.expireAtMs, extension, nowMs);
+    }
+
     private long store(
             int db,
             Key key,
@@ -513,6 +519,15 @@ public final class Partition extends PartitionCounters {
         long checked = extensions.checked(extension);
         largeWriter.copy(db, key, type, encoding, value, expireAtMs, checked, nowMs);
         extensions.deleteIfInvalidated(db, key, checked);
+    }
+
+    /** Replaces the value of a key's record by a copy of a collection, and keeps its expiry time and extension. */
+    public void replaceCollection(int db, Key key, long record, int encoding, Collection by, long nowMs) {
+        long extension = Record.extension(record);
+        try (NativeBuffer copy = extension == 0 ? null : NativeBuffer.copyOf(Extension.toArray(extension))) {
+            long kept = copy == null ? 0 : copy.address(); // the record is about to be freed
+            setCollection(db, key, by.kind().number(), encoding, by, Record.expireAtMs(record), kept, nowMs);
+        }
     }
 
     /**

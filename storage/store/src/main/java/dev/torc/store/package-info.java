@@ -84,7 +84,7 @@
  *   uses    records keyspace editors maxmemory sampling
  *
  * replay: applies reported changes, on a replica or after a restart
- *   own     ChangeReplay HashTypes
+ *   own     ChangeReplay
  *   uses    records keyspace editors maxmemory compression tags changes sampling
  *
  * search: shows records to search indexes

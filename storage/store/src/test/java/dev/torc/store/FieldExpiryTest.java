@@ -116,7 +116,7 @@ class FieldExpiryTest {
             store.keyspace.sink(null); // the other one does not hear of the new type
             store.locked(StoreFixture.bytes("hash"), (partition, name) -> {
                 long record = partition.find(0, name, NOW, Partition.Access.PEEK);
-                return HashTypes.change(partition, 0, name, record, type, NOW);
+                return ChangeReplay.convertHash(partition, 0, name, record, type, NOW);
             });
             store.keyspace.sink(replay);
             put("hash", type, ++fields);

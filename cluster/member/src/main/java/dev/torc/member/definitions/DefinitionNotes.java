@@ -92,16 +92,13 @@ final class DefinitionNotes {
             agreed = now;
             return;
         }
-        keyspace.lockAll();
-        try {
+        keyspace.runAllLocked(() -> {
             if (keyspace.mayDelete()) {
                 replace(edition);
                 agreed = keyspace.notes().all();
                 isWantedNew = false;
             }
-        } finally {
-            keyspace.unlockAll();
-        }
+        });
     }
 
     /** Returns whether there is nothing to do. Marks change all the time, but matter only if room was lacking. */

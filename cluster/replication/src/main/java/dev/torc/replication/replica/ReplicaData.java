@@ -259,15 +259,12 @@ final class ReplicaData {
     }
 
     private void empty() {
-        keyspace.lockAll();
-        try {
+        keyspace.runAllLocked(() -> {
             keyspace.clear();
             for (Notes.Note old : keyspace.notes().all()) {
                 keyspace.note(old.db(), old.text(), 0);
             }
-        } finally {
-            keyspace.unlockAll();
-        }
+        });
     }
 
     private synchronized void beginBulk() {

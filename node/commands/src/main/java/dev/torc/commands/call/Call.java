@@ -713,6 +713,25 @@ public final class Call implements Arguments {
         return isRepeated() ? Partition.Access.PEEK : client().noTouch() ? withoutTouch(access) : access;
     }
 
+    // ---- changes
+
+    /** Stores a string in place of any value, as {@link Partition#setExtended} does. */
+    public void setString(Key of, int encoding, long value, int length, long expireAtMs, long extension) {
+        partition(of).setExtended(db(), of, Record.STRING, encoding, value, length, expireAtMs, extension, nowMs);
+    }
+
+    /** Replaces the string that a lookup has found, and keeps its expiry time, or creates it. Returns the record. */
+    public long updateString(Key of, long record, int encoding, long value, int length) {
+        return record == 0
+                ? partition(of).set(db(), of, Record.STRING, encoding, value, length, Record.NEVER, nowMs)
+                : partition(of).strings().setValue(db(), of, record, encoding, value, length);
+    }
+
+    /** Writes bytes into the string that a lookup has found, or creates it. Returns the record. */
+    public long setRange(Key of, long record, int offset, long bytes, int length) {
+        return partition(of).strings().setRange(db(), of, record, offset, bytes, length, nowMs);
+    }
+
     /**
      * Deletes a key, and returns whether it existed. A value that a client is loading for it is out of date either way.
      */

@@ -173,12 +173,7 @@ final class IndexMaintenance {
                     break;
                 }
                 Partition partition = host.keyspace().partitionOf(documents.key(number, key));
-                partition.lock();
-                try {
-                    backlog.of(partition.number()).add(key.address(), key.length());
-                } finally {
-                    partition.unlock();
-                }
+                partition.runLocked(() -> backlog.of(partition.number()).add(key.address(), key.length()));
                 noted++;
             }
             return noted > 0;

@@ -111,13 +111,7 @@ public final class Indexes implements AutoCloseable {
             for (String name : keys) {
                 Key key = buffer.set(name);
                 Partition partition = keyspace.partitionOf(key);
-                Place offloaded;
-                partition.lock();
-                try {
-                    offloaded = IndexedRecords.touch(partition, key, nowMs);
-                } finally {
-                    partition.unlock();
-                }
+                Place offloaded = partition.callLocked(() -> IndexedRecords.touch(partition, key, nowMs));
                 if (offloaded != null && keyspace.ssd() instanceof SsdTier tier) {
                     tier.threads().prefetch(offloaded, true);
                 }

@@ -193,8 +193,7 @@ final class KeyQueue {
     /** Returns up to {@code max} noted keys, and about as many of the scan. The caller has the turn. */
     Portion peek(int max, boolean mayScan) {
         Set<String> keys = new LinkedHashSet<>();
-        partition.lock();
-        try {
+        return partition.callLocked(() -> {
             int count = isClosed ? 0 : Math.min(notes, max);
             int at = head;
             for (int i = 0; i < count; i++) {
@@ -215,9 +214,7 @@ final class KeyQueue {
                 buckets++;
             }
             return new Portion(this, keys, count, at - head, scan, buckets, next, endsScan);
-        } finally {
-            partition.unlock();
-        }
+        });
     }
 
     private void beginScan() {
@@ -238,8 +235,7 @@ final class KeyQueue {
 
     /** Takes a portion out, now that the index has it. The caller still has the turn. */
     void finish(Portion portion) {
-        partition.lock();
-        try {
+        partition.runLocked(() -> {
             if (isClosed) {
                 return;
             }
@@ -257,9 +253,7 @@ final class KeyQueue {
             if (!needsScan && !isScanning) {
                 indexed = changes - notes;
             }
-        } finally {
-            partition.unlock();
-        }
+        });
     }
 
     private void remove(int count, int bytes) {

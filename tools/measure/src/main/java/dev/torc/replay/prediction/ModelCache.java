@@ -77,7 +77,7 @@ final class ModelCache implements AutoCloseable {
             }
             case GET -> get(partition, request);
             case SET -> set(partition, request);
-            case DELETE -> locked(partition, () -> partition.delete(0, key) ? 1 : 0);
+            case DELETE -> partition.runLocked(() -> partition.delete(0, key));
         }
         tidy();
     }
@@ -102,21 +102,13 @@ final class ModelCache implements AutoCloseable {
                 && keyspace.memory().makeRoom((long) key.length() + size, nowMs, random)) {
             zeros = atLeast(zeros, size);
             long expireAtMs = request.ttlSeconds() == 0 ? Record.NEVER : nowMs + 1_000 * request.ttlSeconds();
-            locked(partition, () -> partition.set(0, key, Record.STRING, 0, zeros.address(), size, expireAtMs, nowMs));
+            partition.runLocked(
+                    () -> partition.set(0, key, Record.STRING, 0, zeros.address(), size, expireAtMs, nowMs));
         }
     }
 
     private long find(Partition partition) {
-        return locked(partition, () -> partition.find(0, key, nowMs, Partition.Access.READ));
-    }
-
-    private static long locked(Partition partition, LongSupplier access) {
-        partition.lock();
-        try {
-            return access.getAsLong();
-        } finally {
-            partition.unlock();
-        }
+        return partition.callLocked(() -> partition.find(0, key, nowMs, Partition.Access.READ));
     }
 
     private static NativeBuffer atLeast(NativeBuffer buffer, int bytes) {

@@ -138,7 +138,7 @@ final class BitField {
         }
         int last = (int) longest - 1;
         Memory.putByte(call.scratch(), BitmapCommands.byteAt(call, record, last));
-        return call.partition(key).strings().setRange(call.db(), key, record, last, call.scratch(), 1, call.nowMs());
+        return call.setRange(key, record, last, call.scratch(), 1);
     }
 
     private static long run(Call call, Key key, long record, Operation operation) {
@@ -205,8 +205,6 @@ final class BitField {
         if (!changes) {
             return record;
         }
-        return call.partition(key)
-                .strings()
-                .setRange(call.db(), key, record, (int) first, call.scratch(), bytes, call.nowMs());
+        return call.setRange(key, record, (int) first, call.scratch(), bytes);
     }
 }

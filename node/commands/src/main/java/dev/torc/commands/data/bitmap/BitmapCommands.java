@@ -56,9 +56,7 @@ public final class BitmapCommands {
         int after = call.integer(3) == 0 ? before & ~mask : before | mask;
         if (after != before || offset >>> 3 >= Record.stringLength(record)) {
             Memory.putByte(call.scratch(), after);
-            call.partition(key)
-                    .strings()
-                    .setRange(call.db(), key, record, (int) (offset >>> 3), call.scratch(), 1, call.nowMs());
+            call.setRange(key, record, (int) (offset >>> 3), call.scratch(), 1);
         }
         call.reply().integer((before & mask) == 0 ? 0 : 1);
     }

@@ -3,9 +3,7 @@ package dev.torc.commands.data.hash;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.feature.events.ChangedFields;
 import dev.torc.commands.feature.events.KeyWatch;
-import dev.torc.memory.Memory;
 import dev.torc.settings.KeyspaceEventsSetting;
-import dev.torc.store.Extension;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
@@ -44,24 +42,10 @@ final class ExpiringFields {
         }
         Key key = call.key();
         long record = call.findMetadata(key, Access.PEEK);
-        long layout = Record.layout(record);
-        long extension = Record.extension(record, layout);
-        if (extension != 0) {
-            Memory.copy(extension, call.scratch(), Extension.length(extension));
-            extension = call.scratch();
-        }
         boolean isLarge = Record.encoding(record) == Record.LARGE
                 || changed.exceeds(call.keyspace().encodingLimits());
-        call.partition(key)
-                .setCollection(
-                        call.db(),
-                        key,
-                        Record.EXPIRING_HASH,
-                        isLarge ? Record.LARGE : Record.COMPACT,
-                        changed,
-                        Record.expireAtMs(record, layout),
-                        extension,
-                        call.nowMs());
+        int encoding = isLarge ? Record.LARGE : Record.COMPACT;
+        call.partition(key).replaceCollection(call.db(), key, record, encoding, changed, call.nowMs());
     }
 
     /** Returns when a field expires, Unix milliseconds, or {@link Record#NEVER}. */

@@ -3,7 +3,6 @@ package dev.torc.commands.data.hyperloglog;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.memory.Memory;
-import dev.torc.store.Partition;
 import dev.torc.store.Record;
 import dev.torc.store.hashing.Key;
 
@@ -37,10 +36,9 @@ final class Draft {
         if (record == 0) {
             length = Sparse.writeEmpty(string);
         } else {
-            long layout = Record.layout(record);
-            length = Record.valueLength(layout);
+            length = Record.stringLength(record);
             requireIntact(length <= Math.max(Sparse.LENGTH_MAX, Dense.LENGTH));
-            Memory.copy(Record.valueAddress(record, layout), string, length);
+            Memory.copy(Record.valueAddress(record), string, length);
         }
     }
 
@@ -101,9 +99,6 @@ final class Draft {
 
     /** Stores the draft under its key. Returns the record. */
     long store(Key key, long record) {
-        Partition partition = call.partition(key);
-        return record == 0
-                ? partition.set(call.db(), key, Record.STRING, Record.RAW, string, length, Record.NEVER, call.nowMs())
-                : partition.strings().setValue(call.db(), key, record, Record.RAW, string, length);
+        return call.updateString(key, record, Record.RAW, string, length);
     }
 }

@@ -98,22 +98,15 @@ public final class HyperLogLogCommands {
             int rank = Element.rank(hash);
             if (Dense.rank(Record.valueAddress(record), register) < rank) {
                 Dense.put(Record.valueAddress(record), register, rank, call.scratch());
-                record = write(call, key, record, Dense.offset(register), Dense.FOUR);
+                record = call.setRange(key, record, Dense.offset(register), call.scratch(), Dense.FOUR);
                 changed = true;
             }
         }
         if (changed && Header.estimate(Record.valueAddress(record)) >= 0) {
             Memory.putByte(call.scratch(), Header.STALE);
-            write(call, key, record, Header.STALE_BYTE, 1);
+            call.setRange(key, record, Header.STALE_BYTE, call.scratch(), 1);
         }
         return changed;
-    }
-
-    /** Writes bytes of the scratch memory into a HyperLogLog. Returns the record. */
-    private static long write(Call call, Key key, long record, int offset, int length) {
-        return call.partition(key)
-                .strings()
-                .setRange(call.db(), key, record, offset, call.scratch(), length, call.nowMs());
     }
 
     // ---- PFCOUNT
@@ -132,7 +125,7 @@ public final class HyperLogLogCommands {
             estimate = Cardinality.estimate(Registers.histogram(string, Record.stringLength(record)));
             if (call.values().mayCacheIn(record)) {
                 Memory.putLong(call.scratch(), estimate);
-                write(call, key, record, Header.ESTIMATE, Long.BYTES);
+                call.setRange(key, record, Header.ESTIMATE, call.scratch(), Long.BYTES);
             }
         }
         call.reply().integer(estimate);

@@ -51,7 +51,7 @@ final class Dumps {
         }
         int type = Record.type(record);
         int encoding = Record.encoding(record);
-        long extension = Record.extension(record, Record.layout(record));
+        long extension = Record.extension(record);
         if (type == Record.STRING) {
             reply(call, type, encoding, call.values().address(record), Record.stringLength(record), extension);
             return;

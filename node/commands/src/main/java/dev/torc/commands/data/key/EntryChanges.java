@@ -9,6 +9,7 @@ import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionView;
 import dev.torc.store.DivergedValueException;
 import dev.torc.store.Extension;
+import dev.torc.store.OpaqueView;
 import dev.torc.store.Partition;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -83,9 +84,7 @@ final class EntryChanges {
             }
             throw e;
         }
-        if (record != 0
-                && Record.hasExpiry(record)
-                && Record.expireAtMs(record, Record.layout(record)) < call.nowMs()) {
+        if (record != 0 && Record.hasExpiry(record) && Record.expireAtMs(record) < call.nowMs()) {
             partition.delete(call.db(), key);
         }
     }
@@ -96,8 +95,7 @@ final class EntryChanges {
 
     /** Checks an opaque value once it is whole. A later patch is not checked: that would cost the value's length. */
     private void requireSound(long record) {
-        long layout = Record.layout(record);
-        OpaqueBytes value = new OpaqueBytes().of(Record.valueAddress(record, layout), Record.valueLength(layout));
+        OpaqueBytes value = new OpaqueView().open(record);
         String problem = value.isIncomplete() ? "" : OpaqueTypes.problem(value);
         if (!problem.isEmpty()) {
             throw new DivergedValueException(problem);

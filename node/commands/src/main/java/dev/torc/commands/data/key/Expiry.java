@@ -77,7 +77,7 @@ final class Expiry {
 
     /** Whether the options allow the new expiry. A key without one counts as expiring never. */
     private static boolean applies(long record, long expireAtMs, int options) {
-        long now = Record.expireAtMs(record, Record.layout(record));
+        long now = Record.expireAtMs(record);
         boolean none = now == Record.NEVER;
         return ((options & NX) == 0 || none)
                 && ((options & XX) == 0 || !none)
@@ -106,7 +106,7 @@ final class Expiry {
             call.reply().integer(-2);
             return;
         }
-        long at = Record.expireAtMs(record, Record.layout(record));
+        long at = Record.expireAtMs(record);
         if (at == Record.NEVER) {
             call.reply().integer(-1);
             return;

@@ -100,7 +100,7 @@ final class BoundedCounter {
     /** Stores the first bytes of scratch memory as the key's value, and changes its expiry. */
     private static void store(Call call, CounterOptions options, long record, int encoding, int length) {
         Key key = call.key();
-        long before = record == 0 ? Record.NEVER : Record.expireAtMs(record, Record.layout(record));
+        long before = record == 0 ? Record.NEVER : Record.expireAtMs(record);
         boolean expires = options.expireAtMs != Record.NEVER && !(options.onlyFirstExpiry && before != Record.NEVER);
         if (expires && options.expireAtMs <= call.nowMs()) {
             if (call.partition(key).delete(call.db(), key)) {
@@ -112,7 +112,7 @@ final class BoundedCounter {
         if (expires || persists) {
             replace(call, record, encoding, length, options.expireAtMs);
         } else {
-            Counters.store(call, key, record, encoding, length);
+            call.updateString(key, record, encoding, call.scratch(), length);
         }
         tell(call, KeyspaceEventsSetting.STRING, options.isFloat ? "incrbyfloat" : "incrby");
         if (expires || persists) {
@@ -122,16 +122,14 @@ final class BoundedCounter {
 
     /** Stores value and expiry as one change. What else the key has stays. */
     private static void replace(Call call, long record, int encoding, int length, long expireAtMs) {
-        long kept = record == 0 ? 0 : Record.extension(record, Record.layout(record));
+        long kept = record == 0 ? 0 : Record.extension(record);
         long extension = kept == 0 ? 0 : call.scratch() + length;
         if (kept != 0) {
             Memory.copy(kept, extension, Extension.length(kept));
         }
         Key key = call.key();
         long text = call.scratch();
-        call.partition(key)
-                .setExtended(
-                        call.db(), key, Record.STRING, encoding, text, length, expireAtMs, extension, call.nowMs());
+        call.setString(key, encoding, text, length, expireAtMs, extension);
     }
 
     private static void tell(Call call, int ofClass, String event) {

@@ -35,7 +35,7 @@ final class Counters {
         if (((before ^ after) & (by ^ after)) < 0) {
             throw new CommandException(Errors.OVERFLOW);
         }
-        store(call, key, record, 0, Numbers.putLong(call.scratch(), after));
+        call.updateString(key, record, 0, call.scratch(), Numbers.putLong(call.scratch(), after));
         call.reply().integer(after);
     }
 
@@ -57,15 +57,13 @@ final class Counters {
         }
         byte[] text = after.toBytes();
         Memory.copy(text, 0, call.scratch(), text.length);
-        store(call, key, record, Record.EMBEDDED, text.length);
+        call.updateString(key, record, Record.EMBEDDED, call.scratch(), text.length);
         call.reply().bulk(text);
     }
 
     /** Returns a string's value as a floating-point number, or 0 for a missing key. */
     static LongDouble number(long record) {
-        return record == 0
-                ? LongDouble.of(0)
-                : number(Record.valueAddress(record, Record.layout(record)), Record.stringLength(record));
+        return record == 0 ? LongDouble.of(0) : number(Record.valueAddress(record), Record.stringLength(record));
     }
 
     /** Reads the value as a floating-point number. */
@@ -75,15 +73,5 @@ final class Counters {
             throw new CommandException(Errors.NOT_A_FLOAT);
         }
         return number;
-    }
-
-    /** Stores the first bytes of scratch memory as the key's value. */
-    static void store(Call call, Key key, long record, int encoding, int length) {
-        if (record == 0) {
-            call.partition(key)
-                    .set(call.db(), key, Record.STRING, encoding, call.scratch(), length, Record.NEVER, call.nowMs());
-        } else {
-            call.partition(key).strings().setValue(call.db(), key, record, encoding, call.scratch(), length);
-        }
     }
 }

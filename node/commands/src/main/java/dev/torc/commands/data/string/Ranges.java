@@ -21,7 +21,7 @@ final class Ranges {
         }
         int before = Record.stringLength(record);
         StringCommands.checkLength(call, before, call.length(2));
-        write(call, key, record, before, 2);
+        call.setRange(key, record, before, call.address(2), call.length(2));
         call.reply().integer(before + call.length(2));
     }
 
@@ -38,7 +38,7 @@ final class Ranges {
             call.reply().integer(before); // an empty value changes nothing
         } else {
             StringCommands.checkLength(call, offset, length);
-            write(call, key, record, (int) offset, 3);
+            call.setRange(key, record, (int) offset, call.address(3), call.length(3));
             call.reply().integer(Math.max(before, offset + length));
         }
     }
@@ -69,12 +69,6 @@ final class Ranges {
     /** Returns how much spare room a growing string may get for later appends. */
     private static long room(int before, long after) {
         return before == 0 || after <= before ? 0 : StringEditor.appendRoom(after);
-    }
-
-    private static void write(Call call, Key key, long record, int offset, int i) {
-        call.partition(key)
-                .strings()
-                .setRange(call.db(), key, record, offset, call.address(i), call.length(i), call.nowMs());
     }
 
     static void getRange(Call call) {

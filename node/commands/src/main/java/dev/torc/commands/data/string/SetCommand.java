@@ -70,8 +70,8 @@ public final class SetCommand {
             return false;
         }
         boolean keepsTtl = Options.has(options, Options.KEEP_TTL) && record != 0;
-        long wantedUntil = keepsTtl ? Record.expireAtMs(record, Record.layout(record)) : expireAtMs;
-        long kept = keepsParts && record != 0 ? Record.extension(record, Record.layout(record)) : 0;
+        long wantedUntil = keepsTtl ? Record.expireAtMs(record) : expireAtMs;
+        long kept = keepsParts && record != 0 ? Record.extension(record) : 0;
         Partition partition = call.partition(key);
         if (isPast) {
             call.delete(key);
@@ -147,17 +147,7 @@ public final class SetCommand {
 
     /** Stores argument {@code i} as the key's value, with an extension. */
     static void store(Call call, Key key, int i, long expireAtMs, Extension extension) {
-        call.partition(key)
-                .setExtended(
-                        call.db(),
-                        key,
-                        Record.STRING,
-                        0,
-                        call.address(i),
-                        call.length(i),
-                        expireAtMs,
-                        extension.write(call.scratch()),
-                        call.nowMs());
+        call.setString(key, 0, call.address(i), call.length(i), expireAtMs, extension.write(call.scratch()));
     }
 
     /** Returns whether the options allow to replace the key's value. */

@@ -71,9 +71,8 @@ final class SeveralKeys {
                 continue;
             }
             long old = Options.has(options, Options.KEEP_TTL) ? call.findMetadata(key, Access.PEEK) : 0;
-            long until = ProvisionalExpiry.ofNewValue(
-                    call, key, old == 0 ? expireAtMs : Record.expireAtMs(old, Record.layout(old)));
-            long kept = old == 0 ? 0 : Record.extension(old, Record.layout(old));
+            long until = ProvisionalExpiry.ofNewValue(call, key, old == 0 ? expireAtMs : Record.expireAtMs(old));
+            long kept = old == 0 ? 0 : Record.extension(old);
             if (kept == 0) {
                 StringCommands.store(call, key, i + 1, until);
             } else {

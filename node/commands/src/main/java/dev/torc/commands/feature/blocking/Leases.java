@@ -371,19 +371,13 @@ public final class Leases {
      * Locks as it goes.
      */
     public void forget(Keyspace keyspace, SlotSet slots) {
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            Partition partition = keyspace.partition(i);
-            partition.lock();
-            try {
-                for (Lease lease : List.copyOf(leasesOf(partition).byAge)) {
-                    if (slots.contains(keyspace.whole().home(lease.key.db, Hasher.slot(lease.key.hash)))) {
-                        end(lease);
-                    }
+        keyspace.forEachPartition(partition -> {
+            for (Lease lease : List.copyOf(leasesOf(partition).byAge)) {
+                if (slots.contains(keyspace.whole().home(lease.key.db, Hasher.slot(lease.key.hash)))) {
+                    end(lease);
                 }
-            } finally {
-                partition.unlock();
             }
-        }
+        });
     }
 
     /** Returns how many leases there are, including some that have just ended. Takes no lock. */

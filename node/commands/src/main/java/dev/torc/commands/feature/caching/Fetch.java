@@ -72,8 +72,7 @@ final class Fetch implements ValueLoader {
      */
     private static long find(Call call, Key key, Access access) {
         long record = call.findView(key, access);
-        boolean vacant = record != 0
-                && Extension.freshUntil(Record.extension(record, Record.layout(record))) == Extension.VACANT;
+        boolean vacant = record != 0 && Extension.freshUntil(Record.extension(record)) == Extension.VACANT;
         return vacant ? 0 : record;
     }
 
@@ -94,7 +93,7 @@ final class Fetch implements ValueLoader {
     }
 
     static boolean isFresh(Call call, long record) {
-        return call.nowMs() <= Extension.freshUntil(Record.extension(record, Record.layout(record)));
+        return call.nowMs() <= Extension.freshUntil(Record.extension(record));
     }
 
     private void loadOrWait(Call call, long record) {

@@ -61,8 +61,7 @@ final class MultiFetch {
             call.reply().integer(-2);
             return 0;
         }
-        long layout = Record.layout(record);
-        long expireAtMs = Record.expireAtMs(record, layout);
+        long expireAtMs = Record.expireAtMs(record);
         int length = Record.stringLength(record);
         if (Record.isOpaque(record)) {
             length = OpaqueValues.of(call).replyText(record);

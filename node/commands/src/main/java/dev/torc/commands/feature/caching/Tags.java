@@ -57,7 +57,7 @@ public final class Tags {
             call.reply().integer(0);
             return;
         }
-        Extension extension = new Extension().read(Record.extension(record, Record.layout(record)));
+        Extension extension = new Extension().read(Record.extension(record));
         PartitionTags tags = call.partition(key).tags();
         LongSupplier heardMs = () -> RegionClocks.of(call.server()).heardOfAllMs();
         for (int i = 2; i < call.count(); i++) {
@@ -84,8 +84,7 @@ public final class Tags {
     /** TORC TAGS key [tag …]. The names of a key's tags are not known, only hashes. */
     static void count(Call call) {
         long record = call.findMetadata(call.key(), Access.PEEK);
-        Extension extension =
-                record == 0 ? new Extension() : new Extension().read(Record.extension(record, Record.layout(record)));
+        Extension extension = record == 0 ? new Extension() : new Extension().read(Record.extension(record));
         int found = call.count() == 3 ? extension.tagCount() : 0;
         for (int i = 3; i < call.count(); i++) {
             found += extension.hasTag(hash(call, i)) ? 1 : 0;

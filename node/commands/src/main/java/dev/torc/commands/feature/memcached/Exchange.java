@@ -132,7 +132,7 @@ final class Exchange {
     }
 
     private long extension() {
-        return Record.extension(record, Record.layout(record));
+        return Record.extension(record);
     }
 
     /** Returns the value's number, and gives it one if it has none. The entry may have moved afterwards. */
@@ -185,7 +185,7 @@ final class Exchange {
 
     /** Returns when the entry expires: Unix milliseconds or {@link Record#NEVER}. */
     long expireAtMs() {
-        return Record.expireAtMs(record, Record.layout(record));
+        return Record.expireAtMs(record);
     }
 
     /** Returns the seconds until the entry expires, rounded up; -1 if it never does. */
@@ -247,17 +247,13 @@ final class Exchange {
             return;
         }
         extension.clear().flags(clientFlags).freshUntilMs(freshUntilMs);
-        partition()
-                .setExtended(
-                        call().db(),
-                        key(),
-                        Record.STRING,
-                        0,
-                        value,
-                        length,
-                        ProvisionalExpiry.ofNewValue(call, key(), expireAtMs),
-                        extension.write(extensionBytes.address()),
-                        nowMs());
+        call.setString(
+                key(),
+                0,
+                value,
+                length,
+                ProvisionalExpiry.ofNewValue(call, key(), expireAtMs),
+                extension.write(extensionBytes.address()));
     }
 
     /** Returns whether a time to live is over already: it is negative, or a Unix time that has passed. */

@@ -110,11 +110,6 @@ public final class MemcachedState {
             return;
         }
         Keyspace keyspace = server.keyspace();
-        keyspace.lockAll();
-        try {
-            keyspace.flush(DATABASE);
-        } finally {
-            keyspace.unlockAll();
-        }
+        keyspace.runAllLocked(() -> keyspace.flush(DATABASE));
     }
 }

@@ -51,14 +51,11 @@ final class MatchCommand implements SlotWalk.Work {
         PastPatterns past = regions.matched.past();
         int origin = regions.config().numbers().getOrDefault(call.text(6), PastPatterns.OWN);
         if (past.isNew(origin, pattern, asOfMs, call.nowMs())) {
-            call.keyspace().lockAll();
-            try {
+            call.keyspace().runAllLocked(() -> {
                 past.remember(origin, pattern, asOfMs, call.nowMs());
                 // Loads count as later than the remembered patterns.
                 Leases.of(call.server()).outdate(call.keyspace(), RegionCommands.DB, pattern);
-            } finally {
-                call.keyspace().unlockAll();
-            }
+            });
         }
     }
 

@@ -95,8 +95,7 @@ final class SlotStates {
             Keyspace keyspace = call.keyspace();
             Partition partition = keyspace.partitionOf(from);
             boolean wantsEvents = call.spec().fullName().equals("region|events");
-            partition.lock();
-            try {
+            partition.runLocked(() -> {
                 if (wantsEvents) {
                     SlotWalk.requireLeads(call, slot);
                 }
@@ -120,9 +119,7 @@ final class SlotStates {
                         addDigest(partition, call.nowMs());
                     }
                 }
-            } finally {
-                partition.unlock();
-            }
+            });
         }
 
         private void addEvent(Partition partition, String name, long nowMs) {

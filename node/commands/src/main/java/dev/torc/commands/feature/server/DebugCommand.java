@@ -149,12 +149,8 @@ final class DebugCommand {
     }
 
     private static void digest(Call call) {
-        call.keyspace().lockAll();
-        try {
-            call.reply().simple(new DataDigest().ofEverything(call.keyspace(), call.nowMs()));
-        } finally {
-            call.keyspace().unlockAll();
-        }
+        call.keyspace()
+                .runAllLocked(() -> call.reply().simple(new DataDigest().ofEverything(call.keyspace(), call.nowMs())));
     }
 
     private static void digestValues(Call call) {
@@ -169,12 +165,7 @@ final class DebugCommand {
     private static String describe(Call call, int i, BiFunction<Key, Long, String> description) {
         Key key = call.anyKey(i);
         Partition partition = call.partition(key);
-        partition.lock();
-        try {
-            return description.apply(key, partition.findDeadOrAlive(call.db(), key));
-        } finally {
-            partition.unlock();
-        }
+        return partition.callLocked(() -> description.apply(key, partition.findDeadOrAlive(call.db(), key)));
     }
 
     private static void sleep(Call call) {

@@ -127,13 +127,10 @@ final class TorcCommand {
             Keyspace keyspace = call.keyspace();
             Key key = new Key().set(name.address(), entry.key().length(), keyspace.hasher());
             Partition partition = keyspace.partitionOf(key);
-            partition.lock();
-            try {
+            return partition.callLocked(() -> {
                 long record = partition.find(entry.db(), key, call.nowMs(), Access.OBSERVE);
                 return record == 0 ? 0 : partition.memory().plainBytes(record);
-            } finally {
-                partition.unlock();
-            }
+            });
         }
     }
 

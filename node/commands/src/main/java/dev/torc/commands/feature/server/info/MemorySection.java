@@ -77,12 +77,7 @@ final class MemorySection {
     private static long pendingKeys(Keyspace keyspace) {
         long keys = 0;
         for (int i = 0; i < keyspace.partitions(); i++) {
-            keyspace.partition(i).lock();
-            try {
-                keys += keyspace.partition(i).discardedKeys();
-            } finally {
-                keyspace.partition(i).unlock();
-            }
+            keys += keyspace.partition(i).callLocked(keyspace.partition(i)::discardedKeys);
         }
         return keys;
     }

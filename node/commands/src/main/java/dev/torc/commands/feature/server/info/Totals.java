@@ -144,14 +144,7 @@ public final class Totals {
     public static void reset(ServerState server) {
         LoopStats.of(server).all().forEach(CommandStats::reset);
         Keyspace keyspace = server.keyspace();
-        for (int i = 0; i < keyspace.partitions(); i++) {
-            keyspace.partition(i).lock();
-            try {
-                keyspace.partition(i).stats().reset();
-            } finally {
-                keyspace.partition(i).unlock();
-            }
-        }
+        keyspace.forEachPartition(partition -> partition.stats().reset());
         keyspace.curve().resetCounts();
         LoadSurvey.restart(server);
         server.clients().resetCounters();
