@@ -61,7 +61,7 @@
  *
  * ssd: offloads strings to the SSD, and fetches them back
  *   shared  SsdTier OffloadedValues
- *   uses    records index keyspace editors maxmemory compression
+ *   uses    records index keyspace editors maxmemory
  *
  * compression: compresses cold strings in the background
  *   shared  Compression CompressedValues
