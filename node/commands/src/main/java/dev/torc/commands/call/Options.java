@@ -21,6 +21,11 @@ public final class Options {
         return value;
     }
 
+    /** Returns argument {@code i}, a 64-bit integer. */
+    public static long integer(Call call, int i, String error) {
+        return between(call, i, Long.MIN_VALUE, Long.MAX_VALUE, error);
+    }
+
     /** Returns argument {@code i}, an integer of at least 0. */
     public static long positive(Call call, int i) {
         return atLeast(call, i, 0, Errors.NOT_POSITIVE);
@@ -28,10 +33,29 @@ public final class Options {
 
     /** Returns argument {@code i}, an integer of at least {@code least}. */
     public static long atLeast(Call call, int i, int least, ErrorReply error) {
-        if (!call.isInteger(i) || call.integer(i) < least) {
+        return between(call, i, least, Long.MAX_VALUE, error);
+    }
+
+    /** Returns argument {@code i}, an integer from {@code least} to {@code most} inclusive. */
+    public static long between(Call call, int i, long least, long most, String error) {
+        long value = call.integer(i);
+        if (value < least || value > most || value == Numbers.INVALID && !call.isInteger(i)) {
             throw new CommandException(error);
         }
-        return call.integer(i);
+        return value;
+    }
+
+    public static long between(Call call, int i, long least, long most, ErrorReply error) {
+        return between(call, i, least, most, error.text());
+    }
+
+    /** Like {@link #atLeast}, but a non-integer fails with the generic error of {@link Call#requireInteger}. */
+    public static long requireAtLeast(Call call, int i, long least, ErrorReply tooSmall) {
+        long value = call.requireInteger(i);
+        if (value < least) {
+            throw new CommandException(tooSmall);
+        }
+        return value;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.torc.commands.data.collection;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.text.Glob;
@@ -41,10 +42,7 @@ public record ScanOptions(
         for (int i = from; i < call.count(); i++) {
             boolean more = i + 1 < call.count();
             if (more && call.is(i, "count")) {
-                count = call.requireInteger(++i);
-                if (count < 1) {
-                    throw new CommandException(Errors.SYNTAX);
-                }
+                count = Options.requireAtLeast(call, ++i, 1, Errors.SYNTAX);
             } else if (more && call.is(i, "match")) {
                 i++;
                 pattern = Glob.matchesEverything(call.address(i), call.length(i)) ? 0 : i;

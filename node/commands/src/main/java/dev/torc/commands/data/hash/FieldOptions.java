@@ -2,6 +2,7 @@ package dev.torc.commands.data.hash;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.store.Record;
@@ -112,11 +113,8 @@ final class FieldOptions {
         if (at + 2 >= call.count()) {
             throw new CommandException(incomplete);
         }
-        if (!call.isInt(at + 1) || call.integer(at + 1) < 1) {
-            throw new CommandException(badNumber);
-        }
+        count = (int) Options.between(call, at + 1, 1, Integer.MAX_VALUE, badNumber);
         first = at + 2;
-        count = (int) call.integer(at + 1);
         if ((long) count * width > call.count() - first) {
             throw new CommandException(HashErrors.TOO_FEW_ARGUMENTS);
         }
@@ -138,10 +136,7 @@ final class FieldOptions {
      * @param relative whether it counts from now on
      */
     static long timeMs(Call call, int at, boolean seconds, boolean relative) {
-        long value = call.requireInteger(at);
-        if (value < 0) {
-            throw new CommandException(HashErrors.NEGATIVE_TIME);
-        }
+        long value = Options.requireAtLeast(call, at, 0, HashErrors.NEGATIVE_TIME);
         long most = TIME_MAX - (relative ? call.nowMs() : 0);
         if (value > (seconds ? most / 1000 : most)) {
             throw new CommandException(Errors.badExpireTime(call.spec().fullName()));

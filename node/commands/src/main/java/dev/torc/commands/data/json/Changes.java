@@ -2,6 +2,7 @@ package dev.torc.commands.data.json;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.TextTooLongException;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.values.json.Document;
@@ -193,9 +194,6 @@ final class Changes {
     }
 
     static long integer(Call call, int i) {
-        if (!call.isInteger(i)) {
-            throw new CommandException(JsonErrors.NOT_AN_INTEGER);
-        }
-        return call.integer(i);
+        return Options.integer(call, i, JsonErrors.NOT_AN_INTEGER);
     }
 }

@@ -200,10 +200,7 @@ public final class ListCommands {
     }
 
     private static void remove(Call call) {
-        long count = call.requireInteger(2);
-        if (count == Long.MIN_VALUE) {
-            throw new CommandException(ListErrors.NO_OPPOSITE);
-        }
+        long count = Options.requireAtLeast(call, 2, -Long.MAX_VALUE, ListErrors.NO_OPPOSITE);
         Collection list = write(call);
         long wanted = count == 0 ? Long.MAX_VALUE : Math.abs(count);
         int removed = 0;

@@ -2,6 +2,7 @@ package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
@@ -35,10 +36,7 @@ final class AutomaticClaims {
         for (int i = START + 1; i < call.count(); i++) {
             if (call.is(i, "count") && i + 1 < call.count()) {
                 i++;
-                count = call.isInteger(i) ? call.integer(i) : 0;
-                if (count < 1 || count > COUNT_MAX) {
-                    throw new CommandException(StreamErrors.XAUTOCLAIM_COUNT);
-                }
+                count = Options.between(call, i, 1, COUNT_MAX, StreamErrors.XAUTOCLAIM_COUNT);
             } else if (call.is(i, "justid")) {
                 onlyIds = true;
             } else {

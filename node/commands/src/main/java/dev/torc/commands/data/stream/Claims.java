@@ -2,6 +2,7 @@ package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.values.stream.Group;
 import dev.torc.values.stream.Pending;
 import dev.torc.values.stream.Stream;
@@ -37,10 +38,7 @@ final class Claims {
     }
 
     private void read(Call call) {
-        if (!call.isInteger(MIN_IDLE)) {
-            throw new CommandException("ERR Invalid min-idle-time argument for XCLAIM");
-        }
-        minIdleMs = Math.max(0, call.integer(MIN_IDLE));
+        minIdleMs = Math.max(0, Options.integer(call, MIN_IDLE, "ERR Invalid min-idle-time argument for XCLAIM"));
         int i = MIN_IDLE + 1;
         StreamId id = i < call.count() ? Ids.find(call, i) : null;
         while (id != null) {

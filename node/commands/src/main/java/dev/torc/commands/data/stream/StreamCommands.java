@@ -3,6 +3,7 @@ package dev.torc.commands.data.stream;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.settings.DataTypeSettings;
@@ -118,10 +119,7 @@ public final class StreamCommands {
         for (int i = 3; i < call.count(); i += 2) {
             boolean hasOperand = i + 1 < call.count();
             if (call.is(i, "entriesadded") && hasOperand) {
-                added = call.requireInteger(i + 1);
-                if (added < 0) {
-                    throw new CommandException(StreamErrors.BAD_ENTRIES_ADDED);
-                }
+                added = Options.requireAtLeast(call, i + 1, 0, StreamErrors.BAD_ENTRIES_ADDED);
             } else if (call.is(i, "maxdeletedid") && hasOperand) {
                 deleted = Ids.one(call, i + 1);
                 if (last.compareTo(deleted) < 0) {

@@ -2,6 +2,7 @@ package dev.torc.commands.data.stream;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
 import java.util.ArrayList;
@@ -77,10 +78,7 @@ final class Trimming {
             minId = Ids.one(call, value);
             return value + 1;
         }
-        maxLength = call.requireInteger(value);
-        if (maxLength < 0) {
-            throw new CommandException(StreamErrors.STREAM_MAXLEN_NEGATIVE);
-        }
+        maxLength = Options.requireAtLeast(call, value, 0, StreamErrors.STREAM_MAXLEN_NEGATIVE);
         return value + 1;
     }
 

@@ -75,10 +75,7 @@ final class XnackCommand {
         if (!call.is(i, "retrycount") || !hasOperand) {
             throw new CommandException("ERR Unrecognized XNACK option '" + call.textToZero(i) + "'");
         }
-        deliveries = call.requireInteger(i + 1);
-        if (deliveries < 0) {
-            throw new CommandException(StreamErrors.XNACK_RETRY_COUNT);
-        }
+        deliveries = Options.requireAtLeast(call, i + 1, 0, StreamErrors.XNACK_RETRY_COUNT);
         return i + 2;
     }
 

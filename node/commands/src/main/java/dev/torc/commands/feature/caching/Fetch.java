@@ -3,6 +3,7 @@ package dev.torc.commands.feature.caching;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.OpaqueValues;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.blocking.ValueLoader;
 import dev.torc.protocol.reply.Errors;
@@ -51,13 +52,10 @@ final class Fetch implements ValueLoader {
             if (i + 1 == call.count() || !wait && !call.is(i, "lease")) {
                 throw new CommandException(Errors.SYNTAX);
             }
-            if (!call.isInteger(i + 1) || call.integer(i + 1) < (wait ? 0 : 1) || call.integer(i + 1) > LEASE_MS_MAX) {
-                throw new CommandException(wait ? CachingErrors.BAD_WAIT : CachingErrors.BAD_LEASE);
-            }
             if (wait) {
-                waitMs = call.integer(i + 1);
+                waitMs = Options.between(call, i + 1, 0, LEASE_MS_MAX, CachingErrors.BAD_WAIT);
             } else {
-                leaseMs = call.integer(i + 1);
+                leaseMs = Options.between(call, i + 1, 1, LEASE_MS_MAX, CachingErrors.BAD_LEASE);
             }
         }
         long record = find(call, call.key(), Access.READ);

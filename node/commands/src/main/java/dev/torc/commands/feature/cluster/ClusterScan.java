@@ -2,6 +2,7 @@ package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
@@ -84,10 +85,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
                 throw new CommandException("ERR unknown type name '" + call.text(value) + "'");
             }
         } else if (call.is(name, "count")) {
-            count = call.requireInteger(value);
-            if (count < 1) {
-                throw new CommandException(Errors.SYNTAX);
-            }
+            count = Options.requireAtLeast(call, value, 1, Errors.SYNTAX);
         } else if (call.is(name, "slot")) {
             if (onlySlot >= 0) {
                 throw new CommandException(ClusterErrors.SLOT_TWICE);

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.feature.region.state.KeyState;
 import dev.torc.commands.feature.region.state.Stamp;
@@ -61,10 +62,7 @@ final class SlotStates {
     }
 
     void events(Call call) {
-        if (!call.isInteger(2) || call.integer(2) < 0 || call.integer(2) >= Slots.COUNT) {
-            throw new CommandException(RegionErrors.BAD_SLOT);
-        }
-        int slot = (int) call.integer(2);
+        int slot = (int) Options.between(call, 2, 0, Slots.COUNT - 1, RegionErrors.BAD_SLOT);
         long first = SlotSet.firstHash(slot);
         Slice slice = new Slice(call, slot, first + SlotWalk.offset(call, 3));
         boolean wantsTagged = call.count() == 5 && call.is(4, "tagged");

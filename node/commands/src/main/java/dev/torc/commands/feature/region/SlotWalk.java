@@ -2,6 +2,7 @@ package dev.torc.commands.feature.region;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.store.Partition;
 import dev.torc.store.RangeWalk;
@@ -157,10 +158,7 @@ final class SlotWalk {
      * the slot anew.
      */
     static long offset(Call call, int i) {
-        if (!call.isInteger(i) || call.integer(i) < 0) {
-            throw new CommandException(RegionErrors.BAD_CURSOR);
-        }
-        long cursor = call.integer(i);
+        long cursor = Options.atLeast(call, i, 0, RegionErrors.BAD_CURSOR);
         return (cursor & ~WITHIN_SLOT) == mark(call) ? cursor & WITHIN_SLOT : 0;
     }
 

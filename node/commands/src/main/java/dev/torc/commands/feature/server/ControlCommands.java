@@ -5,6 +5,7 @@ import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.ServerProcess.ShutdownRequest;
 import dev.torc.commands.feature.caching.PatternInvalidations;
 import dev.torc.commands.feature.search.StoredIndexes;
@@ -51,15 +52,9 @@ public final class ControlCommands {
         if (call.server().cluster() != null) {
             throw new CommandException(Errors.notInCluster("SWAPDB"));
         }
-        if (!call.isInt(1)) {
-            throw new CommandException(ServerErrors.BAD_FIRST_DB);
-        }
-        if (!call.isInt(2)) {
-            throw new CommandException(ServerErrors.BAD_SECOND_DB);
-        }
+        long a = Options.between(call, 1, Integer.MIN_VALUE, Integer.MAX_VALUE, ServerErrors.BAD_FIRST_DB);
+        long b = Options.between(call, 2, Integer.MIN_VALUE, Integer.MAX_VALUE, ServerErrors.BAD_SECOND_DB);
         long databases = call.keyspace().databases();
-        long a = call.integer(1);
-        long b = call.integer(2);
         if (a < 0 || b < 0 || a >= databases || b >= databases) {
             throw new CommandException(Errors.DB_OUT_OF_RANGE);
         }

@@ -216,10 +216,7 @@ final class DebugCommand {
         String prefix = call.count() > 3 ? call.text(3) : "key";
         int size = 0;
         if (call.count() == 5) {
-            if (!call.isInteger(4) || call.integer(4) < 0 || call.integer(4) > Record.VALUE_MAX) {
-                throw new CommandException(Errors.NOT_POSITIVE);
-            }
-            size = (int) call.integer(4);
+            size = (int) Options.between(call, 4, 0, Record.VALUE_MAX, Errors.NOT_POSITIVE);
         }
         new DebugPopulate(call, prefix, size).create(count);
         call.reply().ok();

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.protocol.reply.Errors;
@@ -22,10 +23,7 @@ final class FailoverCommand {
         for (int i = 1; i < call.count(); i++) {
             int more = call.count() - 1 - i;
             if (call.is(i, "timeout") && more >= 1 && timeoutMs == 0) {
-                timeoutMs = call.requireInteger(++i);
-                if (timeoutMs <= 0) {
-                    throw new CommandException(ServerErrors.FAILOVER_TIMEOUT);
-                }
+                timeoutMs = Options.requireAtLeast(call, ++i, 1, ServerErrors.FAILOVER_TIMEOUT);
             } else if (call.is(i, "to") && more >= 2 && host.isEmpty()) {
                 port = call.requireInt(i + 2);
                 host = call.text(i + 1);

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.feature.stats.HotKeySession;
 import dev.torc.store.hashing.Slots;
@@ -59,11 +60,7 @@ final class HotKeysOptions {
     }
 
     private int number(int least, int most, String error) {
-        int i = next++;
-        if (!call.isInteger(i) || call.integer(i) < least || call.integer(i) > most) {
-            throw new CommandException("ERR " + error);
-        }
-        return (int) call.integer(i);
+        return (int) Options.between(call, next++, least, most, "ERR " + error);
     }
 
     private void readMetrics() {

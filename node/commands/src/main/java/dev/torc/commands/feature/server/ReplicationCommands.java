@@ -62,11 +62,8 @@ public final class ReplicationCommands {
             }
             return;
         }
-        if (!call.isInteger(2) || call.integer(2) < 0 || call.integer(2) > 65535) {
-            throw new CommandException(ServerErrors.BAD_MASTER_PORT);
-        }
         String host = call.text(1);
-        int port = (int) call.integer(2);
+        int port = (int) Options.between(call, 2, 0, 65535, ServerErrors.BAD_MASTER_PORT);
         Replication.Primary primary = replication.primary();
         if (primary != null && primary.host().equalsIgnoreCase(host) && primary.port() == port) {
             call.reply().simple("OK Already connected to specified master");
