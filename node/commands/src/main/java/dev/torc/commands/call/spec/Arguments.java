@@ -28,6 +28,16 @@ public interface Arguments {
         return Numbers.parseLong(address(i), length(i));
     }
 
+    /** Returns the index of the first word at or after {@code from} that {@link #is} the keyword, or -1. */
+    default int indexOf(String lowerCase, int from) {
+        for (int i = from; i < count(); i++) {
+            if (is(i, lowerCase)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
     /** Returns the keys among the words, if they are those of this command. The caller must not keep the result. */
     default KeyPositions keys(CommandSpec spec) {
         KeyPositions keys = new KeyPositions();

@@ -133,7 +133,7 @@ public final class KeyFinder {
 
     private static void findByRule(CommandSpec spec, Arguments args, KeyPositions keys) {
         switch (spec.fullName()) {
-            case "set" -> keys.add(1, hasWord(args, 3, "get") ? SET_GET_FLAGS : STORE_FLAGS);
+            case "set" -> keys.add(1, args.indexOf("get", 3) >= 0 ? SET_GET_FLAGS : STORE_FLAGS);
             case "bitfield" -> keys.add(1, onlyReadsFields(args) ? READ_FLAGS : SET_GET_FLAGS);
             case "delex" -> keys.add(1, KeyFlag.bitsOf(args.count() > 2 ? KeyFlag.RW : KeyFlag.RM, KeyFlag.DELETE));
             case "sort" -> findSortKeys(args, keys);
@@ -144,15 +144,6 @@ public final class KeyFinder {
             case "georadiusbymember" -> findGeoKeys(args, 5, keys);
             default -> throw new IllegalStateException(spec + " needs a rule that finds its keys");
         }
-    }
-
-    private static boolean hasWord(Arguments args, int from, String word) {
-        for (int i = from; i < args.count(); i++) {
-            if (args.is(i, word)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static boolean onlyReadsFields(Arguments args) {

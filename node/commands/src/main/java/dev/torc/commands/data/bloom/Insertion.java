@@ -2,6 +2,7 @@ package dev.torc.commands.data.bloom;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.protocol.text.Numbers;
 import dev.torc.values.bloom.Sizing;
 
@@ -26,29 +27,19 @@ record Insertion(Sizing sizing, boolean creates, int firstItem) {
         }
         double rate = rate(call, 2, BloomErrors.RESERVE_RATE, BloomErrors.RESERVE_RATE_RANGE);
         int capacity = capacity(call, 3, BloomErrors.RESERVE_CAPACITY, BloomErrors.RESERVE_CAPACITY_RANGE);
-        boolean grows = option(call, "nonscaling") == 0;
+        boolean grows = call.indexOf("nonscaling", RESERVE_OPTIONS) < 0;
         int expansion = grows ? Sizing.DEFAULT.expansion() : 0;
-        int at = option(call, "expansion");
+        int at = call.indexOf("expansion", RESERVE_OPTIONS);
         if (at == call.count() - 1) {
             throw new CommandException(BloomErrors.RESERVE_NO_EXPANSION);
         }
-        if (at != 0) {
+        if (at >= 0) {
             if (!grows && call.isInteger(at + 1) && call.integer(at + 1) != 0) {
                 throw new CommandException(BloomErrors.RESERVE_CANNOT_EXPAND);
             }
             expansion = expansion(call, at + 1, BloomErrors.RESERVE_EXPANSION, BloomErrors.RESERVE_EXPANSION_RANGE);
         }
         return new Insertion(new Sizing(rate, capacity, expansion), true, call.count());
-    }
-
-    /** Returns the position of an option of BF.RESERVE, or 0. */
-    private static int option(Call call, String name) {
-        for (int i = RESERVE_OPTIONS; i < call.count(); i++) {
-            if (call.is(i, name)) {
-                return i;
-            }
-        }
-        return 0;
     }
 
     /** Reads the arguments of BF.INSERT. */
@@ -108,9 +99,6 @@ record Insertion(Sizing sizing, boolean creates, int firstItem) {
         if (!call.isInteger(i)) {
             throw new CommandException(noNumber);
         }
-        if (call.integer(i) < least || call.integer(i) > most) {
-            throw new CommandException(outOfRange);
-        }
-        return (int) call.integer(i);
+        return (int) Options.between(call, i, least, most, outOfRange);
     }
 }
