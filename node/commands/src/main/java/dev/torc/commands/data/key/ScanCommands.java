@@ -46,10 +46,7 @@ final class ScanCommands {
         Reply reply = call.reply();
         reply.array(2);
         reply.bulk(Long.toUnsignedString(cursor));
-        reply.array(found.keys.size());
-        for (byte[] key : found.keys) {
-            reply.bulk(key);
-        }
+        reply.bulks(found.keys);
     }
 
     /**

@@ -33,11 +33,6 @@ final class EntryReplies {
     }
 
     /** Writes a name and its value for XINFO. */
-    static void field(Reply to, String name, long value) {
-        to.bulk(name);
-        to.integer(value);
-    }
-
     static void field(Reply to, String name, StreamId value) {
         to.bulk(name);
         id(to, value);

@@ -51,8 +51,8 @@ final class GroupInfo {
             Group group = stream.group().open(i);
             reply.map(6);
             name(reply, group, i);
-            EntryReplies.field(reply, "consumers", group.endOfConsumers() - group.firstConsumer());
-            EntryReplies.field(reply, "pending", pending(group));
+            reply.field("consumers", group.endOfConsumers() - group.firstConsumer());
+            reply.field("pending", pending(group));
             EntryReplies.field(reply, "last-delivered-id", group.lastDelivered());
             progress(reply, stream, group);
         }
@@ -71,8 +71,8 @@ final class GroupInfo {
         for (int i = first; i < end; i++) {
             reply.map(4);
             name(reply, group, i);
-            EntryReplies.field(reply, "pending", pendingOf(group, group.consumer(i)));
-            EntryReplies.field(reply, "idle", Math.max(0, call.nowMs() - group.seenMs(i)));
+            reply.field("pending", pendingOf(group, group.consumer(i)));
+            reply.field("idle", Math.max(0, call.nowMs() - group.seenMs(i)));
             reply.bulk("inactive");
             long activeMs = group.activeMs(i);
             reply.integer(activeMs == Group.NEVER ? -1 : Math.max(0, call.nowMs() - activeMs));
@@ -91,8 +91,8 @@ final class GroupInfo {
             name(reply, group, i);
             EntryReplies.field(reply, "last-delivered-id", group.lastDelivered());
             progress(reply, stream, group);
-            EntryReplies.field(reply, "pel-count", pending(group));
-            EntryReplies.field(reply, "nacked-count", group.releasedCount());
+            reply.field("pel-count", pending(group));
+            reply.field("nacked-count", group.releasedCount());
             pendingOfGroup(reply, group, count);
             reply.bulk("consumers");
             int firstConsumer = group.firstConsumer();
@@ -123,9 +123,9 @@ final class GroupInfo {
         long consumer = group.consumer(position);
         reply.map(5);
         name(reply, group, position);
-        EntryReplies.field(reply, "seen-time", group.seenMs(position));
-        EntryReplies.field(reply, "active-time", group.activeMs(position));
-        EntryReplies.field(reply, "pel-count", pendingOf(group, consumer));
+        reply.field("seen-time", group.seenMs(position));
+        reply.field("active-time", group.activeMs(position));
+        reply.field("pel-count", pendingOf(group, consumer));
         int first = group.firstPendingOf(consumer, StreamId.MIN);
         int n = (int) Math.min(pendingOf(group, consumer), count);
         reply.bulk("pending");

@@ -122,11 +122,11 @@ final class Idempotency {
             messages += own;
         }
         Window window = window(call, stream);
-        EntryReplies.field(call.reply(), "idmp-duration", window.durationS());
-        EntryReplies.field(call.reply(), "idmp-maxsize", window.maxSize());
-        EntryReplies.field(call.reply(), "pids-tracked", living);
-        EntryReplies.field(call.reply(), "iids-tracked", messages);
-        EntryReplies.field(call.reply(), "iids-added", producers.added());
-        EntryReplies.field(call.reply(), "iids-duplicates", producers.duplicates());
+        call.reply().field("idmp-duration", window.durationS());
+        call.reply().field("idmp-maxsize", window.maxSize());
+        call.reply().field("pids-tracked", living);
+        call.reply().field("iids-tracked", messages);
+        call.reply().field("iids-added", producers.added());
+        call.reply().field("iids-duplicates", producers.duplicates());
     }
 }

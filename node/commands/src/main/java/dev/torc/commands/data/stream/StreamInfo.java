@@ -35,7 +35,7 @@ final class StreamInfo {
             GroupInfo.full(reply, stream, count == 0 ? Long.MAX_VALUE : count);
             return;
         }
-        EntryReplies.field(reply, "groups", Group.end(stream) - Group.first(stream));
+        reply.field("groups", Group.end(stream) - Group.first(stream));
         reply.bulk("first-entry");
         entry(reply, stream, stream.first());
         reply.bulk("last-entry");
@@ -45,13 +45,13 @@ final class StreamInfo {
     private static void facts(Call call, Stream stream) {
         Reply reply = call.reply();
         int length = stream.length();
-        EntryReplies.field(reply, "length", length);
+        reply.field("length", length);
         long blocks = blocks(stream.entriesAdded() - length, length, StreamCommands.blockEntries(call, stream));
-        EntryReplies.field(reply, "radix-tree-keys", blocks);
-        EntryReplies.field(reply, "radix-tree-nodes", Math.max(1, 2 * blocks));
+        reply.field("radix-tree-keys", blocks);
+        reply.field("radix-tree-nodes", Math.max(1, 2 * blocks));
         EntryReplies.field(reply, "last-generated-id", stream.lastId());
         EntryReplies.field(reply, "max-deleted-entry-id", stream.maxDeletedId());
-        EntryReplies.field(reply, "entries-added", stream.entriesAdded());
+        reply.field("entries-added", stream.entriesAdded());
         EntryReplies.field(reply, "recorded-first-entry-id", stream.firstId());
     }
 

@@ -78,8 +78,7 @@ final class Lcs {
             }
         });
         reply.endArray(begin, count[0]);
-        reply.bulk("len");
-        reply.integer(table.length());
+        reply.field("len", table.length());
     }
 
     private static void replyRange(Reply reply, int start, int length) {
