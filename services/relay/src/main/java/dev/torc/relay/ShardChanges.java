@@ -211,9 +211,7 @@ final class ShardChanges {
                 learnSlots(primary, isOlder ? UNNUMBERED : reply.item(7).integer(), isLost || isEmptied);
         next.laterSlots = next.asOfMs > 0 ? lately : progress.slots();
         if (reply.items().size() > 9) {
-            for (RespValue region : reply.item(9).items()) {
-                next.toAsk.add(region.text());
-            }
+            next.toAsk.addAll(reply.item(9).items(RespValue::text));
         }
         if (isLost && isFounding) {
             next.toResend = progress.slots();
@@ -224,10 +222,7 @@ final class ShardChanges {
                     isLost ? "Some of its changes are not known any more" : "Database 0 was emptied or swapped");
         }
         if (!isLost) {
-            next.keys = new ArrayList<>();
-            for (RespValue key : reply.item(3).items()) {
-                next.keys.add(bytes(key));
-            }
+            next.keys = reply.item(3).items(ShardChanges::bytes);
             next.tags.addAll(tags(reply));
             for (RespValue match :
                     isOlder ? List.<RespValue>of() : reply.item(6).items()) {
@@ -241,13 +236,10 @@ final class ShardChanges {
     }
 
     private static List<Event.Tag> tags(RespValue reply) throws IOException {
-        List<Event.Tag> tags = new ArrayList<>();
         if (reply.items().size() < 9) {
-            for (RespValue half : reply.item(4).items()) {
-                tags.add(Event.Tag.ofReleasedVersion((int) half.integer()));
-            }
-            return tags;
+            return reply.item(4).items(half -> Event.Tag.ofReleasedVersion((int) half.integer()));
         }
+        List<Event.Tag> tags = new ArrayList<>();
         List<RespValue> pairs = reply.item(8).items();
         for (int i = 0; i + 1 < pairs.size(); i += 2) {
             tags.add(new Event.Tag(pairs.get(i).integer(), pairs.get(i + 1).integer()));

@@ -6,7 +6,6 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.RespValue;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -78,11 +77,7 @@ final class CommandTable {
         Object[] question =
                 Stream.concat(Stream.of("COMMAND", "GETKEYS"), words.stream()).toArray();
         try {
-            List<byte[]> found = new ArrayList<>();
-            for (RespValue key : server.ask(question).items()) {
-                found.add(Objects.requireNonNull(key.bytes()));
-            }
-            return found.stream();
+            return server.ask(question).items(key -> Objects.requireNonNull(key.bytes())).stream();
         } catch (RefusedException e) {
             if (!e.error().startsWith("ERR") || e.error().startsWith("ERR unknown")) {
                 throw e;

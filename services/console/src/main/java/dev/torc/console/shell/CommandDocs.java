@@ -65,11 +65,8 @@ final class CommandDocs {
                 ? ""
                 : inner == null ? text(argument, "name") : syntax(inner.items(), type.equals("oneof") ? " | " : " ");
         String once = ((token == null ? "" : token.text() + " ") + name).strip();
-        List<String> flags = new ArrayList<>();
         RespValue given = argument.get("flags");
-        for (RespValue flag : given == null ? List.<RespValue>of() : given.items()) {
-            flags.add(flag.text());
-        }
+        List<String> flags = given == null ? List.of() : given.items(RespValue::text);
         if (flags.contains("multiple")) {
             once += " [" + (flags.contains("multiple_token") ? once : name) + " ...]";
         }

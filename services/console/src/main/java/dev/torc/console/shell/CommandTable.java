@@ -175,10 +175,7 @@ final class CommandTable {
     }
 
     private static Info info(RespValue command) throws IOException {
-        Set<String> flags = new HashSet<>();
-        for (RespValue flag : command.item(2).items()) {
-            flags.add(flag.text());
-        }
+        Set<String> flags = new HashSet<>(command.item(2).items(RespValue::text));
         return new Info(command.item(0).text(), flags, (int) command.item(3).integer());
     }
 }

@@ -117,11 +117,7 @@ public final class ShellApi {
             return null;
         }
         if (value.type().hasItems()) {
-            List<@Nullable Object> items = new ArrayList<>();
-            for (RespValue item : value.items()) {
-                items.add(json(item, isTyped));
-            }
-            return items;
+            return value.<@Nullable Object>items(item -> json(item, isTyped));
         }
         if (isTyped && (value.isError() || !value.type().hasBody())) {
             String type = value.isError() ? "error" : value.type() == RespType.INTEGER ? "integer" : "status";

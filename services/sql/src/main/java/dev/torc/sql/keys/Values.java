@@ -15,8 +15,6 @@ import dev.torc.store.types.StringType;
 import dev.torc.store.types.ValueType;
 import dev.torc.terminal.Json;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads values as text. Collections become JSON. */
@@ -86,10 +84,6 @@ final class Values {
     }
 
     private static String array(RespValue elements) throws IOException {
-        List<String> texts = new ArrayList<>();
-        for (RespValue element : elements.items()) {
-            texts.add(element.text());
-        }
-        return Json.line(texts);
+        return Json.line(elements.items(RespValue::text));
     }
 }

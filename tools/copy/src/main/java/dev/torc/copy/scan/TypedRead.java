@@ -126,11 +126,7 @@ record TypedRead(DatabaseKey key, String type, List<byte[]> fields) {
     }
 
     private static List<byte[]> words(RespValue reply) throws IOException {
-        List<byte[]> words = new ArrayList<>();
-        for (RespValue word : reply.items()) {
-            words.add(bytes(word));
-        }
-        return words;
+        return reply.items(TypedRead::bytes);
     }
 
     /** Returns whether the replies to {@link #commands} show a stream with idempotent ids, which only DUMP reads. */

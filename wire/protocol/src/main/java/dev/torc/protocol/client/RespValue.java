@@ -2,6 +2,7 @@ package dev.torc.protocol.client;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,21 @@ public final class RespValue {
             throw expected("an array");
         }
         return items;
+    }
+
+    /** Converts a value, and throws if its type is unexpected. */
+    @FunctionalInterface
+    public interface Decoder<T extends @Nullable Object> {
+        T decode(RespValue value) throws IOException;
+    }
+
+    /** Returns the decoded {@link #items()} in a new, modifiable list. */
+    public <T extends @Nullable Object> List<T> items(Decoder<T> decoder) throws IOException {
+        List<T> decoded = new ArrayList<>(items.size());
+        for (RespValue item : items()) {
+            decoded.add(decoder.decode(item));
+        }
+        return decoded;
     }
 
     public RespValue item(int index) throws MalformedReplyException {
