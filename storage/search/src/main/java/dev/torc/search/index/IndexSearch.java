@@ -65,16 +65,7 @@ final class IndexSearch {
         this.matcher = new Matcher(generation.schema(), deadline);
         this.doubtsAll = entries.mayEndUnreported();
         this.nowMs = generation.host().nowMs();
-        collectNamedRanges(selection.filter());
-    }
-
-    private void collectNamedRanges(Query query) {
-        switch (query) {
-            case Query.And and -> and.parts().forEach(this::collectNamedRanges);
-            case Query.Or or -> or.parts().forEach(this::collectNamedRanges);
-            case Query.Near near when near.alias() != null -> namedRanges.add(near);
-            default -> {}
-        }
+        Query.forEachNamedRange(selection.filter(), namedRanges::add);
     }
 
     Contents contents() {

@@ -4,12 +4,23 @@ import dev.torc.search.document.Document;
 import dev.torc.search.document.Place;
 import dev.torc.search.schema.Field;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A condition on documents. Tags and words have the form that a {@link Document} gives them. */
 public sealed interface Query {
     Query ALL = new And(List.of());
     Query NONE = new Or(List.of());
+
+    /** Visits the VECTOR_RANGE clauses that have an alias and are not negated. */
+    static void forEachNamedRange(Query query, Consumer<Near> action) {
+        switch (query) {
+            case And and -> and.parts().forEach(part -> forEachNamedRange(part, action));
+            case Or or -> or.parts().forEach(part -> forEachNamedRange(part, action));
+            case Near near when near.alias() != null -> action.accept(near);
+            default -> {}
+        }
+    }
 
     record And(List<Query> parts) implements Query {}
 

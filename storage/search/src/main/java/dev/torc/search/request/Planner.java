@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -54,16 +55,7 @@ final class Planner {
         if (selection.nearest() != null) {
             distances.add(selection.nearest().alias());
         }
-        findDistances(selection.filter());
-    }
-
-    private void findDistances(Query query) {
-        switch (query) {
-            case Query.And and -> and.parts().forEach(this::findDistances);
-            case Query.Or or -> or.parts().forEach(this::findDistances);
-            case Query.Near near when near.alias() != null -> distances.add(near.alias());
-            default -> {}
-        }
+        Query.forEachNamedRange(selection.filter(), near -> distances.add(Objects.requireNonNull(near.alias())));
     }
 
     void showDistances() {
