@@ -299,6 +299,14 @@ public final class Memory {
         return out;
     }
 
+    /** Writes one byte for each character without allocating, and returns the number of bytes. */
+    public static int putLatin1(long address, CharSequence text) {
+        for (int i = 0; i < text.length(); i++) {
+            putByte(address + i, text.charAt(i));
+        }
+        return text.length();
+    }
+
     /** The bytes as Latin-1 text, each byte one character: for messages and cold paths. */
     public static String toLatin1(long address, int length) {
         return new String(toArray(address, length), StandardCharsets.ISO_8859_1);

@@ -60,9 +60,7 @@ final class HashValue implements ValueReader.Reusable {
             }
         }
         long address = NAME.get().bytes.address();
-        for (int i = 0; i < name.length(); i++) {
-            Memory.putByte(address + i, name.charAt(i));
-        }
+        Memory.putLatin1(address, name);
         return hash().find(address, name.length());
     }
 

@@ -84,9 +84,7 @@ final class InlineRequest {
         unescaped.setLength(0);
         int end = QuotedWords.word(text, (int) (word - line), unescaped);
         long to = area();
-        for (int i = 0; i < unescaped.length(); i++) {
-            Memory.putByte(to + used++, unescaped.charAt(i));
-        }
+        used += Memory.putLatin1(to + used, unescaped);
         return end < 0 ? -1 : line + end;
     }
 

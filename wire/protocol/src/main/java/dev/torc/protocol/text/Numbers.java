@@ -280,9 +280,7 @@ public final class Numbers {
             return (int) (ShortDouble.put(at, Math.abs(value)) - address);
         }
         String word = value == 0 ? "0" : Double.isNaN(value) ? "nan" : "inf";
-        for (int i = 0; i < word.length(); i++) {
-            Memory.putByte(at++, word.charAt(i));
-        }
+        at += Memory.putLatin1(at, word);
         return (int) (at - address);
     }
 

@@ -25,10 +25,7 @@ final class Answer {
     }
 
     Answer text(String ascii) {
-        for (int i = 0; i < ascii.length(); i++) {
-            Memory.putByte(at + i, ascii.charAt(i));
-        }
-        at += ascii.length();
+        at += Memory.putLatin1(at, ascii);
         return this;
     }
 

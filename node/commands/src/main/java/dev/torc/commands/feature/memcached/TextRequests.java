@@ -146,11 +146,7 @@ final class TextRequests {
         if (number >= 0) {
             return Numbers.putLong(to, number);
         }
-        String text = Long.toUnsignedString(number);
-        for (int i = 0; i < text.length(); i++) {
-            Memory.putByte(to + i, text.charAt(i));
-        }
-        return text.length();
+        return Memory.putLatin1(to, Long.toUnsignedString(number));
     }
 
     private static void touch(Exchange x) {
