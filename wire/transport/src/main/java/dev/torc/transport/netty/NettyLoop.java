@@ -317,8 +317,4 @@ final class NettyLoop extends AbstractLoop {
     void awaitEnd() {
         group.terminationFuture().awaitUninterruptibly();
     }
-
-    NettyTransport transport() {
-        return transport;
-    }
 }
