@@ -7,6 +7,9 @@ ONLY_LARGE="$ONLY_LARGE"',!client/jcache,!client/observability,!client/spring-bo
 ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/3.5,!client/spring-boot-versions/4.0'
 ONLY_LARGE="$ONLY_LARGE"',!client/spring-boot-versions/4.1,!client/spring-boot-versions/4.2'
 
+# CI tests the oldest and the newest Spring Boot.
+ONLY_NIGHTLY='!client/spring-boot-versions/4.0,!client/spring-boot-versions/4.1'
+
 # With its version, because the modules whose parent is Spring Boot would each fetch another one.
 DEPENDENCY_PLUGIN=org.apache.maven.plugins:maven-dependency-plugin:3.11.0
 JACOCO_VERSION=0.8.16
@@ -93,6 +96,8 @@ compile_tests() {
         set -- -pl "$modules,tests/runner" -am
     elif [ "$size" = quick ]; then
         set -- -pl "$ONLY_LARGE"
+    elif [ "$size" = large ]; then
+        set -- -pl "$ONLY_NIGHTLY"
     fi
     rm -rf app/target/lib # Maven would leave the jars of earlier versions there
     eval "set -- \"\$@\" $maven_args"

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.torc.commands.execution.CommandGroups;
 import dev.torc.peers.FreePort;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.server.TorcServer;
 import dev.torc.settings.Settings;
 import dev.torc.store.Keyspace;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Scripts and generated commands about strings, on a server whose strings leave for the SSD all the time, most of them
  * before the next command. Nothing is evicted: the replies are Redis's.
  */
-@Large
+@Nightly
 class SsdScriptsTest {
     private static final String WANTED = System.getProperty("torc.differential.scripts", ".*");
 

@@ -2,7 +2,6 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.RespConnection;
 import dev.torc.topology.SharedSettings;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Strangers talk to the ports of nodes and managers. The cluster goes on, and nobody is replaced. */
-@Large
+@Nightly
 class HostilePeersTest {
     private static final int ATTACKS = 60;
     /** Managers take 60 connections from one address, and the nodes of this test share it. */
@@ -140,7 +139,6 @@ class HostilePeersTest {
      * The managers' disks were lost. An operator restores them as docs/operations.md says, from before the last
      * failover.
      */
-    @Nightly
     @Test
     void anOldCopyOfTheManagersDirectoryBringsEverythingBack() throws Exception {
         cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.acceptance.failover.ShieldedApplication.Kind;
 import dev.torc.acceptance.failover.TestCluster.Shape;
 import dev.torc.coordination.CoordinationSettings;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Once a delete or an invalidation of a shielded key is acknowledged, nobody reads a value that was loaded before it.
  * Meanwhile primaries are killed or handed over, and slots move. {@code -Dtorc.shield.faults=50} has more of that.
  */
-@Large
+@Nightly
 class ShieldFaultsTest {
     private static final int KINDS_OF_FAULTS = 3;
     private static final int FAULTS = Integer.getInteger("torc.shield.faults", KINDS_OF_FAULTS);

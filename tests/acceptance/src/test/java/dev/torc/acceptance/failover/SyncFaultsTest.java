@@ -3,7 +3,6 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.TorcProcess;
-import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code torc sync} while its target fails over, and after it was killed itself. */
-@Large
+@Nightly
 class SyncFaultsTest {
     private static final int KEYS = 3_000;
 
@@ -63,7 +62,6 @@ class SyncFaultsTest {
         }
     }
 
-    @Nightly
     @Test
     void everythingArrivesOverAFailoverOfTheTarget() throws Exception {
         try (RedisServer source = redis("source");

@@ -66,9 +66,10 @@ class MatrixTest {
         }
     }
 
-    /** CI runs each path in one form, and the forms take turns. */
+    /** CI runs every second path in one form, and the forms take turns. */
     private static List<Form> formsOf(DataPath path) {
         List<Form> all = List.of(Form.values());
-        return Effort.of(List.of(all.get(DataPath.ALL.indexOf(path) % all.size())), all);
+        int index = DataPath.ALL.indexOf(path);
+        return Effort.of(index % 2 == 0 ? List.of() : List.of(all.get(index % all.size())), all);
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Logger;
 import dev.torc.acceptance.TestedTorc;
 import dev.torc.app.logging.Logging;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -61,6 +62,7 @@ final class Sandbox {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-ea", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
+        command.add("-Dtorc.brief=" + Effort.of(true, false));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(home.toString(), Long.toString(seed), Integer.toString(rounds)));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
 import dev.torc.acceptance.sharing.Conflicts.Conflict;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <p>The test does not see two objects that happen to lie side by side, the kernel's locks, and background work.
  */
-@Large
+@Nightly
 class SharingTest {
     /**
      * In so many rounds of 100, any two commands may meet at any place: a table grows, or a partition takes a page or
