@@ -61,7 +61,8 @@ final class Baseline {
 
     private static boolean isEmpty(int port) {
         try {
-            return !Resp.require(port, "INFO keyspace").contains("keys=") && Resp.require(port, "FT._LIST").isEmpty();
+            return !Resp.require(port, "INFO keyspace").contains("keys=")
+                    && Resp.require(port, "FT._LIST").isEmpty();
         } catch (IOException e) {
             return false; // it may need a password
         }

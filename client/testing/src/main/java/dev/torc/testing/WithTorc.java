@@ -26,6 +26,9 @@ public @interface WithTorc {
     /** The number of replicas per shard. */
     int replicas() default 0;
 
-    /** Whether each test finds the server as the application's startup left it. If not, tests that share a context share its data. */
+    /**
+     * Whether each test finds the server as the application's startup left it. If not, tests that share a context share
+     * its data.
+     */
     boolean reset() default true;
 }

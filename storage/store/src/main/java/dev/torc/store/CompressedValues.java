@@ -72,9 +72,11 @@ final class CompressedValues {
         KeyspaceMemory memory = keyspace.memory();
         long bytes = partition.memory().plainBytes(record);
         boolean prefersPlain = queue == null ? memory.hasPlentyOfRoom(bytes) : queue.isHot(key.hash());
-        if (!mayReplace
-                || !prefersPlain
-                || !memory.tryReserveRoom(bytes, memory.maxmemory() / Compression.HEADROOM_SHARE)) {
+        // A cache that evicts never has headroom. What this partition has yet to publish must still fit.
+        long spareBytes = partition.stats().evicted() > 0 && memory.mayEvict(db, record)
+                ? memory.publishStep()
+                : memory.maxmemory() / Compression.HEADROOM_SHARE;
+        if (!mayReplace || !prefersPlain || !memory.tryReserveRoom(bytes, spareBytes)) {
             return record;
         }
         try {

@@ -136,7 +136,7 @@ class CompressedReadsTest {
     }
 
     @Test
-    void hotValuesStayCompressedInACacheThatIsEvicting() {
+    void aHotValueInAnEvictingCacheWaitsForRoomThatWritesLeave() {
         memory.maxmemory(1 << 20);
         for (int i = 0; i < 12_000; i++) {
             cache.run("set", "record:" + i, "r".repeat(100));
@@ -150,6 +150,17 @@ class CompressedReadsTest {
         }
 
         assertThat(memory.usedBytesNow()).isEqualTo(used);
+
+        cache.run("set", "page", "p".repeat(6_000));
+        compression.drain();
+        long keys = cache.keyspace().size();
+        long compressed = compression.stats().keys();
+        for (int i = 0; i < READS; i++) {
+            runOnBoth("get", "s1");
+        }
+
+        assertThat(compression.stats().keys()).isEqualTo(compressed - 1);
+        assertThat(cache.keyspace().size()).isEqualTo(keys);
     }
 
     @Test
