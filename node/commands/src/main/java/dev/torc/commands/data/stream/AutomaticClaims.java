@@ -27,9 +27,7 @@ final class AutomaticClaims {
     private AutomaticClaims() {}
 
     static void claim(Call call) {
-        if (!call.isInteger(MIN_IDLE)) {
-            throw new CommandException("ERR Invalid min-idle-time argument for XAUTOCLAIM");
-        }
+        long minIdleMs = Options.integer(call, MIN_IDLE, "ERR Invalid min-idle-time argument for XAUTOCLAIM");
         StreamId start = Ids.start(call, START);
         long count = COUNT;
         boolean onlyIds = false;
@@ -45,13 +43,12 @@ final class AutomaticClaims {
         }
         Stream stream = StreamCommands.write(call);
         PendingEntries.openGroup(call, stream);
-        run(call, stream, start, count, onlyIds);
+        run(call, stream, start, Math.max(0, minIdleMs), count, onlyIds);
     }
 
-    private static void run(Call call, Stream stream, StreamId start, long count, boolean onlyIds) {
+    private static void run(Call call, Stream stream, StreamId start, long minIdleMs, long count, boolean onlyIds) {
         Group group = stream.group();
         long consumer = Consumers.asking(call, 1, stream, CONSUMER);
-        long minIdleMs = Math.max(0, call.integer(MIN_IDLE));
         List<StreamId> claimed = new ArrayList<>();
         List<StreamId> deleted = new ArrayList<>();
         long attempts = ATTEMPTS * count;

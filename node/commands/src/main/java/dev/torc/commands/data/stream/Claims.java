@@ -40,53 +40,30 @@ final class Claims {
     private void read(Call call) {
         minIdleMs = Math.max(0, Options.integer(call, MIN_IDLE, "ERR Invalid min-idle-time argument for XCLAIM"));
         int i = MIN_IDLE + 1;
-        StreamId id = i < call.count() ? Ids.find(call, i) : null;
-        while (id != null) {
+        for (; i < call.count() && Ids.find(call, i) instanceof StreamId id; i++) {
             ids.add(id);
-            i++;
-            id = i < call.count() ? Ids.find(call, i) : null;
         }
-        while (i < call.count()) {
-            i = option(call, i);
+        for (; i < call.count(); i++) {
+            boolean hasOperand = i + 1 < call.count();
+            if (call.is(i, "force")) {
+                creates = true;
+            } else if (call.is(i, "justid")) {
+                onlyIds = true;
+            } else if (call.is(i, "lastid") && hasOperand) {
+                lastId = Ids.one(call, ++i);
+            } else if (call.is(i, "idle") && hasOperand) {
+                deliveredMs = call.nowMs() - Options.integer(call, ++i, "ERR Invalid IDLE option argument for XCLAIM");
+            } else if (call.is(i, "time") && hasOperand) {
+                deliveredMs = Options.integer(call, ++i, "ERR Invalid TIME option argument for XCLAIM");
+            } else if (call.is(i, "retrycount") && hasOperand) {
+                deliveries = Options.integer(call, ++i, "ERR Invalid RETRYCOUNT option argument for XCLAIM");
+            } else {
+                throw new CommandException("ERR Unrecognized XCLAIM option '" + call.textToZero(i) + "'");
+            }
         }
         if (deliveredMs < 0 || deliveredMs > call.nowMs()) {
             deliveredMs = call.nowMs();
         }
-    }
-
-    /** Reads an option. Returns the argument after it. */
-    private int option(Call call, int i) {
-        boolean hasOperand = i + 1 < call.count();
-        if (call.is(i, "force")) {
-            creates = true;
-            return i + 1;
-        }
-        if (call.is(i, "justid")) {
-            onlyIds = true;
-            return i + 1;
-        }
-        if (call.is(i, "lastid") && hasOperand) {
-            lastId = Ids.one(call, i + 1);
-            return i + 2;
-        }
-        boolean idle = call.is(i, "idle");
-        boolean time = call.is(i, "time");
-        if (!hasOperand || !idle && !time && !call.is(i, "retrycount")) {
-            throw new CommandException("ERR Unrecognized XCLAIM option '" + call.textToZero(i) + "'");
-        }
-        if (!call.isInteger(i + 1)) {
-            String name = idle ? "IDLE" : time ? "TIME" : "RETRYCOUNT";
-            throw new CommandException("ERR Invalid " + name + " option argument for XCLAIM");
-        }
-        long value = call.integer(i + 1);
-        if (idle) {
-            deliveredMs = call.nowMs() - value;
-        } else if (time) {
-            deliveredMs = value;
-        } else {
-            deliveries = value;
-        }
-        return i + 2;
     }
 
     private void run(Call call, Stream stream) {

@@ -46,12 +46,10 @@ final class ReadOptions {
     }
 
     private void parse(Call call, boolean forGroup) {
-        int i = 1;
-        while (i < call.count()) {
+        for (int i = 1; i < call.count(); i++) {
             int operands = call.count() - i - 1;
             if (call.is(i, "block") && operands > 0) {
-                timeoutMs = Options.integerTimeoutMs(call, i + 1);
-                i += 2;
+                timeoutMs = Options.integerTimeoutMs(call, ++i);
             } else if (call.is(i, "claim") && operands > 0) {
                 if (!forGroup) {
                     throw new CommandException(StreamErrors.CLAIM_OF_XREAD);
@@ -59,11 +57,9 @@ final class ReadOptions {
                 if (!call.isInteger(i + 1)) {
                     throw new CommandException(StreamErrors.MIN_IDLE_NOT_AN_INTEGER);
                 }
-                minIdleMs = Options.atLeast(call, i + 1, 0, StreamErrors.MIN_IDLE_NEGATIVE);
-                i += 2;
+                minIdleMs = Options.atLeast(call, ++i, 0, StreamErrors.MIN_IDLE_NEGATIVE);
             } else if (call.is(i, "count") && operands > 0) {
-                count = call.requireInteger(i + 1) <= 0 ? Long.MAX_VALUE : call.integer(i + 1);
-                i += 2;
+                count = call.requireInteger(++i) <= 0 ? Long.MAX_VALUE : call.integer(i);
             } else if (call.is(i, "streams") && operands > 0) {
                 firstKey = i + 1;
                 return;
@@ -72,13 +68,12 @@ final class ReadOptions {
                     throw new CommandException(StreamErrors.GROUP_OF_XREAD);
                 }
                 group = i + 1;
-                i += 3;
+                i += 2;
             } else if (call.is(i, "noack")) {
                 if (!forGroup) {
                     throw new CommandException(StreamErrors.NOACK_OF_XREAD);
                 }
                 noAck = true;
-                i++;
             } else {
                 throw new CommandException(Errors.SYNTAX);
             }

@@ -34,11 +34,8 @@ final class Trimming {
             return rule(call, i);
         }
         if (hasOperand && call.is(i, "limit")) {
-            limit = call.requireInteger(i + 1);
+            limit = Options.requireAtLeast(call, i + 1, 0, StreamErrors.STREAM_LIMIT_NEGATIVE);
             hasLimit = true;
-            if (limit < 0) {
-                throw new CommandException(StreamErrors.STREAM_LIMIT_NEGATIVE);
-            }
             return i + 2;
         }
         if (references == null) {
@@ -68,11 +65,9 @@ final class Trimming {
         }
         hasRule = true;
         int value = option + 1;
-        roughly = call.is(value, "~");
-        if (value + 1 < call.count() && (roughly || call.is(value, "="))) {
+        if (value + 1 < call.count() && (call.is(value, "~") || call.is(value, "="))) {
+            roughly = call.is(value, "~");
             value++;
-        } else {
-            roughly = false;
         }
         if (call.is(option, "minid")) {
             minId = Ids.one(call, value);

@@ -48,35 +48,27 @@ final class XnackCommand {
     }
 
     private void read(Call call) {
-        for (int i = MODE + 1; i < call.count(); ) {
-            i = option(call, i);
+        for (int i = MODE + 1; i < call.count(); i++) {
+            boolean hasOperand = i + 1 < call.count();
+            if (call.is(i, "force")) {
+                creates = true;
+            } else if (call.is(i, "ids") && hasOperand) {
+                long count = Options.atLeast(call, i + 1, 1, StreamErrors.XNACK_NUMBER_NOT_POSITIVE);
+                if (count > call.count() - i - 2) {
+                    throw new CommandException(StreamErrors.XNACK_NUMBER_DIFFERS);
+                }
+                firstId = i + 2;
+                endOfIds = firstId + (int) count;
+                i = endOfIds - 1;
+            } else if (call.is(i, "retrycount") && hasOperand) {
+                deliveries = Options.requireAtLeast(call, ++i, 0, StreamErrors.XNACK_RETRY_COUNT);
+            } else {
+                throw new CommandException("ERR Unrecognized XNACK option '" + call.textToZero(i) + "'");
+            }
         }
         if (firstId == 0) {
             throw new CommandException(StreamErrors.XNACK_WITHOUT_IDS);
         }
-    }
-
-    /** Reads an option. Returns the argument after it. */
-    private int option(Call call, int i) {
-        boolean hasOperand = i + 1 < call.count();
-        if (call.is(i, "force")) {
-            creates = true;
-            return i + 1;
-        }
-        if (call.is(i, "ids") && hasOperand) {
-            long count = Options.atLeast(call, i + 1, 1, StreamErrors.XNACK_NUMBER_NOT_POSITIVE);
-            if (count > call.count() - i - 2) {
-                throw new CommandException(StreamErrors.XNACK_NUMBER_DIFFERS);
-            }
-            firstId = i + 2;
-            endOfIds = firstId + (int) count;
-            return endOfIds;
-        }
-        if (!call.is(i, "retrycount") || !hasOperand) {
-            throw new CommandException("ERR Unrecognized XNACK option '" + call.textToZero(i) + "'");
-        }
-        deliveries = Options.requireAtLeast(call, i + 1, 0, StreamErrors.XNACK_RETRY_COUNT);
-        return i + 2;
     }
 
     private int run(Call call, Stream stream, List<StreamId> ids) {

@@ -39,12 +39,11 @@ final class XreadCommand implements KeyWaiter {
             int argument = options.firstId() + i;
             if (call.is(argument, "$") || call.is(argument, "+")) {
                 after[i] = call.is(argument, "$") ? stream.lastId() : StreamId.MIN;
-                continue;
-            }
-            if (call.is(argument, ">")) {
+            } else if (call.is(argument, ">")) {
                 throw new CommandException(StreamErrors.NEW_OF_XREAD);
+            } else {
+                after[i] = Ids.one(call, argument);
             }
-            after[i] = Ids.one(call, argument);
         }
     }
 
