@@ -6,6 +6,7 @@ import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.MemoryNeed;
 import dev.torc.commands.call.OpaqueValues;
+import dev.torc.commands.call.Options;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
@@ -22,19 +23,17 @@ public final class BloomCommands {
     /** {@link Xxh3} allocates nothing for so many bytes. */
     private static final int HASHED_PIECE = 240;
 
-    /** The fields of BF.INFO. */
+    /** The fields of BF.INFO, named after the options that select them. */
     private enum Field {
-        CAPACITY("capacity", "Capacity"),
-        SIZE("size", "Size"),
-        FILTERS("filters", "Number of filters"),
-        ITEMS("items", "Number of items inserted"),
-        EXPANSION("expansion", "Expansion rate");
+        CAPACITY("Capacity"),
+        SIZE("Size"),
+        FILTERS("Number of filters"),
+        ITEMS("Number of items inserted"),
+        EXPANSION("Expansion rate");
 
-        final String option;
         final String title;
 
-        Field(String option, String title) {
-            this.option = option;
+        Field(String title) {
             this.title = title;
         }
     }
@@ -187,7 +186,9 @@ public final class BloomCommands {
             throw new CommandException(BloomErrors.NOT_FOUND);
         }
         Reply reply = call.reply();
-        Field[] fields = call.count() == 2 ? Field.values() : new Field[] {field(call, 2)};
+        Field[] fields = call.count() == 2
+                ? Field.values()
+                : new Field[] {Options.oneOf(call, 2, Field.values(), BloomErrors.UNKNOWN_FIELD)};
         boolean hasTitles = fields.length > 1 || reply.isResp3();
         if (hasTitles) {
             reply.map(fields.length);
@@ -200,15 +201,6 @@ public final class BloomCommands {
             }
             replyValue(reply, filter, field);
         }
-    }
-
-    private static Field field(Call call, int i) {
-        for (Field field : Field.values()) {
-            if (call.is(i, field.option)) {
-                return field;
-            }
-        }
-        throw new CommandException(BloomErrors.UNKNOWN_FIELD);
     }
 
     private static void replyValue(Reply reply, OpaqueBytes filter, Field field) {

@@ -1,5 +1,6 @@
 package dev.torc.commands.data.bloom;
 
+import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.values.bloom.BloomFilter;
 import dev.torc.values.bloom.Sizing;
 
@@ -10,7 +11,7 @@ final class BloomErrors {
     static final String NOT_FOUND = "ERR not found";
     static final String EXISTS = "ERR item exists";
     static final String FULL = "ERR non scaling filter is full";
-    static final String UNKNOWN_FIELD = "Invalid information value";
+    static final ErrorReply UNKNOWN_FIELD = ErrorReply.of("Invalid information value");
 
     static final String RESERVE_RATE = "ERR bad error rate";
     static final String RESERVE_RATE_RANGE = "ERR error rate must be in the range (0.000000, 1.000000)";

@@ -42,13 +42,9 @@ final class AreaArguments {
         return unit;
     }
 
-    boolean isComplete() {
-        return !center.isEmpty() && !shape.isEmpty();
-    }
-
     /** Checks that there are a center and a shape. */
     void requireComplete() {
-        if (!isComplete()) {
+        if (center.isEmpty() || shape.isEmpty()) {
             String missing = center.isEmpty() ? "FROMMEMBER or FROMLONLAT" : "BYRADIUS and BYBOX";
             throw new CommandException("ERR exactly one of " + missing + " can be specified for " + call.textToZero(0));
         }

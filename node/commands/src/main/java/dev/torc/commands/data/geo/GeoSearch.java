@@ -54,7 +54,6 @@ final class GeoSearch {
     static void around(Call call) {
         GeoSearch search = new GeoSearch(call, 1);
         search.readOptions(2, true);
-        search.area.requireComplete();
         search.run();
     }
 
@@ -62,7 +61,6 @@ final class GeoSearch {
         GeoSearch search = new GeoSearch(call, 2);
         search.store = 1;
         search.readOptions(3, true);
-        search.area.requireComplete();
         search.run();
     }
 
@@ -105,8 +103,7 @@ final class GeoSearch {
             } else if (call.is(i, "desc")) {
                 order = NEAREST_FIRST.reversed();
             } else if (call.is(i, "count") && left >= 1) {
-                call.requireInteger(++i);
-                count = Options.atLeast(call, i, 1, GeoErrors.GEO_COUNT_NOT_POSITIVE);
+                count = Options.requireAtLeast(call, ++i, 1, GeoErrors.GEO_COUNT_NOT_POSITIVE);
             } else if (mayStore && left >= 1 && (call.is(i, "store") || call.is(i, "storedist"))) {
                 storesDistance = call.is(i, "storedist");
                 store = ++i;
@@ -126,7 +123,10 @@ final class GeoSearch {
             throw new CommandException("ERR " + (isFree ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
                     + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
-        if (any && count == 0 && (!isFree || area.isComplete())) {
+        if (isFree) {
+            area.requireComplete();
+        }
+        if (any && count == 0) {
             throw new CommandException(GeoErrors.ANY_WITHOUT_COUNT);
         }
     }
