@@ -88,14 +88,8 @@ final class Changes {
         }
         byte[] text = value.string(value.root());
         Edit edit = (match, edits) -> edits.append(match, text);
-        change(
-                call,
-                documents,
-                document,
-                path,
-                JsonKind.STRING,
-                edit,
-                node -> call.reply().integer((long) document.size(node) + text.length));
+        LongConsumer newSize = node -> call.reply().integer((long) document.size(node) + text.length);
+        change(call, documents, document, path, JsonKind.STRING, edit, newSize);
     }
 
     static void append(Call call, Documents documents) {
@@ -123,14 +117,8 @@ final class Changes {
                 return true;
             });
         };
-        change(
-                call,
-                documents,
-                document,
-                path,
-                JsonKind.ARRAY,
-                edit,
-                node -> call.reply().integer((long) document.size(node) + call.count() - firstValue));
+        LongConsumer newSize = node -> call.reply().integer((long) document.size(node) + call.count() - firstValue);
+        change(call, documents, document, path, JsonKind.ARRAY, edit, newSize);
     }
 
     static void pop(Call call, Documents documents) {
@@ -174,14 +162,8 @@ final class Changes {
                 edits.removeRange(match, first + kept, size);
             }
         };
-        change(
-                call,
-                documents,
-                document,
-                path,
-                JsonKind.ARRAY,
-                edit,
-                node -> call.reply().integer(kept(start, stop, document.size(node))));
+        LongConsumer newSize = node -> call.reply().integer(kept(start, stop, document.size(node)));
+        change(call, documents, document, path, JsonKind.ARRAY, edit, newSize);
     }
 
     private static int kept(long start, long stop, int size) {

@@ -104,6 +104,7 @@ final class Dumps {
         boolean absoluteTtl;
         long idleSeconds = NONE;
         long frequency = NONE;
+        long expireAtMs = Record.NEVER;
 
         Options(Call call) {
             for (int i = 4; i < call.count(); i++) {
@@ -131,8 +132,7 @@ final class Dumps {
 
     static void restore(Call call) {
         Options options = new Options(call);
-        Key key = call.key();
-        if (!options.replace && call.findMetadata(key, Access.WRITE) != 0) {
+        if (!options.replace && call.findMetadata(call.key(), Access.WRITE) != 0) {
             throw new CommandException(KeyErrors.BUSY_KEY);
         }
         long ttl = call.requireInteger(2);
@@ -145,24 +145,16 @@ final class Dumps {
         if (!options.absoluteTtl && ttl > Long.MAX_VALUE - call.nowMs()) {
             throw new CommandException(Errors.badExpireTime(call.spec().fullName()));
         }
-        long expireAtMs = ttl == 0 ? Record.NEVER : options.absoluteTtl ? ttl : ttl + call.nowMs();
+        options.expireAtMs = ttl == 0 ? Record.NEVER : options.absoluteTtl ? ttl : ttl + call.nowMs();
         try {
             RdbReader reader = new RdbReader();
             DumpPayload.read(reader, call.address(3), call.length(3));
             if (reader.type() == Record.STRING) {
-                restoreString(call, key, reader, options, expireAtMs);
+                restoreString(call, reader, options);
             } else if (Record.isOpaqueType(reader.type())) {
                 try (ModuleReader modules = new ModuleReader(call.keyspace().pages())) {
                     OpaqueBytes value = modules.read(reader);
-                    store(
-                            call,
-                            key,
-                            null,
-                            value.address(0, value.length()),
-                            value.length(),
-                            reader,
-                            options,
-                            expireAtMs);
+                    store(call, null, value.address(0, value.length()), value.length(), reader, options);
                 }
             } else {
                 long entries = call.length(3) / PAYLOAD_BYTES_AN_ENTRY;
@@ -174,7 +166,7 @@ final class Dumps {
                 if (tooNew != null && reader.type() == Record.STREAM && Rows.hasExtras(value.collection())) {
                     throw new CommandException(tooNew);
                 }
-                store(call, key, value, 0, 0, reader, options, expireAtMs);
+                store(call, value, 0, 0, reader, options);
             }
             call.reply().ok();
         } catch (RdbFormatException e) {
@@ -201,15 +193,15 @@ final class Dumps {
         }
     }
 
-    private static void restoreString(Call call, Key key, RdbReader reader, Options options, long expireAtMs) {
+    private static void restoreString(Call call, RdbReader reader, Options options) {
         int length = reader.value().length();
         if (reader.value().isPlain()) {
-            store(call, key, null, reader.value().address(), length, reader, options, expireAtMs);
+            store(call, null, reader.value().address(), length, reader, options);
         } else {
             try (NativeBuffer large = length <= Call.SCRATCH_BYTES ? null : NativeBuffer.confined(length)) {
                 long value = large == null ? call.scratch() : large.address();
                 reader.value().copyTo(value);
-                store(call, key, null, value, length, reader, options, expireAtMs);
+                store(call, null, value, length, reader, options);
             }
         }
     }
@@ -217,13 +209,13 @@ final class Dumps {
     /** @param collection the value; null to store the string or opaque value at {@code value} */
     private static void store(
             Call call,
-            Key key,
             @Nullable CollectionBuffer collection,
             long value,
             int length,
             RdbReader payload,
-            Options options,
-            long expireAtMs) {
+            Options options) {
+        Key key = call.key();
+        long expireAtMs = options.expireAtMs;
         Partition partition = call.partition(key);
         int db = call.db();
         if (expireAtMs != Record.NEVER && expireAtMs <= call.nowMs()) {

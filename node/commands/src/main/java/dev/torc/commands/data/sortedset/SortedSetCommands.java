@@ -95,10 +95,8 @@ public final class SortedSetCommands {
             throw new CommandException(Errors.SYNTAX);
         }
         Collection set = read(call);
-        replyRank(call.reply(), set, set.find(call.address(2), call.length(2)), fromEnd, withScore);
-    }
-
-    private static void replyRank(Reply reply, Collection set, long entry, boolean fromEnd, boolean withScore) {
+        Reply reply = call.reply();
+        long entry = set.find(call.address(2), call.length(2));
         if (entry == 0 && withScore) {
             reply.nullArray();
         } else if (entry == 0) {
