@@ -13,7 +13,6 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.text.Digests;
 import dev.torc.store.hashing.Hasher;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** Attaches the commands about clusters, and runs the short ones. */
 public final class ClusterCommands {
@@ -109,20 +108,19 @@ public final class ClusterCommands {
         ClusterFigures now = ClusterFigures.of(view, call.server().settings().cluster);
         String text = String.join(
                 "\r\n",
-                List.of(
-                        "cluster_state:" + (now.up() ? "ok" : "fail"),
-                        "cluster_slots_assigned:" + now.slotsAssigned(),
-                        "cluster_slots_ok:" + (now.slotsAssigned() - now.slotsFailed()),
-                        "cluster_slots_pfail:0",
-                        "cluster_slots_fail:" + now.slotsFailed(),
-                        "cluster_known_nodes:" + now.nodes(),
-                        "cluster_size:" + now.shards(),
-                        "cluster_current_epoch:" + now.epoch(),
-                        "cluster_my_epoch:" + now.myEpoch(),
-                        "cluster_stats_messages_sent:0",
-                        "cluster_stats_messages_received:0",
-                        "total_cluster_links_buffer_limit_exceeded:0",
-                        ""));
+                "cluster_state:" + (now.up() ? "ok" : "fail"),
+                "cluster_slots_assigned:" + now.slotsAssigned(),
+                "cluster_slots_ok:" + (now.slotsAssigned() - now.slotsFailed()),
+                "cluster_slots_pfail:0",
+                "cluster_slots_fail:" + now.slotsFailed(),
+                "cluster_known_nodes:" + now.nodes(),
+                "cluster_size:" + now.shards(),
+                "cluster_current_epoch:" + now.epoch(),
+                "cluster_my_epoch:" + now.myEpoch(),
+                "cluster_stats_messages_sent:0",
+                "cluster_stats_messages_received:0",
+                "total_cluster_links_buffer_limit_exceeded:0",
+                "");
         call.reply().verbatim("txt", text.getBytes(StandardCharsets.ISO_8859_1));
     }
 

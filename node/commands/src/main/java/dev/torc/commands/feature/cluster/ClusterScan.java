@@ -90,10 +90,7 @@ final class ClusterScan implements KeyspaceWalks.Visitor {
             if (onlySlot >= 0) {
                 throw new CommandException(ClusterErrors.SLOT_TWICE);
             }
-            onlySlot = SlotKeys.slotOf(call, value);
-            if (onlySlot < 0) {
-                throw new CommandException(ClusterErrors.SLOT_OUT_OF_RANGE);
-            }
+            onlySlot = SlotKeys.requireSlot(call, value);
         } else {
             throw new CommandException(Errors.SYNTAX);
         }

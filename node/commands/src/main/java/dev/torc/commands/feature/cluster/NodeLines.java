@@ -39,11 +39,7 @@ final class NodeLines {
     }
 
     static void replicas(Call call, ClusterView view) {
-        String id = call.text(2);
-        Node node = find(id, view);
-        if (node == null) {
-            throw new CommandException(ClusterErrors.unknownNode(id));
-        }
+        Node node = require(call.text(2), view);
         Shard shard = view.shards().stream()
                 .filter(s -> s.nodes().contains(node))
                 .findFirst()
@@ -61,24 +57,18 @@ final class NodeLines {
 
     /** Replies with the number of failure reports. The managers decide together, so it is 1 at most. */
     static void failureReports(Call call, ClusterView view) {
-        String id = call.text(2);
-        Node node = find(id, view);
-        if (node == null) {
-            call.reply().error(ClusterErrors.unknownNode(id));
-        } else {
-            call.reply().integer(node.failed() ? 1 : 0);
-        }
+        call.reply().integer(require(call.text(2), view).failed() ? 1 : 0);
     }
 
     private static ClusterEndpoints endpoints(Call call) {
         return new ClusterEndpoints(call.server().settings().cluster, call.client());
     }
 
-    private static @Nullable Node find(String id, ClusterView view) {
+    private static Node require(String id, ClusterView view) {
         return Stream.concat(view.shards().stream().flatMap(shard -> shard.nodes().stream()), view.spares().stream())
                 .filter(node -> node.id().equals(id))
                 .findFirst()
-                .orElse(null);
+                .orElseThrow(() -> new CommandException(ClusterErrors.unknownNode(id)));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.store.KeyspaceWalks.Visitor;
 import dev.torc.store.Record;
@@ -46,9 +47,8 @@ final class SlotKeys {
         call.reply().bulks(keys);
     }
 
-    /** Returns the slot in an argument, or -1 if it is none. */
-    static int slotOf(Call call, int i) {
-        return call.isInteger(i) && isSlot(call.integer(i)) ? (int) call.integer(i) : -1;
+    static int requireSlot(Call call, int i) {
+        return (int) Options.between(call, i, 0, Slots.COUNT - 1, ClusterErrors.SLOT_OUT_OF_RANGE);
     }
 
     private static boolean isSlot(long slot) {

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.cluster;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.LoopStats;
@@ -60,11 +61,9 @@ final class SlotStatistics {
     }
 
     private void range() {
-        int first = SlotKeys.slotOf(call, 3);
-        int last = SlotKeys.slotOf(call, 4);
-        if (first < 0 || last < 0) {
-            call.reply().error(ClusterErrors.SLOT_OUT_OF_RANGE);
-        } else if (first > last) {
+        int first = SlotKeys.requireSlot(call, 3);
+        int last = SlotKeys.requireSlot(call, 4);
+        if (first > last) {
             call.reply().error("ERR Start slot number " + first + " is greater than end slot number " + last);
         } else {
             keys = SlotCounts.of(call.keyspace(), first, last);
@@ -85,16 +84,12 @@ final class SlotStatistics {
         for (int i = 4; i < call.count(); i++) {
             if (call.is(i, "limit") && i + 1 < call.count()) {
                 limits++;
-                i++;
-                limit = call.isInteger(i) ? call.integer(i) : 0;
+                limit = Options.between(call, ++i, 1, Slots.COUNT, ClusterErrors.BAD_LIMIT);
             } else if (call.is(i, "asc") || call.is(i, "desc")) {
                 orders++;
                 ascending = call.is(i, "asc");
             } else {
                 throw new CommandException(Errors.SYNTAX);
-            }
-            if (limit < 1 || limit > Slots.COUNT) {
-                throw new CommandException(ClusterErrors.BAD_LIMIT);
             }
             if (limits > 1 || orders > 1) {
                 throw new CommandException(ClusterErrors.REPEATED_FILTER);
