@@ -22,9 +22,7 @@ final class CommandInfoReply {
         reply.integer(spec.keyStep());
         simpleSet(spec.categoryNames(), reply);
         reply.set(spec.tips().size());
-        for (String tip : spec.tips()) {
-            reply.bulk(tip);
-        }
+        spec.tips().forEach(reply::bulk);
         reply.set(spec.keySpecs().size());
         for (KeySpec key : spec.keySpecs()) {
             writeKeySpec(key, reply);
@@ -86,8 +84,6 @@ final class CommandInfoReply {
 
     static void simpleSet(List<String> names, Reply reply) {
         reply.set(names.size());
-        for (String name : names) {
-            reply.simple(name);
-        }
+        names.forEach(reply::simple);
     }
 }

@@ -36,16 +36,15 @@ public final class CommandLogCommands {
     private CommandLogCommands() {}
 
     static void register(CommandRegistry.Builder commands) {
-        for (String container : List.of("slowlog", "commandlog")) {
-            for (String subcommand : List.of("get", "len", "reset")) {
-                commands.on(container + "|" + subcommand, call -> run(container, call));
-            }
+        for (String subcommand : List.of("get", "len", "reset")) {
+            commands.on("slowlog|" + subcommand, call -> run(true, call));
+            commands.on("commandlog|" + subcommand, call -> run(false, call));
         }
     }
 
-    private static void run(String container, Call call) {
+    private static void run(boolean isSlowLog, Call call) {
         Reply reply = call.reply();
-        Question question = read(container.equals("slowlog"), call, reply);
+        Question question = read(isSlowLog, call, reply);
         if (question == null) {
             return;
         }
@@ -83,10 +82,8 @@ public final class CommandLogCommands {
             return null;
         }
         for (Type type : Type.values()) {
-            if (isSlowLog
-                    || words.is(
-                            words.count() - 1,
-                            type.name().toLowerCase(Locale.ROOT).replace('_', '-'))) {
+            String word = type.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            if (isSlowLog || words.is(words.count() - 1, word)) {
                 return new Question(isSlowLog ? Type.SLOW : type, hasCount ? words.integer(2) : SHOWN_BY_DEFAULT);
             }
         }

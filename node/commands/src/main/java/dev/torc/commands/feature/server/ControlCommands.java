@@ -105,13 +105,10 @@ public final class ControlCommands {
             } else {
                 call.reply().error(ServerErrors.NO_SHUTDOWN);
             }
+        } else if (call.server().process().shutdown(new ShutdownRequest(save, noSave, now, force))) {
+            call.client().closeAfterReply(true);
         } else {
-            boolean ends = call.server().process().shutdown(new ShutdownRequest(save, noSave, now, force));
-            if (ends) {
-                call.client().closeAfterReply(true);
-            } else {
-                call.reply().error(ServerErrors.SHUTDOWN_FAILED);
-            }
+            call.reply().error(ServerErrors.SHUTDOWN_FAILED);
         }
     }
 }

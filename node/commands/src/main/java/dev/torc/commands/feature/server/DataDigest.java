@@ -26,16 +26,12 @@ public final class DataDigest extends ValueVisitor {
     private static final byte[] EXPIRES = "!!expire!!".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FIELD_EXPIRES = "!!hexpire!!".getBytes(StandardCharsets.US_ASCII);
 
-    private final MessageDigest sha1;
+    private final MessageDigest sha1 = Digests.named("SHA-1");
     private final NativeBuffer text = NativeBuffer.automatic(Numbers.MAX_DOUBLE_LENGTH);
     private final MemoryRange part = new MemoryRange();
 
     /** The digest of the value that is being visited. */
     private byte[] ofValue = new byte[BYTES];
-
-    public DataDigest() {
-        sha1 = Digests.named("SHA-1");
-    }
 
     /** Returns the digest of all databases in hexadecimal. All partitions are locked. */
     public String ofEverything(Keyspace keyspace, long nowMs) {

@@ -36,14 +36,21 @@ final class DebugCommand {
             throw new CommandException(ServerErrors.protectedCommand("DEBUG", "enable-debug-command"));
         }
         String word = call.text(1).toLowerCase(Locale.ROOT);
-        boolean known = switch (call.count()) {
-            case 2 -> alone(call, word);
-            case 3 -> withOne(call, word);
-            default -> withMore(call, word);
-        };
-        if (!known) {
-            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "DEBUG"));
+        if (word.equals("reload")) {
+            reload(call);
+        } else if (word.equals("digest-value")) {
+            digestValues(call);
+        } else if (call.count() == 2) {
+            alone(call, word);
+        } else if (call.count() == 3) {
+            withOne(call, word);
+        } else {
+            withMore(call, word);
         }
+    }
+
+    private static CommandException unknown(Call call) {
+        return new CommandException(Errors.wrongSubcommandArity(call.text(1), "DEBUG"));
     }
 
     /** Whether the call loads the server's files, for which it waits until all other commands have ended. */
@@ -51,28 +58,22 @@ final class DebugCommand {
         return call.is(1, "reload") || call.is(1, "loadaof");
     }
 
-    private static boolean alone(Call call, String word) {
+    private static void alone(Call call, String word) {
         switch (word) {
             case "help" -> DebugHelp.reply(call);
             case "digest" -> digest(call);
-            case "digest-value" -> call.reply().array(0);
-            case "reload" -> reload(call);
             case "loadaof" -> call.reply().okOrError(call.server().persistence().reloadJournal());
             case "change-repl-id", "jmap", "config-rewrite-force-all" ->
                 call.reply().ok();
-            default -> {
-                return false;
-            }
+            default -> throw unknown(call);
         }
-        return true;
     }
 
-    private static boolean withOne(Call call, String word) {
+    private static void withOne(Call call, String word) {
         switch (word) {
             case "sleep" -> sleep(call);
             case "object" -> call.reply().simple(describe(call, 2, (key, record) -> object(call, key, record)));
             case "sdslen" -> call.reply().simple(describe(call, 2, (key, record) -> lengths(call, key, record)));
-            case "digest-value" -> digestValues(call);
             case "set-active-expire" -> {
                 call.server().activeExpiry(call.is(2, "1"));
                 call.reply().ok();
@@ -103,41 +104,29 @@ final class DebugCommand {
                 call.reply().ok();
             }
             case "htstats" -> tableStats(call);
-            case "reload" -> reload(call);
-            default -> {
-                return false;
-            }
+            default -> throw unknown(call);
         }
-        return true;
     }
 
-    private static boolean withMore(Call call, String word) {
+    private static void withMore(Call call, String word) {
         switch (word) {
-            case "digest-value" -> digestValues(call);
             case "populate" -> {
                 if (call.count() > 5) {
-                    return false;
+                    throw unknown(call);
                 }
                 populate(call);
             }
             case "stringmatch-len" -> {
                 if (call.count() != 4) {
-                    return false;
+                    throw unknown(call);
                 }
-                call.reply()
-                        .integer(
-                                Glob.matches(call.address(3), call.length(3), call.address(2), call.length(2), false)
-                                        ? 1
-                                        : 0);
+                boolean matches = Glob.matches(call.address(3), call.length(3), call.address(2), call.length(2), false);
+                call.reply().integer(matches ? 1 : 0);
             }
             case "htstats" -> tableStats(call); // FULL tells no more
             case "replybuffer" -> call.reply().ok();
-            case "reload" -> reload(call);
-            default -> {
-                return false;
-            }
+            default -> throw unknown(call);
         }
-        return true;
     }
 
     private static void reload(Call call) {

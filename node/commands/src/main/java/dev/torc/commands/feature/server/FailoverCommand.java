@@ -36,16 +36,14 @@ final class FailoverCommand {
                 throw new CommandException(Errors.SYNTAX);
             }
         }
-        if (abort && call.count() > 2) {
-            call.reply().error(Errors.SYNTAX);
-        } else if (abort) {
-            if (call.server().replication().abortFailover()) {
-                call.reply().ok();
-            } else {
-                call.reply().error(ServerErrors.NO_FAILOVER);
-            }
-        } else {
+        if (!abort) {
             begin(call, host, port, timeoutMs, force);
+        } else if (call.count() > 2) {
+            call.reply().error(Errors.SYNTAX);
+        } else if (call.server().replication().abortFailover()) {
+            call.reply().ok();
+        } else {
+            call.reply().error(ServerErrors.NO_FAILOVER);
         }
     }
 

@@ -39,10 +39,7 @@ final class LatencyCommand {
 
     static void reset(Call call) {
         LatencyMonitor monitor = LatencyMonitor.of(call.server());
-        long count = 0;
-        if (call.count() == 2) {
-            count = monitor.resetAll();
-        }
+        long count = call.count() == 2 ? monitor.resetAll() : 0;
         for (int i = 2; i < call.count(); i++) {
             count += monitor.reset(call.text(i)) ? 1 : 0;
         }

@@ -8,7 +8,6 @@ import dev.torc.commands.feature.stats.CommandTimings.Phase;
 import dev.torc.commands.feature.stats.LatencyBuckets;
 import dev.torc.commands.feature.stats.LatencyBuckets.Bucket;
 import dev.torc.protocol.reply.Reply;
-import java.util.ArrayList;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
@@ -18,20 +17,18 @@ final class LatencyHistogram {
 
     static void reply(Call call) {
         Totals totals = new Totals(call.server());
-        List<CommandSpec> specs = new ArrayList<>();
-        List<Histogram> histograms = new ArrayList<>();
-        for (CommandSpec spec : asked(call)) {
+        List<CommandSpec> specs = asked(call);
+        long begin = call.reply().beginDeferred();
+        int shown = 0;
+        for (CommandSpec spec : specs) {
             Histogram histogram = totals.latencies(spec, Phase.EXECUTION);
             if (histogram.getTotalCount() > 0) {
-                specs.add(spec);
-                histograms.add(histogram);
+                call.reply().bulk(spec.fullName());
+                describe(histogram, call.reply());
+                shown++;
             }
         }
-        call.reply().map(specs.size());
-        for (int i = 0; i < specs.size(); i++) {
-            call.reply().bulk(specs.get(i).fullName());
-            describe(histograms.get(i), call.reply());
-        }
+        call.reply().endMap(begin, shown);
     }
 
     /**
@@ -45,21 +42,20 @@ final class LatencyHistogram {
     }
 
     private static void describe(Histogram histogram, Reply reply) {
-        List<Bucket> steps = new ArrayList<>();
-        long counted = 0;
-        for (Bucket bucket : LatencyBuckets.of(histogram)) {
-            if (bucket.calls() > counted) {
-                steps.add(bucket);
-                counted = bucket.calls();
-            }
-        }
         reply.map(2);
         reply.field("calls", histogram.getTotalCount());
         reply.bulk("histogram_usec");
-        reply.map(steps.size());
-        for (Bucket step : steps) {
-            reply.integer(step.micros());
-            reply.integer(step.calls());
+        long begin = reply.beginDeferred();
+        int steps = 0;
+        long counted = 0;
+        for (Bucket bucket : LatencyBuckets.of(histogram)) {
+            if (bucket.calls() > counted) {
+                reply.integer(bucket.micros());
+                reply.integer(bucket.calls());
+                counted = bucket.calls();
+                steps++;
+            }
         }
+        reply.endMap(begin, steps);
     }
 }

@@ -2,6 +2,7 @@ package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
+import dev.torc.commands.call.Options;
 import dev.torc.commands.feature.stats.BigKeys;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.HotKeys;
@@ -38,10 +39,7 @@ final class TorcCommand {
         if (call.count() != 4 || !call.is(2, "count")) {
             throw new CommandException(Errors.SYNTAX);
         }
-        if (call.requireInteger(3) < 1) {
-            throw new CommandException(Errors.COUNT_NOT_POSITIVE);
-        }
-        return call.integer(3);
+        return Options.requireAtLeast(call, 3, 1, Errors.COUNT_NOT_POSITIVE);
     }
 
     // ---- HOTKEYS
@@ -53,17 +51,13 @@ final class TorcCommand {
         long count = SHOWN_BY_DEFAULT;
         long min = 0;
         for (int i = 2; i < call.count(); i += 2) {
-            boolean isCount = call.is(i, "count");
-            if (i + 1 == call.count() || !isCount && !call.is(i, "min")) {
-                throw new CommandException(Errors.SYNTAX);
-            }
-            if (call.requireInteger(i + 1) < 1) {
-                throw new CommandException(isCount ? Errors.COUNT_NOT_POSITIVE : ServerErrors.MIN_NOT_POSITIVE);
-            }
-            if (isCount) {
-                count = call.integer(i + 1);
+            boolean hasOperand = i + 1 < call.count();
+            if (hasOperand && call.is(i, "count")) {
+                count = Options.requireAtLeast(call, i + 1, 1, Errors.COUNT_NOT_POSITIVE);
+            } else if (hasOperand && call.is(i, "min")) {
+                min = Options.requireAtLeast(call, i + 1, 1, ServerErrors.MIN_NOT_POSITIVE);
             } else {
-                min = call.integer(i + 1);
+                throw new CommandException(Errors.SYNTAX);
             }
         }
         long least = min;

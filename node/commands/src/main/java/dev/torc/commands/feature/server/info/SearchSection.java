@@ -5,6 +5,7 @@ import dev.torc.commands.feature.search.StoredIndexes;
 import dev.torc.search.index.SearchIndex;
 import dev.torc.search.index.SearchIndex.Figures;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** INFO's section about search, with the sums over all indexes. A server that has never used search has none. */
 final class SearchSection {
@@ -23,22 +24,16 @@ final class SearchSection {
                 .field(
                         "search_indexes_building",
                         all.stream().filter(each -> each.builtShare() < 1).count())
-                .field(
-                        "search_documents",
-                        all.stream().mapToLong(Figures::documents).sum())
-                .field(
-                        "search_used_memory_indexes",
-                        all.stream().mapToLong(Figures::bytes).sum())
-                .field(
-                        "search_waiting_keys",
-                        all.stream().mapToLong(Figures::waitingKeys).sum())
-                .field(
-                        "search_unlinked_vectors",
-                        all.stream().mapToLong(Figures::unlinkedVectors).sum())
-                .field(
-                        "search_indexing_failures",
-                        all.stream().mapToLong(Figures::failures).sum())
+                .field("search_documents", sum(all, Figures::documents))
+                .field("search_used_memory_indexes", sum(all, Figures::bytes))
+                .field("search_waiting_keys", sum(all, Figures::waitingKeys))
+                .field("search_unlinked_vectors", sum(all, Figures::unlinkedVectors))
+                .field("search_indexing_failures", sum(all, Figures::failures))
                 .field("search_waiting_queries", search.waitingSearches())
                 .field("search_rejected_queries", search.rejectedSearches());
+    }
+
+    private static long sum(List<Figures> all, ToLongFunction<Figures> figure) {
+        return all.stream().mapToLong(figure).sum();
     }
 }

@@ -12,7 +12,6 @@ import dev.torc.commands.feature.users.Users;
 import dev.torc.store.Keyspace;
 import dev.torc.store.PartitionStats;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,18 +51,11 @@ public final class Totals {
     public List<CommandSpec> commandsUsed() {
         List<CommandSpec> used = new ArrayList<>();
         for (CommandSpec spec : server.commands().table().all()) {
-            addIfUsed(spec, used);
-            for (CommandSpec subcommand : spec.subcommands()) {
-                addIfUsed(subcommand, used);
-            }
-        }
-        return used;
-    }
-
-    private void addIfUsed(CommandSpec spec, Collection<CommandSpec> used) {
-        if (calls(spec) != 0 || failed(spec) != 0 || rejected(spec) != 0) {
             used.add(spec);
+            used.addAll(spec.subcommands());
         }
+        used.removeIf(spec -> calls(spec) == 0 && failed(spec) == 0 && rejected(spec) == 0);
+        return used;
     }
 
     public long calls(CommandSpec spec) {
