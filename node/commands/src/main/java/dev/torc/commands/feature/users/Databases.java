@@ -3,7 +3,6 @@ package dev.torc.commands.feature.users;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Trait;
-import dev.torc.protocol.text.Numbers;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -96,9 +95,7 @@ final class Databases {
      * refuses it.
      */
     private boolean has(Arguments arguments, int i) {
-        return i >= arguments.count()
-                || !Numbers.isLong(arguments.address(i), arguments.length(i))
-                || has(Numbers.parseLong(arguments.address(i), arguments.length(i)));
+        return i >= arguments.count() || !arguments.isInteger(i) || has(arguments.integer(i));
     }
 
     boolean has(long db) {

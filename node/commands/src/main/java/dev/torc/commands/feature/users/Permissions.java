@@ -289,22 +289,18 @@ final class Permissions {
 
     /** Returns whether a command is allowed on its only key, whichever access to it the arguments imply. */
     boolean allowsShort(CommandSpec spec, Arguments arguments, int db) {
-        if (!commands.allows(spec) || !databases.allow(spec, arguments, db)) {
-            return false;
-        }
-        int at = spec.firstKey();
-        for (int p = 0; p < keys.size(); p++) {
-            if (keys.get(p).allows(arguments.address(at), arguments.length(at), true, true)) {
-                return true;
-            }
-        }
-        return false;
+        return commands.allows(spec)
+                && databases.allow(spec, arguments, db)
+                && allowsKey(arguments, spec.firstKey(), true, true);
     }
 
     private boolean allowsKey(Arguments arguments, KeyPositions found, int i) {
         boolean read = found.has(i, KeyFlag.ACCESS);
         boolean write = found.has(i, KeyFlag.INSERT) || found.has(i, KeyFlag.DELETE) || found.has(i, KeyFlag.UPDATE);
-        int at = found.position(i);
+        return allowsKey(arguments, found.position(i), read, write);
+    }
+
+    private boolean allowsKey(Arguments arguments, int at, boolean read, boolean write) {
         for (int p = 0; p < keys.size(); p++) {
             if (keys.get(p).allows(arguments.address(at), arguments.length(at), read, write)) {
                 return true;

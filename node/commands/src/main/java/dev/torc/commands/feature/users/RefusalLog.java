@@ -2,7 +2,6 @@ package dev.torc.commands.feature.users;
 
 import dev.torc.settings.NumberSetting;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -92,8 +91,7 @@ public final class RefusalLog {
 
     /** Returns the newest entries first. */
     public synchronized List<Entry> newest(long count) {
-        List<Entry> newest = new ArrayList<>(entries);
-        return newest.subList(0, (int) Math.min(count, newest.size()));
+        return entries.stream().limit(count).toList();
     }
 
     /** Returns how many refusals had a reason, since the start or CONFIG RESETSTAT. */

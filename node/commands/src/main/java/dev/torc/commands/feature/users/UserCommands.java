@@ -12,10 +12,10 @@ import dev.torc.commands.call.spec.LaterArguments;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.reply.Reply;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The subcommands of ACL. */
@@ -150,22 +150,18 @@ public final class UserCommands {
     }
 
     private static void load(Call call) {
-        if (call.server().settings().security.aclFile.value().isEmpty()) {
+        String file = call.server().settings().security.aclFile.value();
+        if (file.isEmpty()) {
             throw new CommandException(NO_FILE);
         }
         try {
             List<String> faults = Users.of(call.server())
                     .replaceAll(call.server().process().readUsers().lines().toList());
-            if (faults.isEmpty()) {
-                call.reply().ok();
-            } else {
-                call.reply()
-                        .error("ERR "
-                                + call.server().settings().security.aclFile.value() + ":"
-                                + String.join(" ", faults)
-                                + " WARNING: ACL errors detected, no change to the previously active ACL rules was"
-                                + " performed");
+            if (!faults.isEmpty()) {
+                throw new CommandException("ERR " + file + ":" + String.join(" ", faults)
+                        + " WARNING: ACL errors detected, no change to the previously active ACL rules was performed");
             }
+            call.reply().ok();
         } catch (IOException e) {
             call.reply().error("ERR Error loading ACLs, opening file: " + e.getMessage());
         }
@@ -194,28 +190,23 @@ public final class UserCommands {
         if (call.count() > 3) {
             throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "ACL"));
         }
-        List<String> names = new ArrayList<>();
         if (call.count() == 2) {
-            for (AclCategory category : AclCategory.values()) {
-                names.add(category.wireName());
-            }
-        } else {
-            AclCategory category = AclCategory.of(call.text(2));
-            if (category == null) {
-                throw new CommandException("ERR Unknown category '" + call.text(2) + "'");
-            }
-            for (CommandSpec spec : call.server().commands().table().all()) {
-                addIfIn(spec, category, names);
-                spec.subcommands().forEach(subcommand -> addIfIn(subcommand, category, names));
-            }
+            call.reply()
+                    .texts(Stream.of(AclCategory.values())
+                            .map(AclCategory::wireName)
+                            .toList());
+            return;
         }
+        AclCategory category = AclCategory.of(call.text(2));
+        if (category == null) {
+            throw new CommandException("ERR Unknown category '" + call.text(2) + "'");
+        }
+        List<String> names = call.server().commands().table().all().stream()
+                .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().stream()))
+                .filter(spec -> spec.in(category))
+                .map(CommandSpec::fullName)
+                .toList();
         call.reply().texts(names);
-    }
-
-    private static void addIfIn(CommandSpec spec, AclCategory category, List<String> to) {
-        if (spec.in(category)) {
-            to.add(spec.fullName());
-        }
     }
 
     private static void newPassword(Call call) {
