@@ -18,15 +18,10 @@ final class HomeRegions {
     private static final KeyFlag[] WRITES = {KeyFlag.OW, KeyFlag.RM, KeyFlag.UPDATE, KeyFlag.INSERT, KeyFlag.DELETE};
     private static final int SHOWN_BYTES = 100;
 
-    private final LocalRegion regions;
-
-    HomeRegions(LocalRegion regions) {
-        this.regions = regions;
-    }
+    private HomeRegions() {}
 
     /** Returns the error to reply to a command that writes, or null if it may run. */
-    @Nullable String refusal(Call call) {
-        RegionConfig config = regions.config();
+    static @Nullable String refusal(Call call, RegionConfig config) {
         if (SwappedKeys.areAskedFor(call)) {
             return refusalOfSwap(config);
         }

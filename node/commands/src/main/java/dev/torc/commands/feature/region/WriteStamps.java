@@ -31,7 +31,6 @@ public final class WriteStamps {
 
     private final LocalRegion regions;
     private final ReplicateMode mode;
-    private final HomeRegions homes;
     private final Increments increments;
     private final NativeText name = new NativeText();
     private final Key key = new Key();
@@ -39,7 +38,6 @@ public final class WriteStamps {
     private WriteStamps(LocalRegion regions, Call call) {
         this.regions = regions;
         this.mode = new ReplicateMode(regions, call.keyspace());
-        this.homes = new HomeRegions(regions);
         this.increments = new Increments(regions, mode);
     }
 
@@ -49,7 +47,7 @@ public final class WriteStamps {
     }
 
     private void runAndStamp(Call call, CommandHandler handler) {
-        String refusal = homes.refusal(call);
+        String refusal = HomeRegions.refusal(call, regions.config());
         if (refusal != null) {
             call.reply().error(refusal);
             return;

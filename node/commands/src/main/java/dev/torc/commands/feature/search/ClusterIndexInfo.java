@@ -19,22 +19,11 @@ import org.jspecify.annotations.Nullable;
  * FT.INFO of a cluster: the figures of its primaries, added up. A shard's part has the numbers of {@link Figures} in
  * their order, eight bytes each. The two texts follow, each behind its length in four bytes; -1 stands for none.
  */
-final class ClusterIndexInfo implements ClusterSearch.Job<Figures> {
+record ClusterIndexInfo(ServerState server, SearchIndex index, Scope scope, Wait<Outcome> late)
+        implements ClusterSearch.Job<Figures> {
     private static final int NUMBERS = 10;
 
-    private record Outcome(Schema schema, @Nullable Figures figures, String error) {}
-
-    private final ServerState server;
-    private final SearchIndex index;
-    private final Scope scope;
-    private final Wait<Outcome> late;
-
-    private ClusterIndexInfo(ServerState server, SearchIndex index, Scope scope, Wait<Outcome> late) {
-        this.server = server;
-        this.index = index;
-        this.scope = scope;
-        this.late = late;
-    }
+    record Outcome(Schema schema, @Nullable Figures figures, String error) {}
 
     static void info(Call call) {
         Outcome outcome = Wait.ask(call.client(), ClusterIndexInfo.class, late -> start(call, late));
