@@ -40,14 +40,12 @@ final class ClientCommand {
     }
 
     private static void pause(Call call) {
-        boolean writesOnly = false;
-        if (call.count() == 4) {
-            writesOnly = call.is(3, "write");
-            if (!writesOnly && !call.is(3, "all")) {
-                throw new CommandException(Errors.BAD_PAUSE_MODE);
-            }
-        } else if (call.count() > 4) {
+        if (call.count() > 4) {
             throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "CLIENT"));
+        }
+        boolean writesOnly = call.count() == 4 && call.is(3, "write");
+        if (call.count() == 4 && !writesOnly && !call.is(3, "all")) {
+            throw new CommandException(Errors.BAD_PAUSE_MODE);
         }
         long milliseconds = Options.integerTimeoutMs(call, 2);
         call.server().pause().start(Pause.Reason.COMMAND, call.nowMs() + milliseconds, writesOnly, call.nowMs());

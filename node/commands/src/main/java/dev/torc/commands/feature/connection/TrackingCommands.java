@@ -226,11 +226,8 @@ final class TrackingCommands {
         if (how.broadcast()) {
             flags.add("bcast");
         }
-        if (how.choice() == Choice.OPTIN) {
-            flags.add("optin");
-        }
-        if (how.choice() == Choice.OPTOUT) {
-            flags.add("optout");
+        if (how.choice() != Choice.ALL) {
+            flags.add(how.choice() == Choice.OPTIN ? "optin" : "optout");
         }
         if (how.isCaching()) {
             flags.add(how.choice() == Choice.OPTIN ? "caching-yes" : "caching-no");

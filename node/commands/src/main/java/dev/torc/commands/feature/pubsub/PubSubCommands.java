@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.pubsub;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandHandler;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
@@ -106,8 +107,7 @@ public final class PubSubCommands {
 
     private static void publish(Call call, boolean toShard) {
         if (call.length(2) > MESSAGE_BYTES_MAX) {
-            call.reply().error(PubSubErrors.MESSAGE_TOO_LONG);
-            return;
+            throw new CommandException(PubSubErrors.MESSAGE_TOO_LONG);
         }
         PubSub pubSub = pubSub(call);
         if (!call.server().mail().admitPublisher(call.client())) {
@@ -125,8 +125,7 @@ public final class PubSubCommands {
      */
     private static void relay(Call call) {
         if (!call.is(2, "shards") || !call.is(3, "yes") && !call.is(3, "no")) {
-            call.reply().error(Errors.SYNTAX);
-            return;
+            throw new CommandException(Errors.SYNTAX);
         }
         call.reply().ok();
         pubSub(call).relayTo(call.client(), call.is(3, "yes"));
@@ -136,8 +135,7 @@ public final class PubSubCommands {
 
     private static void list(Call call, Kind kind) {
         if (call.count() > 3) {
-            call.reply().error(Errors.wrongSubcommandArity(call.text(1), "PUBSUB"));
-            return;
+            throw new CommandException(Errors.wrongSubcommandArity(call.text(1), "PUBSUB"));
         }
         byte[] pattern = call.count() > 2 ? call.bytes(2) : null;
         List<byte[]> names = pubSub(call).names(kind).stream()

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The running scripts and functions, at most one for each event loop. Thread-safe. */
@@ -71,7 +70,7 @@ public final class RunningScripts implements AdmissionCheck {
 
     /** Whether the words of a SHUTDOWN ask not to save. Only such a SHUTDOWN ends a busy server. */
     public static boolean hasNoSave(Arguments shutdown) {
-        return IntStream.range(1, shutdown.count()).anyMatch(i -> shutdown.is(i, "nosave"));
+        return shutdown.indexOf("nosave", 1) >= 0;
     }
 
     /** Returns whether a script has run for longer than {@code busy-reply-threshold}. */
