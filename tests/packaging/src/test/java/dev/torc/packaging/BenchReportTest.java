@@ -3,7 +3,6 @@ package dev.torc.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.Large;
-import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +29,6 @@ class BenchReportTest {
         Programs.require("python3", "python3");
     }
 
-    @Nightly
     @Test
     void writesWhatAScriptPrintsAndKeepsTheTableOfOneThatFails() throws Exception {
         String prints = script("prints", "printf '| new |\\n|--|\\n| %s |\\n\\nMachine: its own.\\n' \"$1\"");
@@ -50,7 +48,6 @@ class BenchReportTest {
                 .startsWith("Machine: ");
     }
 
-    @Nightly
     @Test
     void namesTheFiguresThatAreATenthWorseThanTheReleasesInTwoRuns() throws Exception {
         String figures = figure("slower", "less", "1.11", "1")
@@ -85,7 +82,6 @@ class BenchReportTest {
         assertThat(folder.resolve("mixed.calls")).hasContent("--release\n--release --servers torc");
     }
 
-    @Nightly
     @Test
     void measuresOnlyOnceIfNothingSeemsWorse() throws Exception {
         String command = comparing("same", figure("time", "less", "1", "1"), "");
@@ -106,7 +102,6 @@ class BenchReportTest {
                 .hasSameBinaryContentAs(Commands.ROOT.resolve("docs/benchmarks.svg"));
     }
 
-    @Nightly
     @Test
     void aMissingComparisonDoesNotPassForAGoodOne() throws Exception {
         String blocks = block(comparing("none", "", ""), "old")
@@ -122,7 +117,6 @@ class BenchReportTest {
                         "- time: 2 against 1, and a second run gave no figure.");
     }
 
-    @Nightly
     @Test
     void theScriptsOfThePageExistAndKnowTheirOptions() throws Exception {
         List<String> reported = Commands.run(
@@ -150,7 +144,6 @@ class BenchReportTest {
         }
     }
 
-    @Nightly
     @Test
     void aWordChoosesTheCommands() throws Exception {
         Path page = Files.writeString(folder.resolve("page.md"), block("first", "a") + block("second", "b"));

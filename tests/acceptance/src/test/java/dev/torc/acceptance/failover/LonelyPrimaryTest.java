@@ -2,7 +2,7 @@ package dev.torc.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.peers.Nightly;
+import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A primary has to wait for a replica, and reaches none. */
-@Nightly
+@Large
 class LonelyPrimaryTest {
     @Test
     void itIsReplacedIfTheReplicasLiveAndRefusesWritesIfTheyDoNot(@TempDir Path home) throws Exception {
