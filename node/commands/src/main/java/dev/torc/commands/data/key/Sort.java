@@ -13,6 +13,7 @@ import dev.torc.protocol.text.Numbers;
 import dev.torc.store.CollectionBuffer;
 import dev.torc.store.CollectionView;
 import dev.torc.store.Record;
+import dev.torc.store.ValueLookup;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Bytes;
 import dev.torc.values.Collection;
@@ -32,6 +33,8 @@ final class Sort {
 
     private static final int ELEMENTS_MAX = 4 << 20;
 
+    private static final int PREFIX_BYTES = 128;
+
     /** An element with its sort key. */
     private static final class Element {
         final long address;
@@ -42,6 +45,9 @@ final class Sort {
         long text;
 
         boolean isView;
+
+        /** The start of a compressed text, which decides most comparisons without decompressing it again. */
+        byte @Nullable [] prefix;
 
         /** Bytes of the text to sort by; -1 if there is none. */
         int textLength = -1;
@@ -230,6 +236,10 @@ final class Sort {
             element.isView = foundView != 0;
             element.text = element.isView ? foundView : found;
             element.textLength = foundLength;
+            boolean isCompressed = element.isView && !ValueLookup.isInPlace(foundView);
+            if (alpha && isCompressed && SharedHeap.PROCESS.hasRoom(PREFIX_BYTES, SharedHeap.SMALL_BYTES)) {
+                element.prefix = Memory.toArray(found, Math.min(foundLength, PREFIX_BYTES));
+            }
         }
         return alpha || element.textLength <= 0
                 ? 0
@@ -248,7 +258,9 @@ final class Sort {
 
     private int compare(Element a, Element b) {
         int order;
-        if (alpha) {
+        if (a.prefix != null && b.prefix != null && !Arrays.equals(a.prefix, b.prefix)) {
+            order = Arrays.compareUnsigned(a.prefix, b.prefix);
+        } else if (alpha) {
             order = a.textLength < 0 || b.textLength < 0
                     ? Boolean.compare(a.textLength >= 0, b.textLength >= 0)
                     : Bytes.compare(
