@@ -28,7 +28,8 @@ final class Baseline {
     synchronized boolean restore() {
         try {
             List<String> found = fingerprint();
-            if (expected != null && !expected.equals(found)) {
+            boolean isShielded = !Resp.require(ports[0], "SHIELD LIST").isEmpty(); // the shield remembers flushed keys
+            if (expected != null && (isShielded || !expected.equals(found))) {
                 return false;
             }
             expected = found;

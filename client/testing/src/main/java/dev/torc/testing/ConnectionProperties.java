@@ -1,6 +1,8 @@
 package dev.torc.testing;
 
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -33,20 +35,26 @@ final class ConnectionProperties implements InstantiationAwareBeanPostProcessor 
 
     /** These get a neutral value if the application sets them, so that its placeholders still resolve. */
     private static final Map<String, String> NEUTRAL =
-            Map.of("username", "", "password", "", "database", "0", "ssl.enabled", "false");
+            Map.of("username", "", "password", "", "database", "0", "ssl", "false", "ssl.enabled", "false");
 
     private final ConfigurableEnvironment environment;
     private final Map<String, Object> values = new HashMap<>();
 
-    ConnectionProperties(ConfigurableEnvironment environment, boolean cluster, String... uris) {
+    ConnectionProperties(ConfigurableEnvironment environment, boolean cluster, String password, String... uris) {
         this.environment = environment;
-        values.put("torc.uris", String.join(",", uris));
+        String encoded = URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20");
+        String login = password.isEmpty() ? "//" : "//default:" + encoded + "@";
+        values.put("torc.uris", String.join(",", uris).replace("//", login));
         for (String prefix : PREFIXES) {
-            values.put(prefix + "url", uris[0]);
+            values.put(prefix + "url", uris[0].replace("//", login));
+            if (!password.isEmpty()) {
+                values.put(prefix + "password", password);
+            }
             values.put(prefix + "host", "127.0.0.1");
             values.put(prefix + "port", URI.create(uris[0]).getPort());
             if (cluster) {
                 values.put(prefix + "cluster.nodes", String.join(",", uris).replace("redis://", ""));
+                values.computeIfAbsent(prefix + "cluster.max-redirects", environment::getProperty);
             }
         }
         environment.getPropertySources().addFirst(new MapPropertySource(SOURCE, values));
@@ -66,7 +74,7 @@ final class ConnectionProperties implements InstantiationAwareBeanPostProcessor 
                 NEUTRAL.forEach((name, none) -> {
                     for (String prefix : PREFIXES) {
                         if (source.containsProperty(prefix + name)) {
-                            values.put(prefix + name, none);
+                            values.putIfAbsent(prefix + name, none);
                         }
                     }
                 });

@@ -49,7 +49,10 @@ final class WithTorcFactory implements ContextCustomizerFactory {
             int[] ports =
                     Arrays.stream(uris).map(URI::create).mapToInt(URI::getPort).toArray();
             ConfigurableListableBeanFactory beans = context.getBeanFactory();
-            beans.addBeanPostProcessor(new ConnectionProperties(context.getEnvironment(), wanted.shards() > 0, uris));
+            int option = List.of(wanted.value()).lastIndexOf("--requirepass");
+            String password = option < 0 ? "" : wanted.value()[option + 1];
+            beans.addBeanPostProcessor(
+                    new ConnectionProperties(context.getEnvironment(), wanted.shards() > 0, password, uris));
             beans.registerSingleton(BEAN, torc);
             beans.registerSingleton(BEAN + "Baseline", new Baseline(ports));
             ((DefaultSingletonBeanRegistry) beans).registerDisposableBean(BEAN, torc::close);

@@ -75,6 +75,18 @@ class IsolationTest {
     }
 
     @Test
+    void theShieldForgetsAnEarlierTestsDeletes() throws IOException {
+        try (TestServer server = TestServer.start("--shield", "p:*")) {
+            server.reset();
+            Resp.require(server.port(), "DEL p:1");
+            server.reset();
+
+            Resp.require(server.port(), "SET p:1 v");
+            assertThat(Resp.require(server.port(), "PTTL p:1")).isEqualTo(":-1");
+        }
+    }
+
+    @Test
     void aClosedServerComesBack() throws Exception {
         assertUndone(TORC.server());
     }
