@@ -3,6 +3,7 @@ package dev.torc.settings;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /** Finds the name that a misspelt one was probably meant to be. */
 final class NearestName {
@@ -28,10 +29,7 @@ final class NearestName {
     static int distance(String a, String b) {
         int[] beforeLast = new int[b.length() + 1];
         int[] last = new int[b.length() + 1];
-        int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            row[j] = j;
-        }
+        int[] row = IntStream.rangeClosed(0, b.length()).toArray();
         for (int i = 1; i <= a.length(); i++) {
             int[] free = beforeLast;
             beforeLast = last;

@@ -3,7 +3,6 @@ package dev.torc.settings;
 import static dev.torc.settings.Spec.newer;
 
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Settings that Redis got after 7.0, and Valkey's: their files start Torc too. They tune what Torc does not have, so
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NewerServersSettings extends SettingGroup {
     /** Newer names of settings by which all others know them. */
-    private static final Map<String, String> RENAMED = Map.of(
+    static final Map<String, String> RENAMED = Map.of(
             "primaryauth", "masterauth",
             "primaryuser", "masteruser",
             "commandlog-execution-slower-than", "slowlog-log-slower-than",
@@ -78,10 +77,5 @@ public final class NewerServersSettings extends SettingGroup {
 
     private void only(String name, String value, String meaning) {
         choice(newer(name, meaning), value, value);
-    }
-
-    /** Returns the name by which Torc knows a setting that a newer server has renamed, or null. */
-    static @Nullable String formerName(String name) {
-        return RENAMED.get(name);
     }
 }

@@ -9,8 +9,6 @@ public final class SaveSetting extends WordsSetting<List<SaveSetting.Point>> {
     /** A snapshot is due when this many seconds have passed with at least this many changes. */
     public record Point(long seconds, int changes) {}
 
-    private boolean loaded;
-
     SaveSetting(Spec spec) {
         super(spec, List.of(new Point(3600, 1), new Point(300, 100), new Point(60, 10000)));
     }
@@ -38,10 +36,9 @@ public final class SaveSetting extends WordsSetting<List<SaveSetting.Point>> {
      */
     @Override
     List<Point> parseLoaded(List<String> words) throws InvalidValueException {
-        boolean startsOver = !loaded || (words.size() == 1 && words.getFirst().isEmpty());
+        boolean startsOver = !isGiven() || words.equals(List.of(""));
         List<Point> points = new ArrayList<>(startsOver ? List.of() : value());
         points.addAll(parse(words));
-        loaded = true;
         return List.copyOf(points);
     }
 

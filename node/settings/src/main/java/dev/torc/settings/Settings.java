@@ -168,10 +168,8 @@ public final class Settings {
                 continue;
             }
             for (Named named : byName.values()) {
-                if (!named.setting().spec().hidden()
-                        && !matches.containsKey(named.name())
-                        && Glob.matches(pattern, named.name(), true)) {
-                    matches.put(
+                if (!named.setting().spec().hidden() && Glob.matches(pattern, named.name(), true)) {
+                    matches.putIfAbsent(
                             named.name(), new Pair(named.name(), named.setting().text()));
                 }
             }
@@ -239,13 +237,8 @@ public final class Settings {
     }
 
     private @Nullable Named named(String name) {
-        Named exact = byName.get(name);
-        if (exact != null) {
-            return exact;
-        }
         String lowerCase = ConfigText.lowerCase(name);
-        String former = NewerServersSettings.formerName(lowerCase);
-        return byName.get(former == null ? lowerCase : former);
+        return byName.get(NewerServersSettings.RENAMED.getOrDefault(lowerCase, lowerCase));
     }
 
     private static boolean isPattern(String name) {
@@ -303,9 +296,7 @@ public final class Settings {
 
         /** Puts the old values back in reverse order, because one setting may have been set twice by its two names. */
         private void undo() {
-            for (Runnable step : undo.reversed()) {
-                step.run();
-            }
+            undo.reversed().forEach(Runnable::run);
         }
     }
 }

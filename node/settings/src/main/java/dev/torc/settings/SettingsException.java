@@ -15,8 +15,7 @@ public final class SettingsException extends RuntimeException {
 
     /** Reports a problem of the settings as a whole. */
     public SettingsException(String reason) {
-        super(TITLE + reason);
-        this.reason = reason;
+        this(TITLE + reason, reason);
     }
 
     private SettingsException(String message, String reason) {
