@@ -5,7 +5,6 @@ import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +68,8 @@ public final class KeyScan {
                         : NodeClient.words("SCAN", cursor, "MATCH", pattern, "COUNT", count));
         List<byte[]> keys = new ArrayList<>();
         for (RespValue key : page.item(1).items()) {
-            if (!key.isNull()) {
-                keys.add(Objects.requireNonNull(key.bytes()));
+            if (key.bytes() instanceof byte[] name) {
+                keys.add(name);
             }
         }
         cursor = page.item(0).text();

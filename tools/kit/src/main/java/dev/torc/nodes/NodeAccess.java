@@ -109,9 +109,7 @@ public record NodeAccess(
         long keys = 0;
         for (Node node : of) {
             try (NodeClient client = connect(node)) {
-                for (long more : client.databases().values()) {
-                    keys += more;
-                }
+                keys += client.databases().values().stream().reduce(0L, Long::sum);
             }
         }
         return keys;

@@ -71,17 +71,12 @@ public final class SlotMap {
     public static WholeDatabases wholeDatabases(RespValue reply) throws IOException {
         List<RespValue> node =
                 reply.items().isEmpty() ? List.of() : reply.item(0).item(2).items();
-        List<RespValue> facts = node.size() < 4 ? List.of() : node.get(3).items();
-        for (int i = 0; i + 1 < facts.size(); i += 2) {
-            if (facts.get(i).text().equals(WholeDatabases.FIELD)) {
-                try {
-                    return new WholeDatabases(Long.parseLong(facts.get(i + 1).text()));
-                } catch (IllegalArgumentException e) {
-                    throw new IOException(WholeDatabases.FIELD + ": " + e.getMessage(), e);
-                }
-            }
+        RespValue count = node.size() < 4 ? null : node.get(3).get(WholeDatabases.FIELD);
+        try {
+            return count == null ? WholeDatabases.NONE : new WholeDatabases(Long.parseLong(count.text()));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(WholeDatabases.FIELD + ": " + e.getMessage(), e);
         }
-        return WholeDatabases.NONE;
     }
 
     /** Reads a reply to CLUSTER SLOTS. A node names ports of the kind at which it is asked: with TLS or without. */

@@ -1,6 +1,7 @@
 package dev.torc.savings;
 
 import dev.torc.nodes.Cluster;
+import dev.torc.nodes.ClusterClient;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.ServerOptions;
 import dev.torc.terminal.Json;
@@ -11,9 +12,8 @@ import dev.torc.terminal.TextTable;
 import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -42,37 +42,31 @@ public final class CompressionCommand extends TerminalCommand {
     @Option(names = "--json", description = "print JSON")
     private boolean json;
 
-    private final Map<Node, NodeClient> clients = new HashMap<>();
-
     @Override
     protected int work() throws IOException {
         requireWithin("--samples", samples, 100, 1_000_000);
         Cluster cluster = server.cluster();
         ProgressLine progress = terminal.progress();
         Savings savings;
-        try {
+        try (ClusterClient client = new ClusterClient(cluster, Duration.ZERO, node -> connect(cluster, node))) {
             savings = SavingsEstimator.estimate(
                     cluster.now().primaries(),
-                    (node, database, commands) ->
-                            clientOf(cluster, node, database).attemptAll(commands),
+                    (node, database, commands) -> {
+                        client.select(database);
+                        return client.at(node, open -> open.attemptAll(commands));
+                    },
                     samples,
                     done -> progress.showIfDue(() -> "sampled " + Plural.grouped(done, "key")));
         } finally {
             progress.end();
-            clients.values().forEach(NodeClient::close);
         }
         terminal.println(json ? Json.indented(savings.json()) : text(savings));
         return ExitCode.OK;
     }
 
-    private NodeClient clientOf(Cluster cluster, Node node, int database) throws IOException {
-        NodeClient client = clients.get(node);
-        if (client == null) {
-            client = cluster.access().connect(node);
-            clients.put(node, client);
-            client.attempt("CLIENT", "NO-TOUCH", "ON"); // Redis has it since 7.2
-        }
-        client.use(database);
+    private static NodeClient connect(Cluster cluster, Node node) throws IOException {
+        NodeClient client = cluster.access().connect(node);
+        client.attempt("CLIENT", "NO-TOUCH", "ON"); // Redis has it since 7.2
         return client;
     }
 

@@ -65,8 +65,8 @@ public final class SavingsEstimator {
     }
 
     private void count(Node node) throws IOException {
-        String text = required(
-                        node,
+        String text = RefusedException.check(
+                        node.address(),
                         servers.ask(node, 0, List.<byte[][]>of(NodeClient.words("INFO")))
                                 .getFirst())
                 .text();
@@ -112,7 +112,7 @@ public final class SavingsEstimator {
         List<byte[][]> reads = new ArrayList<>();
         for (RespValue drawn :
                 servers.ask(from.node, from.number, Collections.nCopies(count, NodeClient.words("RANDOMKEY")))) {
-            if (required(from.node, drawn).bytes() instanceof byte[] key) {
+            if (RefusedException.check(from.node.address(), drawn).bytes() instanceof byte[] key) {
                 reads.add(NodeClient.words("STRLEN", key));
                 reads.add(NodeClient.words("GETRANGE", key, 0, Samples.MAX_LENGTH - 1));
             }
@@ -130,12 +130,5 @@ public final class SavingsEstimator {
                 into.add(key, replies.get(i).integer(), start);
             }
         }
-    }
-
-    private static RespValue required(Node node, RespValue reply) throws IOException {
-        if (reply.isError()) {
-            throw new RefusedException(node.address(), reply.text());
-        }
-        return reply;
     }
 }

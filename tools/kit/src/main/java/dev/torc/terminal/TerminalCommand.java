@@ -31,7 +31,7 @@ public abstract class TerminalCommand implements Callable<Integer> {
     protected abstract int work() throws IOException, InterruptedException;
 
     /** Refuses an option whose value is out of range. */
-    protected final void requireWithin(String option, int value, int least, int most) {
+    protected final void requireWithin(String option, long value, long least, long most) {
         if (value < least || value > most) {
             throw terminal.wrongOption(option + " " + value + " (expected: " + least + " to " + most + ")");
         }

@@ -31,24 +31,20 @@ public final class TextTable {
 
     /** Returns each row as one line, without line feed. */
     public List<String> lines() {
-        List<Integer> widths = new ArrayList<>();
+        int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
         for (List<String> row : rows) {
             for (int column = 0; column < row.size(); column++) {
-                int width = row.get(column).length();
-                if (column == widths.size()) {
-                    widths.add(width);
-                }
-                widths.set(column, Math.max(widths.get(column), width));
+                widths[column] = Math.max(widths[column], row.get(column).length());
             }
         }
         return rows.stream().map(row -> line(row, widths)).toList();
     }
 
-    private String line(List<String> row, List<Integer> widths) {
+    private String line(List<String> row, int[] widths) {
         StringBuilder line = new StringBuilder();
         for (int column = 0; column < row.size(); column++) {
             String cell = row.get(column);
-            String blanks = " ".repeat(widths.get(column) - cell.length());
+            String blanks = " ".repeat(widths[column] - cell.length());
             line.append(column == 0 ? "" : "  ");
             line.append(isOfNumbers && column > 0 ? blanks + cell : cell + blanks);
         }
