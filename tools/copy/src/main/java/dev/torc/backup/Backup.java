@@ -24,7 +24,6 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -135,8 +134,8 @@ public final class Backup {
         for (long left = length; left > 0; ) {
             byte[] piece = client.input().readNBytes((int) Math.min(left, PIECE));
             if (piece.length == 0) {
-                throw new EOFException(String.format(
-                        Locale.ROOT, "%s: the dump ended %s early", client.address(), Plural.grouped(left, "byte")));
+                throw new EOFException(
+                        client.address() + ": the dump ended " + Plural.grouped(left, "byte") + " early");
             }
             out.write(piece);
             left -= piece.length;

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -79,14 +78,9 @@ public final class BackupCommand extends TerminalCommand {
         Backup.Result result = new Backup(source.access(), folder, dumps)
                 .take(source.toString(), Sources.of(source), terminal.progress());
         List<String> expired = keep == null ? List.of() : series.expire(now, keep);
-        terminal.out()
-                .printf(
-                        Locale.ROOT,
-                        "%s: %s, %s%s%n",
-                        folder.location(),
-                        Plural.grouped(result.keys(), "key"),
-                        Quantity.written(result.bytes()),
-                        expired.isEmpty() ? "" : "; deleted " + String.join(", ", expired));
+        String size = Plural.grouped(result.keys(), "key") + ", " + Quantity.written(result.bytes());
+        String deleted = expired.isEmpty() ? "" : "; deleted " + String.join(", ", expired);
+        terminal.println(folder.location() + ": " + size + deleted);
         result.omissions().forEach(terminal::println);
     }
 

@@ -30,7 +30,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -77,11 +76,8 @@ public final class Restore {
     public Result into(Cluster target, RestoreOptions options) throws IOException {
         long there = options.replaces ? 0 : target.access().keys(target.now().primaries());
         if (there > 0) {
-            throw new IOException(String.format(
-                    Locale.ROOT,
-                    "%s has %s (expected: none, or --replace to overwrite those of the backup)",
-                    target,
-                    Plural.grouped(there, "key")));
+            throw new IOException(target + " has " + Plural.grouped(there, "key")
+                    + " (expected: none, or --replace to overwrite those of the backup)");
         }
         List<ShardNotes> notes = manifest.readAll(folder, progress, "checking", (file, passed) -> {
             LaterChanges changes = later.computeIfAbsent(

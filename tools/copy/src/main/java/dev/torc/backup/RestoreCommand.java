@@ -8,7 +8,6 @@ import dev.torc.terminal.TextTable;
 import dev.torc.terminal.UsageException;
 import dev.torc.text.Plural;
 import java.io.IOException;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -72,13 +71,8 @@ public final class RestoreCommand extends TerminalCommand {
 
     private int restore(ObjectStore folder) throws IOException {
         Restore.Result result = new Restore(folder, terminal.progress()).into(server.cluster(), options);
-        terminal.out()
-                .printf(
-                        Locale.ROOT,
-                        "%s written, from %s%s%n",
-                        Plural.grouped(result.keys(), "key"),
-                        folder.location(),
-                        result.expired() == 0 ? "" : "; " + result.expired() + " had expired");
+        String expired = result.expired() == 0 ? "" : "; " + result.expired() + " had expired";
+        terminal.println(Plural.grouped(result.keys(), "key") + " written, from " + folder.location() + expired);
         result.remarks().forEach(terminal::println);
         return result.isWhole() ? ExitCode.OK : ExitCode.SOFTWARE;
     }

@@ -123,14 +123,8 @@ final class CommandPipe implements AutoCloseable {
             client.receive(); // OK to MULTI, and QUEUED or an error, which EXEC repeats
         }
         RespValue answer = client.receive();
-        if (answer.isError()) {
-            for (Command command : commands) {
-                fail(command, answer.text());
-            }
-            return;
-        }
         for (int i = 0; i < commands.size(); i++) {
-            check(commands.get(i), answer.item(i));
+            check(commands.get(i), answer.isError() ? answer : answer.item(i));
         }
     }
 
@@ -143,11 +137,7 @@ final class CommandPipe implements AutoCloseable {
     /** Returns whether an answer shows that the target may have lacked a key or field which the source had. */
     private static boolean showsLoss(String command, RespValue answer) throws IOException {
         if (ON_FIELDS.contains(command)) {
-            for (RespValue field : answer.items()) {
-                if (field.integer() < 0) {
-                    return true;
-                }
-            }
+            return answer.items(RespValue::integer).stream().anyMatch(result -> result < 0);
         }
         return command.equals("PTTL") ? answer.integer() < 0 : NEVER_ZERO.contains(command) && answer.integer() == 0;
     }

@@ -31,12 +31,10 @@ public final class FolderStore implements ObjectStore {
         }
         List<Item> items = new ArrayList<>();
         for (Path entry : entries(folder)) {
-            if (Files.isDirectory(entry)) {
-                for (Path file : entries(entry)) {
-                    add(items, file);
+            for (Path file : Files.isDirectory(entry) ? entries(entry) : List.of(entry)) {
+                if (Files.isRegularFile(file)) {
+                    items.add(new Item(folder.relativize(file).toString().replace('\\', '/'), Files.size(file)));
                 }
-            } else {
-                add(items, entry);
             }
         }
         items.sort(Comparator.comparing(Item::name));
@@ -46,12 +44,6 @@ public final class FolderStore implements ObjectStore {
     private static List<Path> entries(Path of) throws IOException {
         try (Stream<Path> entries = Files.list(of)) {
             return entries.filter(entry -> !entry.endsWith(LOST_AND_FOUND)).toList();
-        }
-    }
-
-    private void add(List<Item> items, Path file) throws IOException {
-        if (Files.isRegularFile(file)) {
-            items.add(new Item(folder.relativize(file).toString().replace('\\', '/'), Files.size(file)));
         }
     }
 

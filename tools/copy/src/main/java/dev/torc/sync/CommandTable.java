@@ -32,10 +32,7 @@ final class CommandTable {
 
     private void add(List<RespValue> commands) throws IOException {
         for (RespValue command : commands) {
-            boolean isMovable = false;
-            for (RespValue flag : command.item(2).items()) {
-                isMovable |= flag.text().equals("movablekeys");
-            }
+            boolean isMovable = command.item(2).items(RespValue::text).contains("movablekeys");
             int first = (int) command.item(3).integer();
             int last = (int) command.item(4).integer();
             int step = (int) command.item(5).integer();

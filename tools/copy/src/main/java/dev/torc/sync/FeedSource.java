@@ -62,15 +62,9 @@ final class FeedSource implements FeedListener {
 
     /** @throws NoFeedException if the server has no feed, or this user may not read it */
     static void run(SourceServer server, Copy copy) throws IOException {
-        try (NodeClient client = server.link()) {
-            run(server, client, copy);
-        }
-    }
-
-    private static void run(SourceServer server, NodeClient client, Copy copy) throws IOException {
-        String position = start(client, copy.position());
-        try (NodeClient link = server.link();
-                FeedReader feed = FeedReader.open(link, position, FeedReader.DEAD_KEYS);
+        try (NodeClient client = server.link();
+                NodeClient link = server.link();
+                FeedReader feed = FeedReader.open(link, start(client, copy.position()), FeedReader.DEAD_KEYS);
                 KeyFetch fetch = new KeyFetch(client, false)) {
             if (!feed.slots().equals(SlotSet.of(copy.slots()))) {
                 throw new RefusedException(client.address(), "TRYAGAIN it has other slots than before");
