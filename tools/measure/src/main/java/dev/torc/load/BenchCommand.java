@@ -159,12 +159,12 @@ public final class BenchCommand extends TerminalCommand {
     }
 
     private LoadPlan plan() throws IOException {
-        check("connections", connections, 1, MAX_CONNECTIONS);
-        check("threads", threads, 1, Math.min(MAX_THREADS, connections));
-        check("pipeline", pipeline, 1, MAX_PIPELINE);
-        check("ttl", ttlSeconds, 1, Integer.MAX_VALUE);
+        requireWithin("--connections", connections, 1, MAX_CONNECTIONS);
+        requireWithin("--threads", threads, 1, Math.min(MAX_THREADS, connections));
+        requireWithin("--pipeline", pipeline, 1, MAX_PIPELINE);
+        requireWithin("--ttl", ttlSeconds, 1, Integer.MAX_VALUE);
         if (requests != null) {
-            check("requests", requests, 1, Long.MAX_VALUE);
+            requireWithin("--requests", requests, 1, Long.MAX_VALUE);
         }
         if (rate < 0 || rate > 1e8 || warmUpSeconds < 0 || (durationSeconds != null && durationSeconds <= 0)) {
             throw new UsageException(
@@ -194,11 +194,5 @@ public final class BenchCommand extends TerminalCommand {
                 rate == 0 ? Pace.CLOSED_LOOP : new Pace(rate, poisson),
                 Limits.of(requests, durationSeconds),
                 seed);
-    }
-
-    private static void check(String name, long value, long least, long most) {
-        if (value < least || value > most) {
-            throw new UsageException("--" + name + " " + value + " (expected: " + least + " to " + most + ")");
-        }
     }
 }

@@ -46,8 +46,7 @@ final class LoadRun implements AutoCloseable {
      */
     LoadResult run() throws IOException {
         connect();
-        if (plan.filling() != null) {
-            CommandMix filling = plan.filling();
+        if (plan.filling() instanceof CommandMix filling) {
             Limits everyKeyOnce = new Limits(plan.keys().keys(), Long.MAX_VALUE);
             phase(
                     "load",

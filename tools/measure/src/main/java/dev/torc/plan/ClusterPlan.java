@@ -158,12 +158,9 @@ record ClusterPlan(Demand demand, Machine machine, Costs costs, Needs needs, int
         if (demand.replicas() == 0) {
             warnings.add("Without replicas, the keys of a lost machine are gone. --replicas 1 keeps them.");
         } else if (machines <= demand.replicas()) {
-            warnings.add(String.format(
-                    Locale.ROOT,
-                    "%s cannot keep %s of each key apart. Use %d at least.",
-                    Plural.of(machines, "machine"),
-                    Plural.of(1 + demand.replicas(), "copy", "copies"),
-                    1 + demand.replicas()));
+            warnings.add(Plural.of(machines, "machine") + " cannot keep "
+                    + Plural.of(1 + demand.replicas(), "copy", "copies") + " of each key apart. Use "
+                    + (1 + demand.replicas()) + " at least.");
         } else if (afterLoss() > 1) {
             warnings.add(String.format(
                     Locale.ROOT,

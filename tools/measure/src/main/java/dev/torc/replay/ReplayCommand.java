@@ -13,7 +13,6 @@ import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.text.Plural;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -130,11 +129,8 @@ public final class ReplayCommand extends TerminalCommand {
                     prediction.play(plan.adapted(request));
                     if (progress.due()) {
                         double fraction = Math.max(workload.fraction(), (double) played / plan.limit());
-                        progress.show(String.format(
-                                Locale.ROOT,
-                                "predict %s  %s",
-                                ProgressLine.bar(fraction),
-                                Plural.grouped(played, "request")));
+                        progress.show(
+                                "predict " + ProgressLine.bar(fraction) + "  " + Plural.grouped(played, "request"));
                     }
                 }
             } finally {

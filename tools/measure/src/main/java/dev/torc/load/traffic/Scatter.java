@@ -1,5 +1,7 @@
 package dev.torc.load.traffic;
 
+import java.math.BigInteger;
+
 /**
  * A permutation of 0 … n-1 that moves neighbours far apart. Without it, popular keys would be loaded one after the
  * other and be neighbours in the server's memory. The processor's caches would then seem faster than they are.
@@ -15,7 +17,7 @@ final class Scatter {
     Scatter(long n) {
         this.n = n;
         long candidate = Math.max(1, (long) (n * GOLDEN_RATIO));
-        while (greatestCommonDivisor(candidate, n) != 1) {
+        while (!BigInteger.valueOf(candidate).gcd(BigInteger.valueOf(n)).equals(BigInteger.ONE)) {
             candidate++;
         }
         step = candidate;
@@ -23,9 +25,5 @@ final class Scatter {
 
     long place(long rank) {
         return rank * step % n;
-    }
-
-    private static long greatestCommonDivisor(long a, long b) {
-        return b == 0 ? a : greatestCommonDivisor(b, a % b);
     }
 }

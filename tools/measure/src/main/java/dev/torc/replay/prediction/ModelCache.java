@@ -133,9 +133,11 @@ final class ModelCache implements AutoCloseable {
         }
     }
 
-    Outcome outcome() {
+    /** @param scale how many keys of the workload each key of this model stands for */
+    Outcome outcome(long scale) {
         long written = tier == null ? 0 : tier.log().stats().writtenBytes();
-        return new Outcome(misses, missedBytes, ssdHits, keyspace.size(0), written);
+        return new Outcome(
+                misses * scale, missedBytes * scale, ssdHits * scale, keyspace.size(0) * scale, written * scale);
     }
 
     @Override

@@ -7,9 +7,4 @@ package dev.torc.replay.prediction;
  * @param keys number of keys at the end
  * @param writtenBytes bytes written to the SSD
  */
-record Outcome(long misses, long missedBytes, long ssdHits, long keys, long writtenBytes) {
-    Outcome times(long factor) {
-        return new Outcome(
-                misses * factor, missedBytes * factor, ssdHits * factor, keys * factor, writtenBytes * factor);
-    }
-}
+record Outcome(long misses, long missedBytes, long ssdHits, long keys, long writtenBytes) {}

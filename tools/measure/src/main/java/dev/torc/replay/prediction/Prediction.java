@@ -59,9 +59,9 @@ public final class Prediction implements AutoCloseable {
 
     /** Returns the result for people. */
     public String text(String workload) {
-        Outcome with = withSsd.outcome().times(scale);
+        Outcome with = withSsd.outcome(scale);
         TextTable table = TextTable.ofNumbers("", "hits", "byte hit ratio", "reads from SSD", "keys now", "written");
-        row(table, "memory alone", withoutSsd.outcome().times(scale));
+        row(table, "memory alone", withoutSsd.outcome(scale));
         row(table, "with " + Quantity.written((double) ssdBytes) + " of SSD", with);
         StringBuilder out = new StringBuilder(String.format(
                 Locale.ROOT,
@@ -101,8 +101,8 @@ public final class Prediction implements AutoCloseable {
                 .put("ssd_bytes", ssdBytes)
                 .put("policy", policy.configName())
                 .put("one_key_in", scale)
-                .put("with_ssd", json(withSsd.outcome().times(scale)))
-                .put("without_ssd", json(withoutSsd.outcome().times(scale)));
+                .put("with_ssd", json(withSsd.outcome(scale)))
+                .put("without_ssd", json(withoutSsd.outcome(scale)));
     }
 
     private Json json(Outcome outcome) {

@@ -1,8 +1,10 @@
 package dev.torc.replay.trace;
 
 import dev.torc.terminal.UsageException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** The meaning of a CSV trace's columns, counted from 1. 0 stands for a missing column. */
 public record CsvColumns(int key, int size, int ttl) {
@@ -40,7 +42,7 @@ public record CsvColumns(int key, int size, int ttl) {
     private static int column(List<String> names, List<String> wanted, List<String> header) {
         for (String name : wanted) {
             int first = names.indexOf(name);
-            if (first >= 0 && names.lastIndexOf(name) != first) {
+            if (names.lastIndexOf(name) != first) {
                 throw ambiguous(header, "one column '" + name + "'");
             }
             if (first >= 0) {
@@ -61,26 +63,19 @@ public record CsvColumns(int key, int size, int ttl) {
      * @throws UsageException if the text is wrong; the message has it and the rule
      */
     public static CsvColumns parse(String text) {
-        int key = 0;
-        int size = 0;
-        int ttl = 0;
+        Map<String, Integer> columns = new HashMap<>();
         for (String item : text.split(",", -1)) {
             String[] parts = item.strip().split("=", -1);
             int column = parts.length == 2 && parts[1].matches("[1-9][0-9]{0,3}") ? Integer.parseInt(parts[1]) : 0;
-            if (column == 0 || column > MAX_COLUMN) {
+            if (column == 0 || column > MAX_COLUMN || !parts[0].matches("key|size|ttl")) {
                 throw wrong(text);
             }
-            switch (parts[0]) {
-                case "key" -> key = column;
-                case "size" -> size = column;
-                case "ttl" -> ttl = column;
-                default -> throw wrong(text);
-            }
+            columns.put(parts[0], column);
         }
-        if (key == 0) {
+        if (!columns.containsKey("key")) {
             throw wrong(text);
         }
-        return new CsvColumns(key, size, ttl);
+        return new CsvColumns(columns.get("key"), columns.getOrDefault("size", 0), columns.getOrDefault("ttl", 0));
     }
 
     private static UsageException wrong(String text) {

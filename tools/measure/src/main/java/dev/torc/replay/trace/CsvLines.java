@@ -3,6 +3,8 @@ package dev.torc.replay.trace;
 import dev.torc.replay.workload.TraceRequest;
 import dev.torc.text.Plural;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,15 +43,8 @@ final class CsvLines implements LineParser {
 
     /** Returns the most frequent delimiter of a line, or a blank if it has none. */
     private static char delimiter(String line) {
-        char most = ' ';
-        long count = 0;
-        for (char candidate : DELIMITERS) {
-            if (count(line, candidate) > count) {
-                most = candidate;
-                count = count(line, candidate);
-            }
-        }
-        return most;
+        char most = Collections.max(DELIMITERS, Comparator.comparingLong(candidate -> count(line, candidate)));
+        return count(line, most) == 0 ? ' ' : most;
     }
 
     private static long count(String line, char wanted) {
@@ -82,7 +77,7 @@ final class CsvLines implements LineParser {
             if (at < line.length() && line.charAt(at) == QUOTE) {
                 quoted.setLength(0);
                 at++;
-                while (at < line.length() && (line.charAt(at) != QUOTE || isDoubled(line, at))) {
+                while (at < line.length() && (line.charAt(at) != QUOTE || line.startsWith("\"\"", at))) {
                     at += line.charAt(at) == QUOTE ? 1 : 0;
                     quoted.append(line.charAt(at++));
                 }
@@ -97,10 +92,6 @@ final class CsvLines implements LineParser {
             }
             at = end + 1;
         }
-    }
-
-    private static boolean isDoubled(String line, int at) {
-        return at + 1 < line.length() && line.charAt(at + 1) == QUOTE;
     }
 
     /** Whether the first line names the columns. Such a line has no number. */

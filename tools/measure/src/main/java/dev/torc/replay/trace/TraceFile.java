@@ -51,11 +51,8 @@ public final class TraceFile implements Workload {
 
     @Override
     public @Nullable TraceRequest next() throws IOException {
-        String line = firstLine;
+        String line = firstLine != null ? firstLine : lines.next();
         firstLine = null;
-        if (line == null) {
-            line = lines.next();
-        }
         if (line == null) {
             return null;
         }
