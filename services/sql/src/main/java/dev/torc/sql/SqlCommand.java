@@ -9,6 +9,7 @@ import dev.torc.sql.process.SqlProcess;
 import dev.torc.terminal.ProgressLine;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.TerminalCommand;
+import dev.torc.terminal.UsageException;
 import dev.torc.text.Plural;
 import dev.torc.text.TextFile;
 import java.io.IOException;
@@ -83,7 +84,7 @@ public final class SqlCommand extends TerminalCommand {
     @Override
     protected int work() throws IOException {
         Format printer = printer();
-        Limits limits = limits();
+        Limits limits = UsageException.checking("--", () -> new Limits(timeoutSeconds, rows, keysPerSecond, sample));
         try (Shards shards = new Shards(server.cluster(), prefersReplicas, database);
                 SqlProcess process = new SqlProcess(heapMegabytes())) {
             shards.owners(); // reports a wrong address or password at once
@@ -123,14 +124,6 @@ public final class SqlCommand extends TerminalCommand {
             return Format.valueOf(format.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
             throw terminal.wrongOption("--format " + format + " (expected: table, csv or json)");
-        }
-    }
-
-    private Limits limits() {
-        try {
-            return new Limits(timeoutSeconds, rows, keysPerSecond, sample);
-        } catch (IllegalArgumentException e) {
-            throw terminal.wrongOption("--" + e.getMessage());
         }
     }
 

@@ -57,7 +57,7 @@ final class Values {
         return switch (ValueType.named(type)) {
             case HashType _, ExpiringHashType _, SortedSetType _ ->
                 reply.items().isEmpty() ? null : object(reply).toString();
-            case ListType _, SetType _ -> reply.items().isEmpty() ? null : array(reply);
+            case ListType _, SetType _ -> reply.items().isEmpty() ? null : Json.line(reply.items(RespValue::text));
             case StreamType _ -> {
                 Json entries = new Json();
                 for (RespValue entry : reply.items()) {
@@ -81,9 +81,5 @@ final class Values {
             object.put(pairs.item(i).text(), pairs.item(i + 1).text());
         }
         return object;
-    }
-
-    private static String array(RespValue elements) throws IOException {
-        return Json.line(elements.items(RespValue::text));
     }
 }
