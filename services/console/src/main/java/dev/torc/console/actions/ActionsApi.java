@@ -17,7 +17,6 @@ import java.io.Writer;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -115,12 +114,8 @@ public final class ActionsApi {
             ProgressLine progress = new ProgressLine(new PrintWriter(Writer.nullWriter()), false);
             Backup.Result result = new Backup(user.access(), folder, false)
                     .take("console", Sources.of(user.commands().cluster()), progress);
-            String summary = String.format(
-                    Locale.ROOT,
-                    "%s, %s, in %s",
-                    Plural.grouped(result.keys(), "key"),
-                    Quantity.written(result.bytes()),
-                    folder.location());
+            String size = Plural.grouped(result.keys(), "key") + ", " + Quantity.written(result.bytes());
+            String summary = size + ", in " + folder.location();
             return Stream.concat(Stream.of(summary), result.omissions().stream())
                     .toList();
         }

@@ -77,8 +77,7 @@ public final class Managers implements AutoCloseable {
         if (closed) {
             throw new IOException("the console is shutting down");
         }
-        ClusterControl open = control;
-        if (open == null) {
+        if (control == null) {
             NodeAccess access = watcher.access();
             if (access == null) {
                 throw new Problem(Problem.UNAUTHORIZED, "nobody has logged in who may see the cluster's settings");
@@ -87,10 +86,9 @@ public final class Managers implements AutoCloseable {
             if (settings.getOrDefault("cluster-managers", "").isEmpty()) {
                 throw Problem.badRequest("these nodes have no managers of Torc");
             }
-            open = opener.open(settings, access);
-            control = open;
+            control = opener.open(settings, access);
         }
-        return open;
+        return control;
     }
 
     private Map<String, String> settings() throws IOException {

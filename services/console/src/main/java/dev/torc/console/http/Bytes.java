@@ -77,4 +77,13 @@ public final class Bytes {
         }
         throw Problem.badRequest(what + " (expected: a string, a number, or {\"base64\": \"...\"})");
     }
+
+    /** Converts each element as {@link #fromJson} does. */
+    public static List<byte[]> allFromJson(List<?> values, String what) throws Problem {
+        List<byte[]> all = new ArrayList<>();
+        for (Object value : values) {
+            all.add(fromJson(value, what));
+        }
+        return all;
+    }
 }

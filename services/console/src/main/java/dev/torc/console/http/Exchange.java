@@ -50,11 +50,10 @@ public final class Exchange {
         String raw = http.getRequestURI().getRawQuery();
         if (raw != null && !raw.isEmpty()) {
             for (String pair : raw.split("&", -1)) {
-                int equals = pair.indexOf('=');
-                String name = equals < 0 ? pair : pair.substring(0, equals);
-                byte[] value = decoded(equals < 0 ? "" : pair.substring(equals + 1), true);
-                query.computeIfAbsent(new String(decoded(name, true), StandardCharsets.UTF_8), _ -> new ArrayList<>())
-                        .add(value);
+                String[] parts = pair.split("=", 2);
+                byte[] value = decoded(parts.length < 2 ? "" : parts[1], true);
+                String name = new String(decoded(parts[0], true), StandardCharsets.UTF_8);
+                query.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
             }
         }
     }

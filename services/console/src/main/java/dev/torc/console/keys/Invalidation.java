@@ -90,11 +90,7 @@ record Invalidation(Commands commands, byte[] pattern, List<byte[]> tags) {
                 List<byte[]> matching = withTags(node, walk.next(PIECE));
                 seen += PIECE;
                 here += matching.size();
-                for (byte[] key : matching) {
-                    if (examples.size() < EXAMPLES) {
-                        examples.add(Bytes.toJson(key));
-                    }
-                }
+                matching.stream().limit(EXAMPLES - shown).map(Bytes::toJson).forEach(examples::add);
                 if (examples.size() == shown) { // nothing of this piece is kept
                     commands.allowance().giveBack(commands.allowance().held() - held);
                 }

@@ -9,7 +9,6 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,10 +61,9 @@ record KeySearch(Commands commands, @Nullable String type) {
     private void describe(Node node, List<byte[]> keys, List<Object> into) throws IOException {
         List<byte[][]> questions = new ArrayList<>();
         keys.forEach(key -> questions.addAll(questions(key)));
-        Iterator<RespValue> answers = commands.at(node, questions).iterator();
-        for (byte[] key : keys) {
-            List<RespValue> its = List.of(answers.next(), answers.next(), answers.next());
-            into.add(description(key, unhidden(commands, key, its).iterator()));
+        List<RespValue> answers = commands.at(node, questions);
+        for (int i = 0; i < keys.size(); i++) {
+            into.add(description(keys.get(i), unhidden(commands, keys.get(i), answers.subList(3 * i, 3 * i + 3))));
         }
     }
 
@@ -87,10 +85,10 @@ record KeySearch(Commands commands, @Nullable String type) {
     }
 
     /** Takes the answers to a key's {@link #questions}. What the user may not ask is left out. */
-    static Map<String, Object> description(byte[] name, Iterator<RespValue> answers) throws IOException {
-        RespValue type = answers.next();
-        RespValue ttl = answers.next();
-        RespValue bytes = answers.next();
+    static Map<String, Object> description(byte[] name, List<RespValue> answers) throws IOException {
+        RespValue type = answers.get(0);
+        RespValue ttl = answers.get(1);
+        RespValue bytes = answers.get(2);
         Map<String, Object> key = new LinkedHashMap<>();
         key.put("key", Bytes.toJson(name));
         if (!type.isError()) {

@@ -10,7 +10,6 @@ import dev.torc.protocol.client.RespValue;
 import dev.torc.store.types.JsonType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,15 +128,11 @@ public final class KeysApi {
 
     /** Returns a request's member "tags"; empty if there is none. */
     static List<byte[]> tags(Map<String, @Nullable Object> request) throws Problem {
-        Object given = request.get("tags");
-        if (given != null && !(given instanceof List)) {
-            throw Problem.badRequest("tags (expected: a list of strings)");
-        }
-        List<byte[]> tags = new ArrayList<>();
-        for (Object tag : given instanceof List<?> list ? list : List.of()) {
-            tags.add(Bytes.fromJson(tag, "a tag"));
-        }
-        return tags;
+        return switch (request.get("tags")) {
+            case null -> List.of();
+            case List<?> list -> Bytes.allFromJson(list, "a tag");
+            default -> throw Problem.badRequest("tags (expected: a list of strings)");
+        };
     }
 
     /** Serves {@code /v1/prefixes}. */

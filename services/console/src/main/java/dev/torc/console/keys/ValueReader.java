@@ -82,7 +82,7 @@ final class ValueReader {
             throw new Problem(Problem.CONFLICT, "the key's type is " + type + " (expected: a document, or no path)");
         }
         checked(about.get(1)); // a key without "ttl" would seem to have no end
-        data.putAll(KeySearch.description(key, about.iterator()));
+        data.putAll(KeySearch.description(key, about));
         if (!replies.getLast().isError()) {
             data.put("tags", replies.getLast().integer());
         }

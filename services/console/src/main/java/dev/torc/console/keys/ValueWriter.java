@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -105,8 +104,8 @@ record ValueWriter(Commands commands, boolean isNew) {
             all.add(words("DEL", key));
         }
         switch (ValueType.named(wanted)) {
-            case ListType _ -> add(all, "RPUSH", key, strings(value), 1);
-            case SetType _ -> add(all, "SADD", key, strings(value), 1);
+            case ListType _ -> add(all, "RPUSH", key, Bytes.allFromJson(list(value), "an element"), 1);
+            case SetType _ -> add(all, "SADD", key, Bytes.allFromJson(list(value), "an element"), 1);
             case HashType _, ExpiringHashType _ -> add(all, "HSET", key, fields(value), 2);
             case SortedSetType _ -> add(all, "ZADD", key, scores(value), 2);
             case StreamType _ -> entries(all, key, value);
@@ -149,19 +148,11 @@ record ValueWriter(Commands commands, boolean isNew) {
         }
     }
 
-    private static Collection<?> list(@Nullable Object value) throws Problem {
+    private static List<?> list(@Nullable Object value) throws Problem {
         if (value instanceof List<?> list) {
             return list;
         }
         throw Problem.badRequest("the value (expected: a list)");
-    }
-
-    private static List<byte[]> strings(@Nullable Object value) throws Problem {
-        List<byte[]> words = new ArrayList<>();
-        for (Object item : list(value)) {
-            words.add(Bytes.fromJson(item, "an element"));
-        }
-        return words;
     }
 
     private static List<byte[]> fields(@Nullable Object value) throws Problem {

@@ -158,11 +158,10 @@ final class Activity {
                 reply.isError() ? List.<String>of() : reply.text().lines().toList()) {
             Map<String, Object> data = new LinkedHashMap<>();
             for (String field : line.split(" ", -1)) {
-                int equals = field.indexOf('=');
-                if (equals > 0 && CLIENT_FIELDS.contains(field.substring(0, equals))) {
-                    String value = field.substring(equals + 1);
-                    boolean isNumber = value.matches("[0-9]{1,18}");
-                    data.put(field.substring(0, equals), isNumber ? (Object) Long.parseLong(value) : value);
+                String[] parts = field.split("=", 2);
+                if (parts.length == 2 && CLIENT_FIELDS.contains(parts[0])) {
+                    boolean isNumber = parts[1].matches("[0-9]{1,18}");
+                    data.put(parts[0], isNumber ? (Object) Long.parseLong(parts[1]) : parts[1]);
                 }
             }
             data.put("node", address);

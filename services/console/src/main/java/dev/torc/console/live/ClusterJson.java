@@ -109,11 +109,7 @@ record ClusterJson(Watcher.View view, ManagerView managers, Predicate<Node> show
                             .map(Figures::toMap)
                             .toList());
         }
-        List<Object> nodes = new ArrayList<>();
-        for (Member member : shard.nodes()) {
-            nodes.add(node(member, primary));
-        }
-        data.put("nodes", nodes);
+        data.put("nodes", shard.nodes().stream().map(one -> node(one, primary)).toList());
         return data;
     }
 

@@ -60,12 +60,7 @@ final class Events {
 
         Map<String, Object> toMap() {
             String words = kind == Kind.SLOTS
-                    ? String.format(
-                            Locale.ROOT,
-                            "%s moved from %s to %s.",
-                            Plural.grouped(slots, "slot"),
-                            from.name(),
-                            shard.name())
+                    ? Plural.grouped(slots, "slot") + " moved from " + from.name() + " to " + shard.name() + "."
                     : text;
             String name = kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
             return Map.of("at", at, "kind", name, "shard", shard.name(), "text", words);

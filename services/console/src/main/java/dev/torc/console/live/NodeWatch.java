@@ -81,11 +81,8 @@ final class NodeWatch implements AutoCloseable {
 
     private boolean ask(NodeAccess access, boolean isPrimary) {
         try {
-            NodeClient open = client;
-            if (open == null) {
-                open = access.connect(node, ANSWER_MS, REPLY_MAX);
-                client = open;
-            }
+            NodeClient open = client != null ? client : access.connect(node, ANSWER_MS, REPLY_MAX);
+            client = open;
             open.send(INFO);
             open.send(words("LATENCY", "HISTOGRAM"));
             if (isPrimary) {
@@ -147,10 +144,9 @@ final class NodeWatch implements AutoCloseable {
     }
 
     private void disconnect() {
-        NodeClient open = client;
-        client = null;
-        if (open != null) {
-            open.close();
+        if (client != null) {
+            client.close();
+            client = null;
         }
     }
 

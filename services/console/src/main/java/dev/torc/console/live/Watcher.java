@@ -259,10 +259,7 @@ public final class Watcher implements AutoCloseable {
         if (access == null) {
             throw new Problem(Problem.UNAUTHORIZED, NO_LOGIN);
         }
-        return askAny(access, (_, client) -> {
-            client.send(command);
-            return client.receive();
-        });
+        return askAny(access, (_, client) -> client.attempt((Object[]) command));
     }
 
     /** Whether nobody has looked in the last two minutes. */

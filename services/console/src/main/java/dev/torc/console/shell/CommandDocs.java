@@ -14,25 +14,22 @@ import java.util.Map;
 
 /** What COMMAND DOCS says, as a list that a command line can complete from. */
 final class CommandDocs {
-    private final List<Object> all = new ArrayList<>();
-
     private CommandDocs() {}
 
     /** Returns name, summary, group, version and syntax of each command and subcommand. */
     static List<Object> read(Commands commands) throws IOException {
-        CommandDocs docs = new CommandDocs();
-        docs.add(checked(commands.askAny(words("COMMAND", "DOCS"))));
-        return docs.all;
+        return described(checked(commands.askAny(words("COMMAND", "DOCS"))));
     }
 
-    private void add(RespValue named) throws IOException {
+    private static List<Object> described(RespValue named) throws IOException {
+        List<Object> all = new ArrayList<>();
         List<RespValue> pairs = named.items();
         for (int i = 0; i + 1 < pairs.size(); i += 2) {
             String name = pairs.get(i).text().replace('|', ' ').toUpperCase(Locale.ROOT);
             RespValue docs = pairs.get(i + 1);
             RespValue subcommands = docs.get("subcommands");
             if (subcommands != null) {
-                add(subcommands);
+                all.addAll(described(subcommands));
                 continue;
             }
             Map<String, Object> data = new LinkedHashMap<>();
@@ -44,17 +41,12 @@ final class CommandDocs {
                 }
             }
             RespValue arguments = docs.get("arguments");
-            data.put("syntax", arguments == null ? name : name + " " + syntax(arguments.items(), " "));
+            data.put(
+                    "syntax",
+                    arguments == null ? name : name + " " + String.join(" ", arguments.items(CommandDocs::syntax)));
             all.add(data);
         }
-    }
-
-    private static String syntax(List<RespValue> arguments, String between) throws IOException {
-        List<String> parts = new ArrayList<>();
-        for (RespValue argument : arguments) {
-            parts.add(syntax(argument));
-        }
-        return String.join(between, parts);
+        return all;
     }
 
     private static String syntax(RespValue argument) throws IOException {
@@ -63,7 +55,9 @@ final class CommandDocs {
         String type = text(argument, "type");
         String name = type.equals("pure-token")
                 ? ""
-                : inner == null ? text(argument, "name") : syntax(inner.items(), type.equals("oneof") ? " | " : " ");
+                : inner == null
+                        ? text(argument, "name")
+                        : String.join(type.equals("oneof") ? " | " : " ", inner.items(CommandDocs::syntax));
         String once = ((token == null ? "" : token.text() + " ") + name).strip();
         RespValue given = argument.get("flags");
         List<String> flags = given == null ? List.of() : given.items(RespValue::text);

@@ -15,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** What COMMAND INFO says of each command: its flags, and where its keys are. */
 final class CommandTable {
@@ -129,10 +128,7 @@ final class CommandTable {
     Info find(Commands commands, List<byte[]> words) throws IOException {
         String name = name(words, 0);
         String both = name + "|" + name(words, 1);
-        Info found = known.get(both);
-        if (found == null) {
-            found = known.get(name);
-        }
+        Info found = known.getOrDefault(both, known.get(name));
         if (found == null) {
             found = ask(commands, name, both);
         }
@@ -170,8 +166,7 @@ final class CommandTable {
         if (subcommands.isEmpty()) {
             known.put(name, info(command));
         }
-        @Nullable Info found = known.get(both);
-        return found != null ? found : info(command);
+        return known.getOrDefault(both, info(command));
     }
 
     private static Info info(RespValue command) throws IOException {

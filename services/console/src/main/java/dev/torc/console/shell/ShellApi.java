@@ -45,10 +45,7 @@ public final class ShellApi {
         if (!(request.get("command") instanceof List<?> list) || list.isEmpty()) {
             throw Problem.badRequest("command (expected: {\"command\": [\"GET\", \"key\"]})");
         }
-        List<byte[]> words = new ArrayList<>();
-        for (Object word : list) {
-            words.add(Bytes.fromJson(word, "a word of the command"));
-        }
+        List<byte[]> words = Bytes.allFromJson(list, "a word of the command");
         CommandTable.Info info = table.find(user.commands(), words);
         if (!info.changesNothing()) {
             user.requireChanges();

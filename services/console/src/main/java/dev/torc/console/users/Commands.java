@@ -10,6 +10,7 @@ import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.nodes.SlotMap;
+import dev.torc.nodes.Work;
 import dev.torc.protocol.client.ReplyMemory;
 import dev.torc.protocol.client.RespValue;
 import dev.torc.store.hashing.Slots;
@@ -166,11 +167,7 @@ public final class Commands {
         }
     }
 
-    private interface Step<T> {
-        List<RespValue> run(T at) throws IOException;
-    }
-
-    private List<RespValue> following(byte[] key, Step<Node> step) throws IOException {
+    private List<RespValue> following(byte[] key, Work.Step<Node, List<RespValue>> step) throws IOException {
         try {
             return cluster().retry(PATIENCE, Commands::hasNotRun, map -> {
                 List<RespValue> replies = step.run(map.primary(cluster().database(), Slots.of(key)));
@@ -216,8 +213,7 @@ public final class Commands {
 
     /** Runs a command on a connection of its own, since it may change the connection's state. */
     public RespValue alone(Node node, byte[][] command) throws IOException {
-        return on(node, false, client -> client.attemptAll(List.<byte[][]>of(command)))
-                .getFirst();
+        return on(node, false, client -> client.attempt((Object[]) command));
     }
 
     /** Lends a connection to a node, for a dialogue that leaves it as it was. */
@@ -256,7 +252,7 @@ public final class Commands {
         return anywhere(node -> at(node, commands));
     }
 
-    private List<RespValue> anywhere(Step<Node> step) throws IOException {
+    private List<RespValue> anywhere(Work.Step<Node, List<RespValue>> step) throws IOException {
         IOException problem = new IOException("no node is known");
         for (Node node : nodes.candidates()) {
             try {
