@@ -197,7 +197,7 @@ final class Transaction {
             return client.refuse(Errors.EXEC_WITHOUT_MULTI);
         }
         NodeLink own = watch;
-        if (own != null && client.mustWaitForAll()) {
+        if (own != null && mustWaitForWatch()) {
             return false;
         }
         if (refused) {
@@ -246,6 +246,18 @@ final class Transaction {
         return true;
     }
 
+    /** Whether earlier replies are missing, or the watching connection has yet to follow a SELECT or HELLO. */
+    private boolean mustWaitForWatch() {
+        if (client.mustWaitForAll()) {
+            return true;
+        }
+        boolean isSwitching = watch != null && watch.switchTo(client.linkKind(), client::nodeIsReady);
+        if (isSwitching) {
+            client.waitForNode();
+        }
+        return isSwitching;
+    }
+
     private ClientRequest newRequest() {
         ClientRequest request = new ClientRequest(client.queue());
         request.readOnly = readOnly;
@@ -263,7 +275,7 @@ final class Transaction {
         if (open) {
             return client.refuse(Errors.WATCH_INSIDE_MULTI);
         }
-        if (client.mustWaitForAll()) {
+        if (mustWaitForWatch()) {
             return false;
         }
         notePlacement();

@@ -118,6 +118,27 @@ public final class LinkKind {
         return greeting;
     }
 
+    /** Returns a kind with the properties that a client's commands can change taken from another. */
+    static int withSessionOf(int kind, int other) {
+        int session = RESP3 | -1 << DATABASE_SHIFT;
+        return kind & ~session | other & (session | CONFIRMED_DELETES);
+    }
+
+    /** Returns the commands that turn an open connection into a kind from {@link #withSessionOf}. */
+    static List<byte[]> change(int from, int to) {
+        List<byte[]> commands = new ArrayList<>();
+        if ((from & RESP3) != (to & RESP3)) {
+            commands.add(command("HELLO", (to & RESP3) != 0 ? "3" : "2"));
+        }
+        if (from >> DATABASE_SHIFT != to >> DATABASE_SHIFT) {
+            commands.add(command("SELECT", Integer.toString(to >> DATABASE_SHIFT)));
+        }
+        if ((from & CONFIRMED_DELETES) != (to & CONFIRMED_DELETES)) {
+            commands.add(CLIENT_CAPA);
+        }
+        return commands;
+    }
+
     private static byte[] command(String... words) {
         return encode(List.of(words), StandardCharsets.UTF_8);
     }

@@ -51,7 +51,7 @@ public final class NodeLink implements ConnectionHandler {
 
     private final NodeAddress node;
     private final NodeStats stats;
-    private final int kind;
+    private int kind;
     private final LinkTable table;
     private final LoopMemory memory;
     private final RequestLog log;
@@ -115,18 +115,49 @@ public final class NodeLink implements ConnectionHandler {
     /** Sends the greeting. Returns false if there is no memory for it. */
     boolean greet(LinkSettings settings, @Nullable String as, boolean mayBlock) {
         List<byte[]> greeting = LinkKind.greeting(kind, settings, as, mayBlock);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        greeting.forEach(bytes::writeBytes);
-        greetingLeft = bytes.size();
-        return send(new Opening(greeting.iterator()), bytes.toByteArray(), greeting.size() - 1);
+        greetingLeft = greeting.stream().mapToInt(command -> command.length).sum();
+        return setUp(greeting, () -> {});
     }
 
-    /** The commands of the greeting. */
-    private final class Opening extends Request {
-        private final Iterator<byte[]> commands;
+    /**
+     * Gives a client's own connection the database and protocol of another kind, and keeps its watched keys. The
+     * connection closes if that fails.
+     *
+     * @return whether the caller must wait for {@code then} before it uses the connection
+     */
+    public boolean switchTo(int clientsKind, Runnable then) {
+        int before = kind;
+        kind = LinkKind.withSessionOf(before, clientsKind);
+        if (kind == before) {
+            return false;
+        }
+        boolean isSent = setUp(LinkKind.change(before, kind), then);
+        if (!isSent) {
+            close();
+        }
+        return isSent;
+    }
 
-        Opening(Iterator<byte[]> commands) {
+    private boolean setUp(List<byte[]> commands, Runnable then) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        commands.forEach(bytes::writeBytes);
+        return send(new Setup(commands.iterator(), then), bytes.toByteArray(), commands.size() - 1);
+    }
+
+    /** The commands that give the connection its {@link LinkKind}. */
+    private final class Setup extends Request {
+        private final Iterator<byte[]> commands;
+        private final Runnable then;
+
+        Setup(Iterator<byte[]> commands, Runnable then) {
             this.commands = commands;
+            this.then = then;
+        }
+
+        @Override
+        protected void failed(Fate fate, String why) {
+            release();
+            then.run();
         }
 
         @Override
@@ -153,6 +184,7 @@ public final class NodeLink implements ConnectionHandler {
                 state = State.OPEN;
                 stats.works();
             }
+            then.run();
         }
     }
 
