@@ -21,6 +21,7 @@ sealed class RecordCodec permits BoringSslCodec {
     static final int END_OF_INPUT = -1;
 
     private static final int FIRST_CONTENT_TYPE = 20;
+    private static final int ALERT = 21;
     private static final int LAST_CONTENT_TYPE = 23;
     private static final int MAJOR_VERSION = 3;
 
@@ -60,6 +61,10 @@ sealed class RecordCodec permits BoringSslCodec {
      * @param unsent gets the records with which TLS itself responds
      */
     int decrypt(long record, int length, long to, Scratch scratch, Backlog unsent) throws SSLException {
+        if (isEstablished && Memory.getUnsignedByte(record) == ALERT) {
+            // Only TLS 1.2 shows this type. Its engine would close both directions, while replies are still owed.
+            return END_OF_INPUT;
+        }
         ByteBuffer input = load(record, length, scratch);
         int produced = 0;
         while (input.hasRemaining()) {

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * TLS connections without sockets, on a loop whose polls and clock the test drives. A handshake step takes a
@@ -49,6 +51,7 @@ class TlsConnectionTest {
     private final TlsLoop loop;
     private long nowNs;
     private long turns;
+    private String protocol = "TLSv1.3";
 
     TlsConnectionTest(TlsConfig.Library library) throws IOException {
         assumeTrue(library == TlsConfig.Library.JAVA || OS.LINUX.isCurrentOs(), "BoringSSL is shipped for Linux");
@@ -194,8 +197,10 @@ class TlsConnectionTest {
         assertThat(client.server.wantsClose()).isTrue();
     }
 
-    @Test
-    void repliesPrecedeTheCloseAndLaterRecordsAreNotKept() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void repliesPrecedeTheCloseAndLaterRecordsAreNotKept(String version) throws IOException {
+        protocol = version;
         Client client = established();
         client.send(client.records("?"));
         client.engine.closeOutbound();
@@ -215,6 +220,7 @@ class TlsConnectionTest {
 
         Client() throws IOException {
             engine.setUseClientMode(true);
+            engine.setEnabledProtocols(new String[] {protocol});
             engine.beginHandshake();
             server = (TlsConnection) Objects.requireNonNull(
                     loop.accepting(_ -> new OneLine("secret")).open(this));
