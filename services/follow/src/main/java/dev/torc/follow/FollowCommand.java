@@ -194,7 +194,9 @@ public final class FollowCommand extends TerminalCommand {
                 if (!follower.isAlive()) {
                     throw new IOException("the follower has failed. The log says why");
                 }
-                line.showIfDue(() -> status.line(System.currentTimeMillis()));
+                if (line.due()) {
+                    line.showStatus(status.line(System.currentTimeMillis()), status.activity(), System.nanoTime());
+                }
             }
             line.end();
             terminal.println("Stopped. " + status.line(System.currentTimeMillis()));

@@ -89,8 +89,11 @@ public final class RelayCommand extends TerminalCommand {
             try (Relay relay = new Relay(topics, home, KafkaAccess.of(kafka, kafkaConfig), shape, mendBytes)) {
                 while (!end.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
                     relay.checkWorking();
-                    line.showIfDue(() -> "Shards " + String.join(" ", relay.shards()) + ": "
-                            + relay.traffic().line());
+                    if (line.due()) {
+                        String status = "Shards " + String.join(" ", relay.shards()) + ": "
+                                + relay.traffic().line();
+                        line.showStatus(status, status, System.nanoTime());
+                    }
                 }
                 line.end();
                 terminal.println("Stopped: " + relay.traffic().line());

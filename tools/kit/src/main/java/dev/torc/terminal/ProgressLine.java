@@ -9,6 +9,7 @@ import java.util.function.Supplier;
  */
 public final class ProgressLine {
     private static final long QUIET_NANOS = 2_000_000_000L;
+    private static final long LOG_NANOS = 60_000_000_000L;
     private static final int BAR_WIDTH = 24;
 
     private final PrintWriter out;
@@ -17,6 +18,8 @@ public final class ProgressLine {
     private final long startNanos = System.nanoTime();
     private long nextNanos = startNanos + QUIET_NANOS;
     private int lastWidth;
+    private String loggedState = "";
+    private long nextLogNanos = startNanos;
 
     /** @param shown false if the user wants no progress */
     public ProgressLine(PrintWriter out, boolean shown) {
@@ -38,6 +41,20 @@ public final class ProgressLine {
     public void showIfDue(Supplier<String> line) {
         if (due()) {
             show(line.get());
+        }
+    }
+
+    /**
+     * Shows the status of a service that runs indefinitely. A log gets it at most once per minute, and only if
+     * something has happened.
+     *
+     * @param state the facts of the line, without those that time alone changes
+     */
+    public void showStatus(String line, String state, long nowNanos) {
+        if (terminal || !state.equals(loggedState) && nowNanos - nextLogNanos >= 0) {
+            loggedState = state;
+            nextLogNanos = nowNanos + LOG_NANOS;
+            show(line);
         }
     }
 

@@ -46,4 +46,17 @@ class ReportTest {
         assertThat(new ProgressLine(new PrintWriter(out), false).due()).isFalse();
         assertThat(out.toString()).isEmpty();
     }
+
+    @Test
+    void aServiceLogsItsStatusOncePerMinuteAndNotWhileIdle() {
+        StringWriter out = new StringWriter();
+        ProgressLine line = new ProgressLine(new PrintWriter(out), true);
+        long startNs = System.nanoTime();
+
+        for (int second = 0; second < 600; second++) {
+            line.showStatus("at " + second, "rows: " + Math.min(second, 70), startNs + second * 1_000_000_000L);
+        }
+
+        assertThat(out.toString().lines()).containsExactly("at 0", "at 60", "at 120");
+    }
 }

@@ -3,6 +3,7 @@ package dev.torc.follow.apply;
 import dev.torc.server.admin.Exposition;
 import dev.torc.terminal.VisibleText;
 import dev.torc.text.Plural;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -116,6 +117,11 @@ public final class FollowStatus {
                 Plural.grouped(keys.get(), "key"),
                 Plural.grouped(tags.get(), "tag"),
                 Plural.grouped(tables.get(), "whole table"));
+    }
+
+    /** Returns a text that changes when {@link #line} does, except for the lag. */
+    public String activity() {
+        return List.of(isActive, heardMs == 0, rows.get(), tables.get()).toString();
     }
 
     /** Returns the page for Prometheus. */
