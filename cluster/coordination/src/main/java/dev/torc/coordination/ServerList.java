@@ -24,6 +24,10 @@ final class ServerList {
         text = addresses;
         servers = parse(addresses);
         next = ThreadLocalRandom.current().nextInt(servers.size()); // a random start spreads clients over the servers
+        // Resolves every name now, because DNS may be down by the time that another server is needed.
+        servers.forEach(server -> Thread.startVirtualThread(() -> {
+            var _ = new InetSocketAddress(server.getHostString(), server.getPort());
+        }));
     }
 
     /** @throws IllegalArgumentException if the text names no server, or is no list of addresses */

@@ -132,6 +132,7 @@ public final class LinkTable {
     }
 
     private @Nullable NodeLink open(NodeAddress node, int kind, boolean mayBlock) {
+        node.refresh();
         InetSocketAddress address = node.resolved();
         if (address == null) {
             return null;

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ public final class NodeAddress {
     private final String host;
     private final int port;
     private final int index;
+    private final boolean isName;
+    private final AtomicBoolean isRefreshing = new AtomicBoolean();
     private volatile @Nullable InetSocketAddress resolved;
 
     private NodeAddress(String host, int port, int index) {
@@ -28,6 +31,7 @@ public final class NodeAddress {
         } catch (IllegalArgumentException e) {
             // The host is a name, which lookUp resolves.
         }
+        isName = resolved == null;
     }
 
     public static NodeAddress of(String host, int port) {
@@ -71,14 +75,23 @@ public final class NodeAddress {
 
     /** Resolves the host's name anew. If that fails, the former result stays. Blocks. */
     public void lookUp() {
-        if (!isLiteral()) {
+        if (isName) {
             InetSocketAddress found = new InetSocketAddress(host, port);
             resolved = found.isUnresolved() ? resolved : found;
         }
     }
 
-    private boolean isLiteral() {
-        return host.indexOf(':') >= 0 || Character.digit(host.charAt(host.length() - 1), 10) >= 0 && resolved != null;
+    /** Starts a {@link #lookUp} in the background, so that later connections follow a name to its new address. */
+    public void refresh() {
+        if (isName && isRefreshing.compareAndSet(false, true)) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    lookUp();
+                } finally {
+                    isRefreshing.set(false);
+                }
+            });
+        }
     }
 
     /** Returns the resolved address, or null if the name is unknown or {@link #lookUp} was never called. */

@@ -74,6 +74,7 @@ class AddressesTest {
                 "-Djavax.net.ssl.trustStore=authorities",
                 "-Djavax.net.ssl.trustStorePassword=secret",
                 "-Djdk.net.hosts.file=hosts",
+                "-Dsun.net.inetaddr.ttl=0",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.torc.app.Main"));
@@ -126,6 +127,18 @@ class AddressesTest {
         assertThatThrownBy(() ->
                         Cluster.at("redis://:named@127.0.0.1:" + redis.port()).now())
                 .hasMessageContaining("without any password");
+    }
+
+    @Test
+    void theProxyFollowsANameToItsNewAddress() throws Exception {
+        Files.writeString(directory.resolve("hosts"), "127.0.0.2 cache1\n");
+        torc("ca", "proxy --threads 1 --patience 200 --port " + proxyPort + " --pool p=cache1:" + redis.port());
+        await().atMost(PATIENCE).until(() -> output().contains("accepts connections"));
+        assertThat(atProxy("GET", "key")).isNotEqualTo("value");
+
+        Files.writeString(directory.resolve("hosts"), "127.0.0.1 cache1\n");
+
+        await().atMost(PATIENCE).until(() -> atProxy("GET", "key").equals("value"));
     }
 
     @Test
