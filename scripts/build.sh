@@ -116,7 +116,11 @@ run_maven() {
 
 # A build is too short to gain from the JVM's optimizing compiler.
 exec_maven() {
-    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -XX:ReservedCodeCacheSize=128m}"
+    case "${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-}" in
+        *+Use*GC*) serial= ;; # a JVM with two collectors does not start
+        *) serial=-XX:+UseSerialGC ;;
+    esac
+    export MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1 $serial -Xms512m -XX:ReservedCodeCacheSize=128m}"
     commit=$([ -e "$home/.git" ] && git -C "$home" describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null)
     cd "$home" && exec "$maven" -B -ntp -T1C ${commit:+"-Dtorc.commit=$commit"} "$@"
 }

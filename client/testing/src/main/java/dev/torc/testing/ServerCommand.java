@@ -50,6 +50,10 @@ final class ServerCommand {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
+                "-XX:-UseG1GC", // JAVA_TOOL_OPTIONS may name another collector
+                "-XX:-UseParallelGC",
+                "-XX:-UseShenandoahGC",
+                "-XX:-UseZGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx256m"));
         line.addAll(List.of(program));

@@ -9,10 +9,13 @@ import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Large
 @Timeout(300)
@@ -44,6 +47,19 @@ class LauncherTest {
         assertThat(ROOT.resolve("app/target/runtime/torc.aot"))
                 .as("see .torc/training.log")
                 .exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JAVA_TOOL_OPTIONS, UseSerialGC", "JDK_JAVA_OPTIONS, UseSerialGC", "TORC_JAVA_OPTS, UseG1GC"})
+    void commonJvmFlagsBreakNeitherTheStartNorTheHeapBudget(String variable, String collector) throws Exception {
+        ProcessBuilder builder = Launcher.prepare(List.of("--version")).redirectErrorStream(true);
+        builder.environment().put(variable, "-XX:+UseG1GC -XX:+DisableExplicitGC -XX:+PrintFlagsFinal");
+        Process process = builder.start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8).replaceAll(" +", " "))
+                .contains(collector + " = true", "DisableExplicitGC = false", "format level")
+                .contains("AOTAdapterCaching = false {diagnostic} {command line");
+        assertThat(process.waitFor()).isZero();
     }
 
     @Test
