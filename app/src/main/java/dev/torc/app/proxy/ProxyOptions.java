@@ -59,7 +59,7 @@ final class ProxyOptions {
     @Option(
             names = "--bind",
             paramLabel = "ADDRESS",
-            description = "listen address; * for all (default: ${DEFAULT-VALUE})")
+            description = "listen addresses: * for all of IPv4, '* -::*' with IPv6 (default: ${DEFAULT-VALUE})")
     private String bind = "127.0.0.1";
 
     @Option(

@@ -14,6 +14,7 @@ import dev.torc.server.KeylessProcess;
 import dev.torc.server.Serving;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.server.session.NetworkMemory;
+import dev.torc.transport.AddressUnavailableException;
 import dev.torc.transport.BindAddress;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
@@ -27,10 +28,12 @@ import dev.torc.transport.TransportConfig;
 import dev.torc.transport.Transports;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +91,7 @@ public final class ProxyServer implements AutoCloseable {
         admin = settings.adminPort() == 0
                 ? null
                 : new AdminServer(
-                        settings.bind().equals("*") ? "0.0.0.0" : settings.bind(),
+                        addresses().getFirst().resolve().getHostAddress(),
                         Math.max(0, settings.adminPort()),
                         new ProxyMetrics(state, loops.values(), budget::used)::text,
                         this::isReady,
@@ -110,15 +113,32 @@ public final class ProxyServer implements AutoCloseable {
         }
     }
 
+    private List<BindAddress> addresses() {
+        return Stream.of(settings.bind().strip().split("\\s+", -1))
+                .map(BindAddress::parse)
+                .toList();
+    }
+
+    /** Listens on one port of all addresses. Returns the first address's listener, or null if the port is off. */
     private @Nullable Listener listen(int port, boolean tls) throws IOException {
-        return port == 0
-                ? null
-                : transport.listen(new Endpoint.Tcp(
-                        BindAddress.parse(settings.bind()).resolve(),
-                        Math.max(0, port),
-                        BACKLOG,
-                        KEEP_ALIVE_SECONDS,
-                        tls));
+        if (port == 0) {
+            return null;
+        }
+        Listener first = listen(addresses().getFirst(), Math.max(0, port), tls);
+        for (BindAddress address : addresses().stream().skip(1).toList()) {
+            try {
+                listen(address, first.port(), tls);
+            } catch (AddressUnavailableException e) {
+                if (!address.optional()) {
+                    throw e;
+                }
+            }
+        }
+        return first;
+    }
+
+    private Listener listen(BindAddress address, int port, boolean tls) throws IOException {
+        return transport.listen(new Endpoint.Tcp(address.resolve(), port, BACKLOG, KEEP_ALIVE_SECONDS, tls));
     }
 
     private LoopTask housekeeping(EventLoop loop) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a proxy.
  *
- * @param bind host name or address to listen on
+ * @param bind the addresses to listen on, as in redis.conf
  * @param port for plain connections; 0 for none, negative for any free one
  * @param tlsPort for connections with TLS; 0 and negative as for {@code port}
  * @param memcachedPort for clients of memcached's protocol; 0 and negative as for {@code port}
