@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Certificates for the tests, made anew for each run: an authority ({@code ca}), what it has signed ({@code server},
- * {@code renewed}, {@code client}), a {@code stranger}, and {@code another ca} with {@code of another ca}. Written by
- * hand, because the JDK's own tool takes seconds and its classes are closed.
+ * {@code renewed}, {@code client}), a {@code stranger}, and {@code another ca} with {@code of another ca}. The
+ * authority has also signed an {@code intermediate ca} with {@code of the intermediate}, a {@code server only} without
+ * client authentication, and a {@code misnamed} for another host. Written by hand, because the JDK's own tool takes
+ * seconds and its classes are closed.
  */
 public final class TestCertificates {
     private static final char[] PASSWORD = "changeit".toCharArray();
@@ -48,6 +50,10 @@ public final class TestCertificates {
         make("stranger", "EC", "stranger");
         make("another ca", "EC", "another ca");
         make("of another ca", "EC", "another ca");
+        make("intermediate ca", "EC", "ca");
+        make("of the intermediate", "EC", "intermediate ca");
+        make("server only", "EC", "ca");
+        make("misnamed", "EC", "ca");
     }
 
     public static synchronized TestCertificates shared() throws IOException {
@@ -88,7 +94,7 @@ public final class TestCertificates {
                 Der.sequence(Der.text(0x17, "250101000000Z"), Der.text(0x17, "491231235959Z")),
                 name(name),
                 keys.getPublic().getEncoded(),
-                Der.element(0xA3, extensions(name.equals(issuer))));
+                Der.element(0xA3, extensions(name, name.equals(issuer) || name.equals("intermediate ca"))));
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(signer);
         signature.update(body);
@@ -106,7 +112,7 @@ public final class TestCertificates {
         return Der.sequence(Der.set(Der.sequence(Der.identifier(2, 5, 4, 3), Der.text(0x13, name))));
     }
 
-    private static byte[] extensions(boolean authority) throws IOException {
+    private static byte[] extensions(String name, boolean authority) throws IOException {
         if (authority) {
             byte[] constraints = Der.sequence(Der.bool(true));
             return Der.sequence(Der.sequence(Der.identifier(2, 5, 29, 19), Der.bool(true), Der.octets(constraints)));
@@ -116,7 +122,13 @@ public final class TestCertificates {
                 Der.element(0x87, InetAddress.getByName("127.0.0.1").getAddress()),
                 Der.element(0x87, InetAddress.getByName("127.0.0.2").getAddress()),
                 Der.element(0x87, InetAddress.getByName("::1").getAddress()));
-        return Der.sequence(Der.sequence(Der.identifier(2, 5, 29, 17), Der.octets(names)));
+        byte[] hosts = Der.sequence(
+                Der.identifier(2, 5, 29, 17),
+                Der.octets(name.equals("misnamed") ? Der.sequence(Der.text(0x82, "other.example")) : names));
+        byte[] serverAuth = Der.sequence(Der.identifier(1, 3, 6, 1, 5, 5, 7, 3, 1));
+        return name.equals("server only")
+                ? Der.sequence(hosts, Der.sequence(Der.identifier(2, 5, 29, 37), Der.octets(serverAuth)))
+                : Der.sequence(hosts);
     }
 
     /** {@code der} in PEM. */

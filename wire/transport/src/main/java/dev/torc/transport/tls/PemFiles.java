@@ -21,15 +21,22 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads certificates and private keys from PEM files, in the forms that OpenSSL writes. */
 final class PemFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(PemFiles.class);
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
 
     /** The header of a key in the traditional form that is encrypted: its cipher, and the IV. */
@@ -180,12 +187,28 @@ final class PemFiles {
         return KeyFactory.getInstance(algorithm.key).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     }
 
-    /** Returns the certificate of the settings, followed by the intermediate ones. */
+    /**
+     * Returns the file's first certificate, followed by its issuers in order. OpenSSL serves any list, but Java accepts
+     * neither repeats, nor another order, nor unrelated certificates.
+     */
     static List<X509Certificate> chain(TlsConfig settings) throws IOException {
-        List<X509Certificate> chain = certificates(settings.certificate());
-        if (chain.isEmpty()) {
+        Set<X509Certificate> left = new LinkedHashSet<>(certificates(settings.certificate()));
+        if (left.isEmpty()) {
             throw new IOException("tls-cert-file, " + settings.certificate() + " (expected: a certificate in PEM)");
         }
+        List<X509Certificate> chain = new ArrayList<>();
+        for (Optional<X509Certificate> next = left.stream().findFirst(); next.isPresent(); ) {
+            chain.add(next.get());
+            left.remove(next.get());
+            X500Principal issuer = next.get().getIssuerX500Principal();
+            next = left.stream()
+                    .filter(other -> other.getSubjectX500Principal().equals(issuer))
+                    .findFirst();
+        }
+        left.forEach(unrelated -> LOG.warn(
+                "{}: {} is not sent, because it is no issuer of the first certificate",
+                settings.certificate(),
+                unrelated.getSubjectX500Principal()));
         return chain;
     }
 

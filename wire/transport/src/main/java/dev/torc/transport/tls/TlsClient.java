@@ -9,6 +9,8 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -23,6 +25,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * signed by one of the JVM's authorities and name the host. Servers are shown this process's certificate.
  */
 public final class TlsClient {
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    private static final String ANY_USAGE = "2.5.29.37.0";
+
     private TlsClient() {}
 
     /**
@@ -53,7 +58,12 @@ public final class TlsClient {
     }
 
     static ReloadingTls<SSLContext> reloading(TlsConfig settings) throws IOException {
-        return new ReloadingTls<>(ReloadingTls.paths(settings), () -> read(settings), System::nanoTime);
+        return reloading(settings, System::nanoTime);
+    }
+
+    static ReloadingTls<SSLContext> reloading(TlsConfig settings, LongSupplier clockNanos) throws IOException {
+        AtomicBoolean hadClientAuth = new AtomicBoolean();
+        return new ReloadingTls<>(ReloadingTls.paths(settings), () -> read(settings, hadClientAuth), clockNanos);
     }
 
     /** @throws IOException if a policy is invalid; the message names the setting */
@@ -72,7 +82,8 @@ public final class TlsClient {
         return context(TlsConfig.ofKeys(Path.of("")).withClients(TlsConfig.ClientCertificates.NO, authorities));
     }
 
-    private static SSLContext read(TlsConfig settings) throws IOException {
+    /** @param hadClientAuth whether an earlier certificate could identify a client, which a renewal must not lose */
+    private static SSLContext read(TlsConfig settings, AtomicBoolean hadClientAuth) throws IOException {
         boolean named = !settings.certificate().toString().isEmpty();
         char[] password = new char[0];
         try {
@@ -81,6 +92,14 @@ public final class TlsClient {
             if (named) {
                 List<X509Certificate> chain = PemFiles.chain(settings);
                 PrivateKey key = PemFiles.keyOf(chain.getFirst(), settings);
+                List<String> uses = chain.getFirst().getExtendedKeyUsage();
+                if (uses == null || uses.contains(CLIENT_AUTH) || uses.contains(ANY_USAGE)) {
+                    hadClientAuth.set(true);
+                } else if (hadClientAuth.get()) {
+                    throw new IOException(
+                            settings.certificate()
+                                    + " no longer allows client authentication (clientAuth), which links to other servers may need");
+                }
                 own.setKeyEntry("own", key, password, chain.toArray(X509Certificate[]::new));
             }
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

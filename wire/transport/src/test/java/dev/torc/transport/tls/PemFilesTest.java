@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.torc.peers.Large;
 import dev.torc.transport.OpensslProgram;
 import dev.torc.transport.TestCertificates;
+import dev.torc.transport.TlsConfig;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -104,5 +105,25 @@ class PemFilesTest {
                     .isInstanceOf(IOException.class)
                     .hasMessageStartingWith(file + ":" + (whole.lines().count() + 1) + ": ");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ca,intermediate ca", "of the intermediate,intermediate ca,ca,ca", "stranger,intermediate ca,ca"
+            })
+    void anUntidyChainIsPutInOrder(String rest) throws IOException {
+        TestCertificates all = TestCertificates.shared();
+        StringBuilder text = new StringBuilder(
+                Files.readString(all.get("of the intermediate").keyFile()));
+        for (String name : ("of the intermediate," + rest).split(",", -1)) {
+            text.append(Files.readString(all.get(name).certificateFile()));
+        }
+        TlsConfig settings = TlsConfig.ofKeys(Files.writeString(directory.resolve("pem"), text))
+                .withClients(TlsConfig.ClientCertificates.YES, all.get("ca").certificateFile());
+
+        assertThat(PemFiles.chain(settings))
+                .extracting(certificate -> certificate.getSubjectX500Principal().getName())
+                .containsExactly("CN=of the intermediate", "CN=intermediate ca", "CN=ca");
+        assertThat(TrialHandshake.failure(settings, "localhost")).isNull();
     }
 }

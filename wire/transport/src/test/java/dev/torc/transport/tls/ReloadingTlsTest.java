@@ -9,6 +9,7 @@ import dev.torc.transport.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,5 +69,19 @@ class ReloadingTlsTest {
     void aSecretWithoutItsAuthorityStopsTheStart() throws IOException {
         Files.delete(secret.authority());
         assertThatThrownBy(() -> TlsClient.context(secret.settings())).hasMessageContaining("ca.crt: no such file");
+    }
+
+    @Test
+    void linksRefuseARenewalThatLosesClientAuthentication() throws IOException {
+        ReloadingTls<SSLContext> links = TlsClient.reloading(secret.settings(), () -> nowNanos);
+        SSLContext before = links.get();
+
+        secret.update("server only", "ca");
+        assertThat(later()).isNotSameAs(first);
+        assertThat(links.get()).isSameAs(before);
+
+        secret.update("client", "ca");
+        later();
+        assertThat(links.get()).isNotSameAs(before);
     }
 }
