@@ -7,6 +7,7 @@ import dev.torc.settings.SettingsException;
 import dev.torc.terminal.Quantity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ record Configuration(UpOptions options, UpDirectory directory, Secret secret, Pe
     /** Returns the text of a file of arguments. */
     String proxy(PeerList peers) {
         List<String> words = new ArrayList<>(List.of(
-                "--bind=" + (self.isLoopback() ? self.host() : "*"),
+                "--bind=" + (self.isLoopback() ? self.host() : "* -::*"),
                 "--port=" + (options.hasTls() ? 0 : self.port()),
                 "--password-file=" + directory.password(),
                 "--cluster-managers=" + peers.managers(),
@@ -49,8 +50,8 @@ record Configuration(UpOptions options, UpDirectory directory, Secret secret, Pe
         if (options.hasTls()) {
             words.addAll(List.of(
                     "--tls-port=" + self.port(),
-                    "--tls-cert-file=" + directory.tlsKeys(),
-                    "--tls-key-file=" + directory.tlsKeys(),
+                    "--tls-cert-file=" + Objects.requireNonNullElse(options.publicCertificate, directory.tlsKeys()),
+                    "--tls-key-file=" + Objects.requireNonNullElse(options.publicKey, directory.tlsKeys()),
                     "--node-tls-trusted=" + directory.tlsTrusted(),
                     "--cluster-tls-keys=" + directory.tlsKeys(),
                     "--cluster-tls-trusted=" + directory.tlsTrusted()));

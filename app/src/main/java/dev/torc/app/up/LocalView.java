@@ -13,10 +13,13 @@ import dev.torc.terminal.Problem;
 import dev.torc.topology.Node;
 import dev.torc.topology.operator.Draining;
 import dev.torc.topology.operator.Resizing;
+import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the managers, and this machine's node and proxy, as {@code torc cluster} and a client would. */
@@ -27,6 +30,7 @@ final class LocalView implements AutoCloseable {
     private final Peer self;
     private final Secret secret;
     private final @Nullable TlsFiles tls;
+    private final @Nullable Path publicCertificate;
     private final PeerList peers;
     private @Nullable ClusterObserver observer;
 
@@ -34,6 +38,7 @@ final class LocalView implements AutoCloseable {
         this.self = configuration.self();
         this.secret = configuration.secret();
         this.tls = tls;
+        this.publicCertificate = configuration.options().publicCertificate;
         this.peers = peers;
     }
 
@@ -138,8 +143,11 @@ final class LocalView implements AutoCloseable {
     }
 
     private NodeClient connect(int port, String password) throws IOException {
-        NodeAccess access =
-                new NodeAccess(password, tls == null ? null : tls.context().getSocketFactory());
+        SSLContext context = tls == null ? null : tls.context();
+        if (port == self.port() && publicCertificate != null) {
+            context = TlsClient.trusting(publicCertificate);
+        }
+        NodeAccess access = new NodeAccess(password, context == null ? null : context.getSocketFactory());
         return access.connect(access.node(self.host(), port), ANSWER_MS);
     }
 

@@ -32,6 +32,7 @@ final class Machine {
     private final Secret secret;
     private final String password;
     private final @Nullable TlsFiles tls;
+    private final MachineCertificate certificate;
     private final Membership membership;
 
     /** The caller has locked the directory. */
@@ -45,8 +46,6 @@ final class Machine {
         if (password.isBlank() || new Secret(password.strip()).adminPassword().equals(secret.adminPassword())) {
             throw new IOException("the applications' password must be neither empty nor the secret");
         }
-        directory.copyTls(options);
-        tls = options.hasTls() ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted()) : null;
         PeerList given = options.check();
         Optional<PeerList> stored = directory.peers();
         if (stored.isPresent() && !stored.get().isDescribedBy(given)) {
@@ -59,6 +58,9 @@ final class Machine {
                 UUID.randomUUID().toString(),
                 secret.sign("mark " + password),
                 System::currentTimeMillis);
+        certificate = new MachineCertificate(options, directory);
+        certificate.install(listedSelf().map(Peer::host).orElse(null), log);
+        tls = options.hasTls() ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted()) : null;
     }
 
     /** Returns after a signal. */
@@ -189,9 +191,13 @@ final class Machine {
             List<Answer> answers = watch.greetAll();
             try {
                 followPeers();
-                directory.copyTls(options);
             } catch (IOException e) {
                 watch.once("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
+            }
+            try {
+                certificate.renew(configuration.self().host());
+            } catch (IOException e) {
+                watch.once("tls", MachineCertificate.refusal(e));
             }
             if (!isReady && view.isServing(password)) {
                 isReady = true;

@@ -111,19 +111,6 @@ record UpDirectory(Path root) {
         write(managersFile(), peers.join(Peer::manager));
     }
 
-    /** Copies the TLS files into the form that all children accept. They reload the copies when those change. */
-    void copyTls(UpOptions options) throws IOException {
-        if (options.certificate == null || options.key == null || options.authority == null) {
-            Files.deleteIfExists(tlsKeys());
-            return;
-        }
-        write(
-                tlsKeys(),
-                TextFile.read(options.certificate).utf8() + "\n"
-                        + TextFile.read(options.key).utf8());
-        write(tlsTrusted(), TextFile.read(options.authority).utf8());
-    }
-
     /**
      * Deletes a manager's state that belongs to another seat or secret. The other managers restore it, or rebuild it
      * from the nodes.

@@ -11,6 +11,7 @@ final class UpOptions {
     @Option(
             names = "--peers",
             paramLabel = "HOST",
+            arity = "1..*",
             split = ",",
             description = "the machines that run managers, usually three; the same list on every machine")
     List<String> peers = List.of();
@@ -47,6 +48,15 @@ final class UpOptions {
 
     @Option(names = "--tls-ca", paramLabel = "FILE", description = "the CA that has signed all machines' certificates")
     @Nullable Path authority;
+
+    @Option(
+            names = "--tls-public-cert",
+            paramLabel = "FILE",
+            description = "a certificate for the applications' port, from any CA (default: --tls-cert)")
+    @Nullable Path publicCertificate;
+
+    @Option(names = "--tls-public-key", paramLabel = "FILE", description = "its private key")
+    @Nullable Path publicKey;
 
     @Option(
             names = "--memory",
@@ -87,18 +97,25 @@ final class UpOptions {
 
     /** @throws IllegalArgumentException if the options are invalid */
     PeerList check() {
-        if (peers.isEmpty()) {
+        if (peers.stream().allMatch(String::isBlank)) {
             throw new IllegalArgumentException(
                     "--peers is missing (expected: a list such as a.example,b.example,c.example)");
         }
         if ((certificate == null) != (key == null) || (key == null) != (authority == null)) {
             throw new IllegalArgumentException("--tls-cert, --tls-key and --tls-ca belong together");
         }
+        if ((publicCertificate == null) != (publicKey == null) || publicKey != null && !hasTls()) {
+            throw new IllegalArgumentException(
+                    "--tls-public-cert needs --tls-public-key, and --tls-cert for the links between machines");
+        }
         if (address() instanceof Peer own && own.port() != port) {
             throw new IllegalArgumentException("--address takes no port; use --port");
         }
         Peer _ = replaced();
-        return PeerList.of(peers.stream().map(peer -> Peer.parse(peer, port)).toList());
+        return PeerList.of(peers.stream()
+                .filter(peer -> !peer.isBlank())
+                .map(peer -> Peer.parse(peer, port))
+                .toList());
     }
 
     boolean hasTls() {

@@ -1,0 +1,25 @@
+package dev.torc.app.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.app.process.ArgumentFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class UpOptionsTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {" a,b,c", " a, b, c", "=a, b, c", " a , b ,c,", " 'a, b, c'", " a,\r\n  b,\r\n  c", " a b c"})
+    void thePeerListMayHaveSpaces(String list, @TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("up.options"), "--peers" + list + "\n--port 7000\n");
+
+        UpOptions options = CommandLine.populateCommand(new UpOptions(), ArgumentFiles.expanded("@" + file));
+
+        assertThat(options.check().current()).map(Peer::toString).containsExactly("a:7000", "b:7000", "c:7000");
+    }
+}
