@@ -57,7 +57,7 @@ final class SuggestCommand extends TerminalCommand {
         Advice advice = Advice.of(kinds(cluster));
         String address = server.isGiven() ? cluster.toString() : "";
         if (json) {
-            Map<String, Object> data = advice.toJson(address);
+            Map<String, Object> data = advice.toJson(address, server.loginArguments());
             data.put("rules", rules.stream().map(SummedRule::json).toList());
             terminal.println(Json.indented(data));
             return ExitCode.OK;
@@ -78,16 +78,17 @@ final class SuggestCommand extends TerminalCommand {
         }
     }
 
-    private static List<String> lines(Advice advice, String address) {
+    private List<String> lines(Advice advice, String address) {
         List<String> lines = new ArrayList<>();
         if (!advice.suggestions().isEmpty()) {
             lines.addAll(table(advice.suggestions()));
             lines.addAll(List.of("", "If your application can load these keys again, run:"));
-            advice.suggestions().forEach(one -> lines.add("  " + one.command(address)));
+            advice.suggestions().forEach(one -> lines.add("  " + one.command(address, server.loginArguments())));
         } else if (advice.loads() == 0) {
             lines.add("No SET has followed a miss yet, apart from shielded keys. Run your application, and ask again.");
         } else {
             lines.add("Nothing to suggest after " + Plural.of(advice.loads(), "load") + " of keys without a rule.");
+            lines.add("A rule would gain nothing: where one is safe, duplicate loads and races are rare.");
         }
         if (!advice.leftOut().isEmpty()) {
             TextTable reasons = TextTable.ofWords();

@@ -9,6 +9,7 @@ import dev.torc.topology.Node;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,6 +26,27 @@ class SuggestCommandTest {
                 .execute(Stream.concat(Stream.of(words), Stream.of("--server", server.address()))
                         .toArray(String[]::new));
         return out.toString().replaceAll(" +", " ");
+    }
+
+    /** Under {@code torc up}, the options file supplies the login only to commands that name no server. */
+    @Test
+    void thePrintedCommandLogsInLikeThisOne(@TempDir Path directory) throws IOException {
+        try (LocalServers servers = new LocalServers(directory)) {
+            Node server = servers.start();
+            try (NodeClient reader = LocalServers.ACCESS.connect(server)) {
+                reader.call("GET", "front");
+            }
+            ask(server, "DEL", "front");
+            ask(server, "SET", "front", "old");
+            ask(server, "CONFIG", "SET", "requirepass", "sesame");
+            Path password = Files.writeString(directory.resolve("password"), "sesame");
+
+            String advice = run(server, "suggest", "--password-file", password.toString());
+            String arguments = advice.split("torc shield ", 2)[1].strip();
+            assertThat(advice).doesNotContain("sesame");
+            assertThat(new CommandLine(new ShieldCommand()).execute(arguments.split(" ")))
+                    .isZero();
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.torc.terminal.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -135,6 +136,15 @@ public final class ServerOptions {
     @SuppressWarnings("TypeParameterUnusedInFormals") // as in picocli: the option has its type at run time
     private <T> @Nullable T value(@Nullable String option) {
         return option == null ? null : command.findOption(option).<T>getValue();
+    }
+
+    /** Returns the arguments with which another command logs in like this one. They name files, and hold no secret. */
+    public String[] loginArguments() {
+        return Stream.of("user", "password-file", "tls-trusted", "tls-keys")
+                .map(prefix::concat)
+                .filter(option -> value(option) != null)
+                .flatMap(option -> Stream.of(option, String.valueOf(this.<Object>value(option))))
+                .toArray(String[]::new);
     }
 
     /** Whether the command line has an address. */

@@ -26,6 +26,15 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
     /** So many names that differ only in their last word are one kind. That word is an identifier. */
     private static final int SIBLINGS_MIN = 8;
 
+    /** A rule costs some loads too, so it pays only if one load in this many is a duplicate. */
+    private static final int LOADS_PER_DUPLICATE = 20;
+
+    /** A race may leave a stale value, so it counts as this many duplicates. */
+    private static final int RACE_WEIGHT = 5;
+
+    /** Fewer duplicates than these may come from a cold start, unless they are frequent among all of the loads. */
+    private static final int DUPLICATES_MIN = 100;
+
     /** Matches patterns that name no kind of keys: those without a word, and the whole of Laravel's cache. */
     private static final Pattern TOO_WIDE = Pattern.compile("\\P{L}*|.*database.*cache\\P{L}*");
 
@@ -73,14 +82,21 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
                 leftOut.add(new LeftOut(one.kind, reason));
             }
         }
-        List<Suggestion> suggestions = patterns.stream()
-                .map(pattern -> suggestion(pattern, open))
-                .sorted(Comparator.comparing(Suggestion::keys, MOST_WASTE_FIRST))
-                .toList();
         long loads = open.stream()
                 .mapToLong(one -> one.kind.count(KindCounter.LOADS))
                 .sum();
+        List<Suggestion> suggestions = patterns.stream()
+                .map(pattern -> suggestion(pattern, open))
+                .filter(one -> isFrequent(one.keys(), loads))
+                .sorted(Comparator.comparing(Suggestion::keys, MOST_WASTE_FIRST))
+                .toList();
         return new Advice(suggestions, leftOut, loads);
+    }
+
+    private static boolean isFrequent(KeyKind keys, long allLoads) {
+        long duplicates = keys.count(KindCounter.DUPLICATE_LOADS) + RACE_WEIGHT * keys.count(KindCounter.LATE_SETS);
+        return duplicates * LOADS_PER_DUPLICATE
+                >= (duplicates < DUPLICATES_MIN ? allLoads : keys.count(KindCounter.LOADS));
     }
 
     private static long waste(KeyKind kind) {
@@ -150,12 +166,13 @@ public record Advice(List<Suggestion> suggestions, List<LeftOut> leftOut, long l
      * Returns maps and lists for JSON.
      *
      * @param server the address that the commands name; empty for none
+     * @param login further arguments of the commands
      */
-    public Map<String, Object> toJson(String server) {
+    public Map<String, Object> toJson(String server, String... login) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put(
                 "suggestions",
-                suggestions.stream().map(one -> one.toJson(server)).toList());
+                suggestions.stream().map(one -> one.toJson(server, login)).toList());
         data.put("leftOut", leftOut.stream().map(Advice::toJson).toList());
         data.put("loads", loads);
         return data;

@@ -3,6 +3,8 @@ package dev.torc.protocol.kinds;
 import dev.torc.protocol.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A rule that would help.
@@ -26,9 +28,11 @@ public record Suggestion(KeyKind keys) {
      * Returns the line that adds the rule in a POSIX shell.
      *
      * @param server the address for {@code --server}; empty for none
+     * @param login further arguments, for the user, the password file and TLS
      */
-    public String command(String server) {
+    public String command(String server, String... login) {
         String options = (server.isEmpty() ? "" : " --server " + word(server))
+                + Stream.of(login).map(argument -> " " + word(argument)).collect(Collectors.joining())
                 + (withinMs() == USUAL_WITHIN_MS ? "" : " --within " + withinMs() / 1_000 + "s");
         return "torc shield " + word(unmistakable(keys.pattern())) + options;
     }
@@ -57,11 +61,11 @@ public record Suggestion(KeyKind keys) {
         reply.field("estimated", keys.count(KindCounter.SAMPLED) > 0 ? 1 : 0);
     }
 
-    Map<String, Object> toJson(String server) {
+    Map<String, Object> toJson(String server, String... login) {
         Map<String, Object> data = Advice.toJson(keys);
         data.put("withinMs", withinMs());
         data.put("strict", false);
-        data.put("command", command(server));
+        data.put("command", command(server, login));
         return data;
     }
 }

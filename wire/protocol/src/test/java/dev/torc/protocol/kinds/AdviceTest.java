@@ -33,6 +33,23 @@ class AdviceTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, 2, 0, 0", "10000, 400, 0, 0", "10000, 500, 0, 1", "10000, 0, 100, 1", "200, 100, 0, 1"})
+    void onlyFrequentWasteIsWorthARule(long loads, long duplicates, long races, int rules) {
+        KeyKind other = new KeyKind("page:*", false, Map.of(KindCounter.LOADS, 5_000L));
+        KeyKind items = new KeyKind(
+                "item:*",
+                false,
+                Map.of(
+                        KindCounter.LOADS,
+                        loads,
+                        KindCounter.DUPLICATE_LOADS,
+                        duplicates,
+                        KindCounter.LATE_SETS,
+                        races));
+        assertThat(Advice.of(List.of(other, items)).suggestions()).hasSize(rules);
+    }
+
     @Test
     void aLockAtOneServerSpeaksAgainstThePatternOfAnother() {
         KeyKind locks = new KeyKind("item:*:held", false, Map.of(KindCounter.CLAIMS, 1L));

@@ -252,11 +252,15 @@ class SuggestTest {
             commands.advance(i % 10 == 0 ? 1 : 0);
         }
         commands.advance(3_000);
-        play("product:1", STAMPEDE);
+        for (int i = 0; i < 50; i++) {
+            play("product:" + i, STAMPEDE);
+        }
         List<KeyKind> kinds = kinds();
         assertThat(kinds.getFirst().count(KindCounter.LOADS)).isBetween(16_000L, 24_000L);
         assertThat(kinds.getFirst().count(KindCounter.WRITES_WITHOUT_MISS)).isZero();
-        assertThat(reply()).contains("product:*", "loads 3 duplicate-loads 2").endsWith("estimated 0");
+        assertThat(reply())
+                .contains("product:*", "loads 150 duplicate-loads 100")
+                .endsWith("estimated 0");
     }
 
     @Test
