@@ -49,8 +49,7 @@ train_copy() {
     TZ=UTC0 find "$1" -exec touch -t 202601010000 {} +
     runtime=$1/runtime
     jdk=$2
-    # The cache goes to other machines, so it gets no machine code that was made for this one's processor.
-    if (training_run "$work" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching) >"$work/training.log" 2>&1; then
+    if (training_run "$work") >"$work/training.log" 2>&1; then
         mv "$runtime/torc.aot.new" "$runtime/torc.aot"
     else
         rm -f "$runtime"/torc.aot*
