@@ -114,7 +114,11 @@ public final class ShellApi {
             return null;
         }
         if (value.type().hasItems()) {
-            return value.<@Nullable Object>items(item -> json(item, isTyped));
+            List<@Nullable Object> items = new ArrayList<>();
+            for (RespValue item : value.items()) {
+                items.add(json(item, isTyped));
+            }
+            return items;
         }
         if (isTyped && (value.isError() || !value.type().hasBody())) {
             String type = value.isError() ? "error" : value.type() == RespType.INTEGER ? "integer" : "status";
