@@ -5,6 +5,11 @@
   <artifactId>torc-test-server</artifactId>
   <name>Torc test server</name>
   <description>A Redis-compatible server or cluster for tests, without Docker.</description>
+  <!-- The sources jar would otherwise hold a second copy of the server. -->
+  <properties>
+    <maven.source.excludeResources>true</maven.source.excludeResources>
+    <maven.source.forceCreation>true</maven.source.forceCreation>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-testing</artifactId><version>${project.version}</version></dependency>
   </dependencies>
