@@ -78,7 +78,7 @@ public final class ServerState {
         this.settings = settings;
         this.world = world;
         this.log = log;
-        this.pause = new Pause(keyspace);
+        this.pause = new Pause(keyspace, featureSwitches::incrementAndGet);
         this.random = world::random;
         this.clients = new Clients(new Shortages(log, world::wallMs));
         mail.whenFull(() -> clients.shortages().count(Shortage.REJECTED_MESSAGES));
@@ -163,7 +163,7 @@ public final class ServerState {
         featureSwitches.incrementAndGet();
     }
 
-    /** Returns a number that grows with each {@link #featureSwitched}. */
+    /** Returns a number that grows with each {@link #featureSwitched}, and when a pause starts. */
     public long featureVersion() {
         return featureSwitches.get();
     }

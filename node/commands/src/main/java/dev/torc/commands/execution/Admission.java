@@ -98,6 +98,11 @@ final class Admission {
         return checksOfRepeats;
     }
 
+    /** Returns the server's feature version from before the last {@link #check}. */
+    long featureVersion() {
+        return featureVersion;
+    }
+
     /** Whether the client has permission for the command that the call has begun. */
     boolean permits() {
         return check(0, Context.QUESTION) instanceof Verdict.Run;

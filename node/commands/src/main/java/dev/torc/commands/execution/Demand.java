@@ -75,7 +75,7 @@ final class Demand implements AdmissionCheck {
     }
 
     boolean writes() {
-        return isTransaction() ? queuedWrite != null : registry.mayWrite(call);
+        return call.spec().isWrite() || (isTransaction() ? queuedWrite != null : registry.mayWrite(call));
     }
 
     /** Returns the command itself, or one of a transaction's writes if it has any. */

@@ -50,7 +50,7 @@ public final class Dispatcher {
         this.execution = new Execution(server, call, stats, log);
         this.transactions = new Transactions(server, call, log, execution);
         this.waits = new KeyWaits(server, call, execution);
-        this.fastPath = new FastPath(registry);
+        this.fastPath = new FastPath(call.server());
         Demand demand = new Demand(call);
         ServerChecks state = new ServerChecks(server, demand, log);
         this.memory = new MemoryCheck(server, demand, state);
@@ -163,7 +163,7 @@ public final class Dispatcher {
             transactions.queue(transaction, hash);
         } else {
             if (isShort && client.replyMode() == Client.ReplyMode.ON && execution.isUnwatched()) {
-                fastPath.openFor(spec, admission.checksOfRepeats());
+                fastPath.openFor(spec, admission);
             }
             execution.run(spec, handler, hash, nowMs);
         }

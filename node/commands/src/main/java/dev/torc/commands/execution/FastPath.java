@@ -1,6 +1,7 @@
 package dev.torc.commands.execution;
 
 import dev.torc.commands.call.CommandRegistry;
+import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.spec.CommandSpec;
 
@@ -10,8 +11,8 @@ import dev.torc.commands.call.spec.CommandSpec;
  * <p>Most checks do not depend on a command's arguments: the server's role, its disk, the client's modes, the features
  * that watch each command. A {@linkplain CommandRegistry#isShort short} command that has passed them all therefore
  * opens the fast path for later ones with the same name, which skip each check that said {@link Verdict#RUN_REPEATS}.
- * Any command that is not short closes it, because it may take long or change those answers. So does the end of the
- * batch.
+ * Any command that is not short closes it, because it may take long or change those answers. So do the end of the
+ * batch, a pause, and a feature that is switched on.
  *
  * <p>The commands of a script are such a batch too, with their own fast path.
  *
@@ -19,7 +20,9 @@ import dev.torc.commands.call.spec.CommandSpec;
  * whoever needs an exact moment waits for the loops' turns to end. What must hold under a lock is still checked there.
  */
 final class FastPath {
-    /** For each command, the value of {@link #closings} when it was opened. */
+    private final ServerState server;
+
+    /** For each command, {@link #closings} plus the server's feature version when it was opened. Both only grow. */
     private final long[] opened;
 
     /** For each open command, its {@link Admission#checksOfRepeats}. */
@@ -27,22 +30,24 @@ final class FastPath {
 
     private long closings = 1;
 
-    FastPath(CommandRegistry registry) {
-        this.opened = new long[registry.table().indexLimit()];
+    FastPath(ServerState server) {
+        this.server = server;
+        this.opened = new long[server.commands().table().indexLimit()];
         this.checks = new long[opened.length];
     }
 
     boolean isOpenFor(CommandSpec spec) {
-        return opened[spec.index()] == closings;
+        return opened[spec.index()] == closings + server.featureVersion();
     }
 
     long checksFor(CommandSpec spec) {
         return checks[spec.index()];
     }
 
-    void openFor(CommandSpec spec, long remainingChecks) {
-        checks[spec.index()] = remainingChecks;
-        opened[spec.index()] = closings;
+    /** Opens the path for the command that has just been admitted. */
+    void openFor(CommandSpec spec, Admission admission) {
+        checks[spec.index()] = admission.checksOfRepeats();
+        opened[spec.index()] = closings + admission.featureVersion();
     }
 
     void close() {

@@ -37,7 +37,7 @@ final class ScriptedCommands implements InnerCommands {
     ScriptedCommands(Call call, Execution execution, ScriptRules rules) {
         this.registry = call.server().commands();
         this.rules = rules;
-        this.fastPath = new FastPath(registry);
+        this.fastPath = new FastPath(call.server());
         this.clock = ScriptClock.of(call);
         this.monitors = Monitors.of(call.server());
         this.call = call;
@@ -131,7 +131,7 @@ final class ScriptedCommands implements InnerCommands {
         if (!wasShort) {
             fastPath.close();
         } else if (execution.isUnwatched()) {
-            fastPath.openFor(spec, admission.checksOfRepeats());
+            fastPath.openFor(spec, admission);
         }
         execution.runLocked(spec, handler, hash, nowMs);
         return true;

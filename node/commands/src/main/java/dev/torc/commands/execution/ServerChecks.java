@@ -48,7 +48,7 @@ final class ServerChecks {
 
             @Override
             public Verdict check(Call call, long hash, Context context) {
-                return isPaused(call) ? Verdict.WAIT : Verdict.RUN_REPEATS; // repeats still pass the later pause check
+                return pause(call, hash, context);
             }
         };
     }
@@ -82,7 +82,7 @@ final class ServerChecks {
     }
 
     Verdict pause(Call call, long hash, Context context) {
-        return isPaused(call) ? Verdict.WAIT : Verdict.RUN;
+        return isPaused(call) ? Verdict.WAIT : Verdict.RUN_REPEATS; // a new pause closes the fast path
     }
 
     /** Whether a pause holds the command. If so, its client is postponed. */

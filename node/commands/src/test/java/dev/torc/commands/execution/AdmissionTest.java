@@ -8,6 +8,7 @@ import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.AdmissionCheck.Context;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.client.Pause;
 import dev.torc.commands.call.spec.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class AdmissionTest {
     private final CommandFixture commands = new CommandFixture();
     private final List<String> asked = new ArrayList<>();
+    private Runnable whenAsked = () -> {};
     private boolean isOn = true;
     private Verdict usual = Verdict.RUN;
     private Verdict onGuardedKey = Verdict.refuse("ERR guarded");
@@ -41,6 +43,7 @@ class AdmissionTest {
             @Override
             public Verdict check(Call call, long hash, Context context) {
                 asked.add(context + " " + call.spec().name());
+                whenAsked.run();
                 return call.is(1, "guarded") ? onGuardedKey : usual;
             }
         };
@@ -93,6 +96,15 @@ class AdmissionTest {
         batch("incr a");
 
         assertThat(asked).containsExactly("COMMAND incr", "COMMAND set", "COMMAND incr", "COMMAND incr");
+    }
+
+    @Test
+    void aPauseThatStartsWithinABatchHoldsTheNextRepeat() {
+        long nowMs = commands.nowMs();
+        whenAsked = () -> commands.server().pause().start(Pause.Reason.FAILOVER, nowMs + 1_000, true, nowMs);
+
+        assertThat(batch("incr a", "incr a")).isEqualTo(":1\r\n");
+        assertThat(commands.client().postponed()).isTrue();
     }
 
     @Test

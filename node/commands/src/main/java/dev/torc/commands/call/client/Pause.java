@@ -34,11 +34,13 @@ public final class Pause {
     }
 
     private final Keyspace keyspace;
+    private final Runnable onStart;
     private final WaitList waiting = new WaitList();
     private volatile Span byCommand = Span.NONE;
     private volatile Span byFailover = Span.NONE;
 
-    public Pause(Keyspace keyspace) {
+    public Pause(Keyspace keyspace, Runnable onStart) {
+        this.onStart = onStart;
         this.keyspace = keyspace;
     }
 
@@ -54,6 +56,7 @@ public final class Pause {
                 old.isOn(nowMs)
                         ? new Span(Math.max(old.untilMs, endMs), old.writesOnly && writes)
                         : new Span(endMs, writes));
+        onStart.run();
     }
 
     /** Lets commands that only read go on during the pause. */
