@@ -74,6 +74,19 @@ class OtherPoolsTest {
     }
 
     @Test
+    void anEarlierChangeDoesNotShortenARemovedServersTimeToReply() {
+        cluster.place(3);
+        client.say("INCR a");
+        Peer server = cluster.asked("INCR a");
+        cluster.pass(1_000); // the first change's timer is due, and runs just after the second change
+        cluster.place(4);
+        assertThat(client.replies()).isEmpty();
+
+        server.send(":1\r\n");
+        assertThat(client.replies()).isEqualTo(":1 ");
+    }
+
+    @Test
     void aMissOfARemovedPoolIsPassedOn() {
         client.say("GET a");
         cluster.asked("GET a").send("$-1\r\n");

@@ -13,6 +13,8 @@ import dev.torc.proxy.topology.Placement;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import dev.torc.transport.EventLoop;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,10 @@ public final class ClientLoop {
     private final LoopStats stats;
     private final Set<Tracking> tracking = new LinkedHashSet<>();
     private final Set<Subscriptions> subscribers = new LinkedHashSet<>();
+
+    /** The placements that were replaced less than {@link #RETIRE_NS} ago, oldest first. */
+    private final Deque<Placement> recent = new ArrayDeque<>();
+
     private Placement placement;
     private long nextTrackingCheckNs;
 
@@ -121,17 +127,23 @@ public final class ClientLoop {
 
     /** Applies a new placement of the keys. */
     public void moveTo(Placement now) {
+        recent.addLast(placement);
         placement = now;
         if (hotKeys != null) {
             hotKeys.moveTo(now);
         }
         List.copyOf(tracking).forEach(Tracking::moved);
         List.copyOf(subscribers).forEach(Subscriptions::moved);
-        replicaReads.retire(node -> !isPlaced(node));
-        later(RETIRE_NS, () -> links.retire(node -> !isPlaced(node)));
+        replicaReads.retire(node -> !isPlaced(node, now));
+        later(RETIRE_NS, this::retireLinks);
     }
 
-    private boolean isPlaced(NodeAddress node) {
+    private void retireLinks() {
+        recent.removeFirst();
+        links.retire(node -> !isPlaced(node, placement) && recent.stream().noneMatch(old -> isPlaced(node, old)));
+    }
+
+    private static boolean isPlaced(NodeAddress node, Placement placement) {
         return placement.shards().stream()
                 .anyMatch(shard ->
                         shard.primary().equals(node) || shard.replicas().contains(node));
