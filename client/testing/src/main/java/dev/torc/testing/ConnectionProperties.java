@@ -1,5 +1,6 @@
 package dev.torc.testing;
 
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Replaces an application's connection properties. Overriding them is not enough, because the mere presence of one such
@@ -88,15 +90,48 @@ final class ConnectionProperties implements InstantiationAwareBeanPostProcessor 
         return !(source instanceof Filtered || source instanceof PropertySource.StubPropertySource)
                 && !List.of(SOURCE, "configurationProperties").contains(source.getName())
                 && (!(source instanceof EnumerablePropertySource<?> listed)
-                        || Arrays.stream(listed.getPropertyNames()).anyMatch(CONNECTION));
+                        || Arrays.stream(listed.getPropertyNames()).anyMatch(connectionIn(source)));
+    }
+
+    private static Predicate<String> connectionIn(PropertySource<?> source) {
+        String prefix = prefixOf(source);
+        if (prefix == null) {
+            return CONNECTION;
+        }
+        Pattern start = Pattern.compile("(?i)^" + prefix.replaceAll("[\\W_]+", "[._-]*") + "[._-]");
+        return CONNECTION.or(name -> CONNECTION.test(start.matcher(name).replaceFirst("")));
+    }
+
+    /** Returns the prefix from {@code setEnvironmentPrefix}. Its interface differs between Spring Boot's versions. */
+    private static @Nullable String prefixOf(PropertySource<?> source) {
+        Method getter = ReflectionUtils.findMethod(source.getClass(), "getPrefix");
+        if (getter == null || !(source instanceof SystemEnvironmentPropertySource)) {
+            return null;
+        }
+        ReflectionUtils.makeAccessible(getter);
+        return (String) ReflectionUtils.invokeMethod(getter, source);
+    }
+
+    private static PropertySource<?> filterVariables(SystemEnvironmentPropertySource source) {
+        Map<String, Object> kept = new HashMap<>(source.getSource());
+        kept.keySet().removeIf(connectionIn(source));
+        String prefix = prefixOf(source);
+        try {
+            return prefix == null
+                    ? new SystemEnvironmentPropertySource(source.getName(), kept)
+                    : ReflectionUtils.accessibleConstructor(source.getClass(), String.class, Map.class, String.class)
+                            .newInstance(source.getName(), kept, prefix);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(
+                    "@WithTorc cannot hide the Redis variables with the prefix '" + prefix + "'. Unset them for tests",
+                    e);
+        }
     }
 
     /** Keeps the kind of source, because that decides how Spring Boot maps names. */
     private static PropertySource<?> filter(PropertySource<?> source) {
         if (source instanceof SystemEnvironmentPropertySource variables) {
-            Map<String, Object> kept = new HashMap<>(variables.getSource());
-            kept.keySet().removeIf(CONNECTION);
-            return new SystemEnvironmentPropertySource(source.getName(), kept);
+            return filterVariables(variables);
         }
         Filtered filtered = new Filtered(source);
         if (!(source instanceof EnumerablePropertySource<?> listed)) {
