@@ -12,6 +12,8 @@ import dev.torc.app.regions.RegionsCommand;
 import dev.torc.app.script.ScriptCommand;
 import dev.torc.app.shield.ShieldCommand;
 import dev.torc.app.up.OptionsFile;
+import dev.torc.app.up.RecoverCommand;
+import dev.torc.app.up.RejoinCommand;
 import dev.torc.app.up.UpCommand;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
@@ -77,6 +79,10 @@ final class TorcCommand extends CommandGroup {
         CommandLine line = new CommandLine(new TorcCommand());
         // The trial runs a server as this module does, so the follower's module cannot name it.
         Objects.requireNonNull(line.getSubcommands().get("follow")).addSubcommand(new FollowTryCommand());
+        // Likewise, 'up' builds on the cluster's commands.
+        Objects.requireNonNull(line.getSubcommands().get("cluster"))
+                .addSubcommand(new RecoverCommand())
+                .addSubcommand(new RejoinCommand());
         addHelp(line);
         CommandIndex.install(line);
         return WrongArguments.explainedBy(line)

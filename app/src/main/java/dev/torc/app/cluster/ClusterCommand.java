@@ -17,6 +17,7 @@ import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.operator.Resizing;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -109,14 +110,34 @@ public final class ClusterCommand extends CommandGroup {
             description = "Show the cluster's health and load, with advice for any problems.",
             footer = {"", "Exit code: 0 if every shard has a primary, 1 otherwise."})
     static final class Status extends Showing {
+        @Mixin
+        private MachineProblems machine = new MachineProblems();
+
+        @Override
+        protected int work() throws IOException {
+            try {
+                return super.work();
+            } catch (IOException e) {
+                List<String> problems = machine.read();
+                throw problems.isEmpty()
+                        ? e
+                        : new IOException("the managers do not answer.\n\n" + String.join("\n\n", problems), e);
+            }
+        }
+
         @Override
         List<String> lines(ClusterReport report) throws IOException {
-            return new StatusText(report, access.cluster(), ShownLoad.of(report, access.nodes())).lines();
+            List<String> lines = new ArrayList<>(
+                    new StatusText(report, access.cluster(), ShownLoad.of(report, access.nodes())).lines());
+            machine.read().forEach(problem -> lines.addAll(List.of("", problem)));
+            return lines;
         }
 
         @Override
         Object data(ClusterReport report) throws IOException {
-            return new ReportData(report, ShownLoad.of(report, access.nodes())).status(access.cluster());
+            return new ReportData(report, ShownLoad.of(report, access.nodes()))
+                    .status(access.cluster())
+                    .put("machineProblems", machine.read());
         }
     }
 

@@ -2,7 +2,6 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.terminal.Terminal;
-import java.io.Console;
 import java.io.IOException;
 import picocli.CommandLine.Option;
 
@@ -28,13 +27,8 @@ final class SecondShard {
             return;
         }
         terminal.fail(NOTICE.stripTrailing());
-        if (asks
-                && !isConfirmed
-                && !isDryRun
-                && Terminal.isInteractive()
-                && System.console() instanceof Console console
-                && !String.valueOf(console.readLine("Continue? [y/N] ")).strip().matches("(?i)y(es)?")) {
-            throw new IOException("cancelled; nothing was changed");
+        if (asks && !isConfirmed && !isDryRun) {
+            Terminal.confirm();
         }
     }
 }

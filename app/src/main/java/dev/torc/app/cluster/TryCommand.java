@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "process is restarted.",
         })
 final class TryCommand extends TerminalCommand {
-    private static final int DEFAULT_PORT = 7000;
+    static final int DEFAULT_PORT = 7000;
     private static final int PORT_MAX = 65_535;
     private static final int NODES_MAX = 60;
     private static final long LOOK_MS = 500;

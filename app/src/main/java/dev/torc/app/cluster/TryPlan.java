@@ -88,7 +88,7 @@ public record TryPlan(int shards, int replicas, int nodes, int port, Path direct
         }
     }
 
-    Managers managers() {
+    public Managers managers() {
         int first = port + MANAGER_DISTANCE;
         return Managers.parse(IntStream.range(0, MANAGERS)
                 .map(i -> first + i)

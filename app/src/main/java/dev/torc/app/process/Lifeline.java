@@ -14,6 +14,11 @@ public final class Lifeline {
     /** The byte by which the parent asks for a SIGHUP. */
     static final int RELOAD = 'H';
 
+    /** The byte by which the parent's {@link Heartbeat} asks for the line {@link #ECHO}. */
+    static final int BEAT = '\n';
+
+    static final String ECHO = "torc-alive";
+
     private static final String VARIABLE = "TORC_SUPERVISED";
 
     private Lifeline() {}
@@ -37,6 +42,8 @@ public final class Lifeline {
             for (int next = System.in.read(); next >= 0; next = System.in.read()) {
                 if (next == RELOAD) {
                     Signals.raise("HUP");
+                } else if (next == BEAT) {
+                    System.out.println(ECHO);
                 }
             }
         } catch (IOException _) {

@@ -271,6 +271,12 @@ final class ProxyOptions {
     private int adminPort;
 
     @Option(
+            names = "--admin-bind",
+            paramLabel = "ADDRESS",
+            description = "address for the admin port (default: the first in --bind)")
+    private @Nullable String adminBind;
+
+    @Option(
             names = "--memcached-port",
             paramLabel = "N",
             description = "port for memcached clients; 0 disables it (default: ${DEFAULT-VALUE})")
@@ -383,7 +389,8 @@ final class ProxyOptions {
                 (long) megabytes << 20,
                 tlsPort == 0 ? null : clientTls(),
                 isEncrypted() ? tlsToNodes() : null,
-                clients);
+                clients,
+                adminBind);
     }
 
     /** Options win over the login in the address. */

@@ -1,24 +1,22 @@
 package dev.torc.app.up;
 
-import dev.torc.server.MachineMemory;
-import dev.torc.settings.MemoryNeed;
-import dev.torc.settings.Settings;
-import dev.torc.settings.SettingsException;
-import dev.torc.terminal.Quantity;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the options of {@code torc up} into those of the manager, the node and the proxy. */
-record Configuration(UpOptions options, UpDirectory directory, Secret secret, Peer self) {
-    /** The JVMs of the supervisor, the manager and the proxy. */
-    private static final long OTHER_PROCESSES_BYTES = 400L << 20;
-
-    private static final long MIN_MEMORY_BYTES = 900L << 20;
-    private static final long YOUNG_BYTES_PER_CORE = 8L << 20;
+record Configuration(UpOptions options, UpDirectory directory, Credentials credentials, Peer self, long generation) {
+    String managerPassword() {
+        return credentials.secret().managerPassword(generation);
+    }
 
     List<String> manager(PeerList peers) {
         List<String> words = new ArrayList<>(List.of(
@@ -45,7 +43,7 @@ record Configuration(UpOptions options, UpDirectory directory, Secret secret, Pe
                 "--cluster-managers=" + peers.managers(),
                 "--cluster-password-file=" + directory.managerPassword(),
                 "--node-password-file=" + directory.adminPassword(),
-                "--memory=" + (proxyBytes() >> 20),
+                "--memory=" + (new MemoryPlan(options).proxyBytes() >> 20),
                 "--multi-slot"));
         if (options.hasTls()) {
             words.addAll(List.of(
@@ -61,14 +59,9 @@ record Configuration(UpOptions options, UpDirectory directory, Secret secret, Pe
                 .collect(Collectors.joining("\n"));
     }
 
-    /**
-     * Returns the text of a redis.conf.
-     *
-     * @throws IllegalArgumentException if a setting is invalid
-     */
+    /** Returns the wiring for the {@link NodeFile}. */
     String node(PeerList peers) {
         String text = """
-                # 'torc up' rewrites this file. Use its option --node to change a setting.
                 dir %s
                 bind %s
                 port %d
@@ -76,18 +69,12 @@ record Configuration(UpOptions options, UpDirectory directory, Secret secret, Pe
                 cluster-password %s
                 cluster-managers %s
                 cluster-announce-ip %s
-                cluster-multi-slot-commands yes
-                cluster-databases 16
-                cluster-whole-databases 4
-                appendonly yes
-                save ""
-                maxmemory-policy allkeys-tinylfu
                 """.formatted(
                         quoted(directory.node()),
                         self.isLoopback() ? self.host() : "* -::*",
                         options.hasTls() ? 0 : self.nodePort(),
-                        secret.adminPassword(),
-                        secret.managerPassword(),
+                        credentials.secret().adminPassword(),
+                        managerPassword(),
                         peers.managers(),
                         self.host());
         if (options.hasTls()) {
@@ -102,35 +89,29 @@ record Configuration(UpOptions options, UpDirectory directory, Secret secret, Pe
                     cluster-tls-trusted %3$s
                     """.formatted(self.nodePort(), quoted(directory.tlsKeys()), quoted(directory.tlsTrusted()));
         }
-        Settings sized = sizedSettings();
-        return text + "maxmemory " + sized.memory.maxMemory.longValue() + "\nnetwork-memory "
-                + sized.network.networkMemory.longValue() + "\n" + String.join("\n", options.nodeSettings);
+        return text;
     }
 
-    /** Returns the node's settings after it has divided the memory that the other processes leave. */
-    Settings sizedSettings() {
-        if (memoryBytes() < MIN_MEMORY_BYTES) {
-            throw new IllegalArgumentException("'torc up' needs 1 GB of memory, but has "
-                    + Quantity.written((double) memoryBytes()) + "; see --memory");
+    /** Returns the admin port that the operator has given a process, or null. */
+    @Nullable InetSocketAddress adminAddress(Part part) {
+        Map<String, String> given = new HashMap<>();
+        List<String> lines = switch (part) {
+            case PROXY -> options.proxyOptions;
+            case NODE -> options.nodeSettings;
+            case MANAGER -> options.managerOptions;
+        };
+        for (String option : overridden(List.of(), lines)) {
+            given.put(
+                    nameOf(option).toLowerCase(Locale.ROOT),
+                    option.replaceFirst("^[^=]*=?", "").replaceAll("[\"']", ""));
         }
-        Settings settings = new Settings(".");
-        try {
-            settings.load(String.join("\n", options.nodeSettings) + "\nappendonly yes", _ -> "", _ -> true);
-        } catch (SettingsException e) {
-            throw new IllegalArgumentException("--node: " + e.getMessage(), e);
-        }
-        int cores = Runtime.getRuntime().availableProcessors();
-        new MemoryNeed(settings, cores, Math.min(cores * YOUNG_BYTES_PER_CORE, memoryBytes() / 32))
-                .divide(memoryBytes() - OTHER_PROCESSES_BYTES - proxyBytes());
-        return settings;
-    }
-
-    private long memoryBytes() {
-        return options.memoryBytes > 0 ? (long) options.memoryBytes : MachineMemory.bytes();
-    }
-
-    private long proxyBytes() {
-        return Math.clamp(memoryBytes() / 16, 64L << 20, 512L << 20);
+        String port = given.getOrDefault("--admin-port", "");
+        String usual = part == Part.PROXY ? given.getOrDefault("--bind", self.isLoopback() ? self.host() : "*") : "*";
+        String host = given.getOrDefault("--admin-bind", usual).split(" ", 2)[0];
+        return port.matches("[1-9]\\d{0,4}")
+                ? new InetSocketAddress(
+                        Set.of("*", "0.0.0.0", "::").contains(host) ? "127.0.0.1" : host, Integer.parseInt(port))
+                : null;
     }
 
     /** Adds options that are written as "name value", and removes the defaults with the same names. */

@@ -1,21 +1,66 @@
 package dev.torc.app.up;
 
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
 /**
- * What two machines tell each other. On the wire it is one line of words; readers ignore further ones.
+ * What two machines tell each other. On the wire it is one line of words; readers ignore further ones. Version 1.1
+ * sends only the first four.
  *
  * @param process a random ID, by which a machine behind NAT recognizes itself
- * @param passwordMark equal on machines that have the same application password
  */
-record Greeting(String process, long wallMs, String passwordMark, PeerList peers) {
+record Greeting(String process, long wallMs, PeerList peers, Generation generation, Holdings holdings) {
+    /**
+     * What a machine has in its files.
+     *
+     * @param passwordMark equal on machines that have the same application password
+     * @param secretMarks see {@link Credentials#secretMarks}
+     * @param directory its {@code --dir}, for the commands that other machines suggest
+     */
+    record Holdings(ClusterIdentity cluster, String passwordMark, String secretMarks, String directory) {}
+
     static Greeting decode(String text) {
         String[] words = text.split(" ", -1);
         if (words.length < 4) {
             throw new IllegalArgumentException("incomplete greeting");
         }
-        return new Greeting(words[0], Long.parseLong(words[1]), words[2], PeerList.decode(words[3]));
+        boolean isOld = words.length < 8;
+        return new Greeting(
+                words[0],
+                Long.parseLong(words[1]),
+                PeerList.decode(words[3]),
+                isOld ? Generation.FIRST : Generation.decode(words[4]),
+                isOld
+                        ? new Holdings(ClusterIdentity.NONE, words[2], "", UpDirectory.DEFAULT)
+                        : new Holdings(
+                                ClusterIdentity.decode(words[5]),
+                                words[2],
+                                words[6],
+                                URLDecoder.decode(words[7], StandardCharsets.UTF_8)));
     }
 
     String encode() {
-        return String.join(" ", process, Long.toString(wallMs), passwordMark, peers.encode());
+        return String.join(
+                " ",
+                process,
+                Long.toString(wallMs),
+                holdings.passwordMark,
+                peers.encode(),
+                generation.encode(),
+                cluster().encode(),
+                holdings.secretMarks,
+                URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8));
+    }
+
+    ClusterIdentity cluster() {
+        return holdings.cluster;
+    }
+
+    /** Returns a subcommand of {@code torc cluster} as an operator would type it on this machine. */
+    String command(String name) {
+        String directory = holdings.directory;
+        String word = directory.matches("[\\w./-]+") ? directory : "'" + directory.replace("'", "'\\''") + "'";
+        return "torc cluster " + name + (directory.equals(UpDirectory.DEFAULT) ? "" : " --dir " + word);
     }
 }

@@ -39,15 +39,15 @@ final class GreetingPort implements AutoCloseable {
         }
     }
 
-    private final Secret secret;
+    private final Credentials credentials;
     private final @Nullable SSLContext tls;
     private final ServerSocket listener = new ServerSocket();
 
     /** Oldest first. A new caller displaces the oldest, so idle connections cannot lock the peers out. */
     private final Deque<Socket> callers = new ConcurrentLinkedDeque<>();
 
-    GreetingPort(InetSocketAddress address, Secret secret, @Nullable SSLContext tls) throws IOException {
-        this.secret = secret;
+    GreetingPort(InetSocketAddress address, Credentials credentials, @Nullable SSLContext tls) throws IOException {
+        this.credentials = credentials;
         this.tls = tls;
         try {
             listener.setReuseAddress(true);
@@ -157,12 +157,12 @@ final class GreetingPort implements AutoCloseable {
     }
 
     private void sendSigned(Socket socket, String context, Greeting greeting) throws IOException {
-        send(socket, greeting.encode(), secret.sign(context + greeting.encode()));
+        send(socket, greeting.encode(), credentials.secret().sign(context + greeting.encode()));
     }
 
     private @Nullable Greeting readSigned(Socket socket, String context) throws IOException {
         String text = read(socket);
-        return secret.hasSigned(context + text, read(socket)) ? Greeting.decode(text) : null;
+        return credentials.secret().hasSigned(context + text, read(socket)) ? Greeting.decode(text) : null;
     }
 
     private static String read(Socket socket) throws IOException {

@@ -28,7 +28,8 @@ final class LocalView implements AutoCloseable {
     private static final int ANSWER_MS = 3_000;
 
     private final Peer self;
-    private final Secret secret;
+    private final Credentials credentials;
+    private final String managerPassword;
     private final @Nullable TlsFiles tls;
     private final @Nullable Path publicCertificate;
     private final PeerList peers;
@@ -36,7 +37,8 @@ final class LocalView implements AutoCloseable {
 
     LocalView(Configuration configuration, @Nullable TlsFiles tls, PeerList peers) {
         this.self = configuration.self();
-        this.secret = configuration.secret();
+        this.credentials = configuration.credentials();
+        this.managerPassword = configuration.managerPassword();
         this.tls = tls;
         this.publicCertificate = configuration.options().publicCertificate;
         this.peers = peers;
@@ -48,7 +50,7 @@ final class LocalView implements AutoCloseable {
                     new CoordinationSettings(
                             peers.managers(),
                             "torc",
-                            secret.managerPassword(),
+                            managerPassword,
                             tls,
                             CoordinationSettings.DEFAULT_TIMEOUT_MILLIS),
                     null);
@@ -57,12 +59,21 @@ final class LocalView implements AutoCloseable {
     }
 
     /** Whether an application can use every shard through this machine's proxy. */
-    boolean isServing(String password) {
-        try (NodeClient client = connect(self.port(), password)) {
+    boolean isServing() {
+        try (NodeClient client = connect(self.port(), credentials.applicationPassword())) {
             return client.attemptAll(List.of(NodeClient.words("DBSIZE"), NodeClient.words("EXISTS", ""))).stream()
                     .noneMatch(RespValue::isError);
         } catch (IOException _) {
             return false;
+        }
+    }
+
+    /** Returns the cluster that the managers know. It is none if they do not answer. */
+    ClusterIdentity managedCluster() {
+        try {
+            return ClusterIdentity.of(observer().look().topology());
+        } catch (IOException _) {
+            return ClusterIdentity.NONE;
         }
     }
 
@@ -113,14 +124,14 @@ final class LocalView implements AutoCloseable {
     }
 
     void readdressNode() throws IOException {
-        try (NodeClient node = connect(self.nodePort(), secret.adminPassword())) {
+        try (NodeClient node = connect(self.nodePort(), credentials.secret().adminPassword())) {
             node.call("CONFIG", "SET", "cluster-managers", peers.managers());
         }
     }
 
     /** Has a replica take over if this machine's node is a primary. */
     void handOver(Consumer<String> log) {
-        try (NodeClient node = connect(self.nodePort(), secret.adminPassword())) {
+        try (NodeClient node = connect(self.nodePort(), credentials.secret().adminPassword())) {
             if (node.info("replication").number("connected_slaves") == 0) {
                 return;
             }

@@ -1,96 +1,110 @@
 package dev.torc.app.up;
 
+import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
 import dev.torc.coordination.TlsFiles;
-import dev.torc.nodes.NodeAccess;
-import dev.torc.terminal.Problem;
 import dev.torc.terminal.Quantity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The life of one {@code torc up}: find the peers, start the services, follow replacements, and stop in order. */
+/**
+ * The life of one {@code torc up}. It waits until the {@link RollCall} lets it start, and runs its processes until it
+ * is stopped. It returns to waiting when it is outvoted by another cluster, when a new {@link Generation} begins, and
+ * to carry out an {@link Order}.
+ */
 final class Machine {
     private static final long WAITING_MS = 250;
     private static final long RUNNING_MS = 2_000;
 
-    /** A usual start takes less, so until then there is nothing to diagnose. */
-    private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(15);
-
     private final UpOptions options;
     private final UpDirectory directory;
-    private final Consumer<String> log;
+    private final Notices notices;
     private final CountDownLatch stopped;
-    private final Secret secret;
-    private final String password;
+    private final Credentials credentials;
+    private final StoredData data;
     private final @Nullable TlsFiles tls;
     private final MachineCertificate certificate;
     private final Membership membership;
 
+    /** Whether this machine was the only peer, and has been given a longer list. */
+    private boolean grows;
+
     /** The caller has locked the directory. */
-    Machine(UpOptions options, UpDirectory directory, CountDownLatch stopped, Consumer<String> log) throws IOException {
+    Machine(UpOptions options, UpDirectory directory, CountDownLatch stopped, Consumer<String> output)
+            throws IOException {
         this.options = options;
         this.directory = directory;
         this.stopped = stopped;
-        this.log = log;
-        secret = Secret.read(options.secretFile);
-        password = Objects.requireNonNullElse(NodeAccess.firstLine(options.passwordFile), secret.applicationPassword());
-        if (password.isBlank() || new Secret(password.strip()).adminPassword().equals(secret.adminPassword())) {
-            throw new IOException("the applications' password must be neither empty nor the secret");
-        }
+        notices = new Notices(directory, output);
+        credentials = new Credentials(options, directory);
+        data = new StoredData(directory, new MemoryPlan(options).sizedSettings());
         PeerList given = options.check();
         Optional<PeerList> stored = directory.peers();
-        if (stored.isPresent() && !stored.get().isDescribedBy(given)) {
+        if (stored.isPresent()
+                && stored.get().current().size() == 1
+                && given.current().size() > 1) {
+            grows = Files.exists(directory.manager());
+            stored = Optional.of(given);
+        } else if (stored.isPresent() && !stored.get().isDescribedBy(given)) {
             throw new IOException(directory.root() + " belongs to a cluster with the peers " + stored.get()
-                    + ". Use that list, or an empty directory. To change a peer, start its successor with --replace");
+                    + ". Start with that list. To change a peer, start its successor with --replace."
+                    + " If most peers are lost for good, run 'torc cluster recover' here first");
         }
         membership = new Membership(
                 stored.orElse(given),
                 stored.isPresent(),
+                data.identity().hasData() ? directory.generation() : Generation.FIRST,
                 UUID.randomUUID().toString(),
-                secret.sign("mark " + password),
+                () -> new Holdings(
+                        data.identity(),
+                        credentials.passwordMark(),
+                        credentials.secretMarks(),
+                        directory.root().toString()),
                 System::currentTimeMillis);
         certificate = new MachineCertificate(options, directory);
-        certificate.install(listedSelf().map(Peer::host).orElse(null), log);
+        certificate.install(listedSelf().map(Peer::host).orElse(null), notices::log);
         tls = options.hasTls() ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted()) : null;
     }
 
     /** Returns after a signal. */
     void run() throws IOException, InterruptedException {
+        Files.deleteIfExists(directory.problems());
+        for (Order order : Order.values()) {
+            order.refuse(directory, "'torc up' has restarted. Try again");
+        }
         Peer first = membership.peers().current().getFirst();
         Peer likely = listedSelf().orElse(new Peer(first.host(), options.port));
         InetAddress bind = likely.isLoopback() ? InetAddress.getByName(likely.host()) : null;
-        long dataBytes = new Configuration(options, directory, secret, likely)
-                .sizedSettings()
-                .memory
-                .maxMemory
-                .longValue();
         try (GreetingPort port = new GreetingPort(
-                new InetSocketAddress(bind, likely.greetingPort()), secret, tls == null ? null : tls.context())) {
+                        new InetSocketAddress(bind, likely.greetingPort()),
+                        credentials,
+                        tls == null ? null : tls.context());
+                HealthPort health =
+                        new HealthPort(options, bind == null ? "0.0.0.0" : likely.host(), credentials, notices)) {
             port.serve(membership::hear);
-            PeerWatch watch = new PeerWatch(port, membership, log);
-            Optional<Peer> self = join(watch);
-            while (self.isEmpty() && goesOnAfter(WAITING_MS)) {
-                self = join(watch);
-            }
-            if (self.isPresent()) {
-                log.accept("Starting %s as %s, with %s for data."
-                        .formatted(
-                                membership.peers().idOf(self.get()) == 0
-                                        ? "a node and a proxy"
-                                        : "a manager, a node and a proxy",
-                                self.get(),
-                                dataBytes == 0 ? "no limit" : Quantity.written((double) dataBytes)));
-                serve(new Configuration(options, directory, secret, self.get()), watch);
-            }
+            PeerWatch watch = new PeerWatch(port, membership, notices);
+            do {
+                RollCall roll = watch.greetAll();
+                boolean _ = credentials.refresh(roll, notices);
+                if (hasOrder(roll)) {
+                    obey(roll);
+                } else if (grows) {
+                    grow(roll);
+                } else if (roll.mayStart() && join(watch, roll) instanceof Peer self) {
+                    serve(self, roll, watch, health);
+                }
+            } while (goesOnAfter(WAITING_MS));
         }
     }
 
@@ -109,27 +123,34 @@ final class Machine {
         return local.stream().findFirst();
     }
 
-    /** Tries once to join, and returns this machine's address if it has. */
-    private Optional<Peer> join(PeerWatch watch) throws IOException {
-        List<Answer> answers = watch.greetAll();
-        if (!membership.hasMajority(answers)) {
-            return Optional.empty();
-        }
-        Optional<Peer> self = listedSelf()
-                .or(() -> answers.stream()
-                        .filter(membership::isOwn)
+    /** Also recognizes a peer's address that leads here through NAT. */
+    private Optional<Peer> knownSelf(RollCall roll) {
+        return listedSelf()
+                .or(() -> roll.answers().stream()
+                        .filter(roll::isOwn)
                         .map(Answer::peer)
                         .findFirst());
-        if (self.isEmpty()
+    }
+
+    private Optional<Peer> seat(RollCall roll) {
+        return knownSelf(roll).filter(self -> membership.peers().idOf(self) != 0);
+    }
+
+    /** Tries once to join, and returns this machine's address if it has. */
+    private @Nullable Peer join(PeerWatch watch, RollCall roll) throws IOException {
+        List<Answer> answers = roll.answers();
+        Optional<Peer> known = knownSelf(roll);
+        if (known.isEmpty()
                 && options.replaced == null
                 && answers.stream().anyMatch(answer -> answer.problem().equals(Answer.UNKNOWN_NAME))) {
-            watch.waitFor("self", "all names to resolve, because one may be this machine's. --address skips this.");
-            return self;
+            notices.waitFor("self", "all names to resolve, because one may be this machine's. --address skips this.");
+            return null;
         }
-        self = self.or(() -> answers.stream()
-                .filter(answer -> answer.greeting() != null)
-                .map(answer -> new Peer(answer.localHost(), options.port))
-                .findFirst());
+        Peer self = known.or(() -> answers.stream()
+                        .filter(answer -> answer.greeting() != null)
+                        .map(answer -> new Peer(answer.localHost(), options.port))
+                        .findFirst())
+                .orElseThrow();
         // --replace may stay in the options file after it has taken effect.
         Peer replaced = options.replaced();
         if (replaced != null
@@ -137,108 +158,131 @@ final class Machine {
                 && directory.peers().isPresent()) {
             replaced = null;
         }
-        boolean hasSeat = replaced != null || membership.peers().idOf(self.orElseThrow()) != 0;
-        if (hasSeat && !watch.leadsHere(self.orElseThrow())) {
-            return Optional.empty();
+        boolean hasSeat = replaced != null || membership.peers().idOf(self) != 0;
+        if (hasSeat && !watch.leadsHere(self, roll)) {
+            return null;
         }
-        membership.join(self.orElseThrow(), replaced, answers);
+        membership.join(self, replaced, answers);
+        if (data.isStandalone()) {
+            adopt(self);
+        }
         return self;
     }
 
-    private void serve(Configuration configuration, PeerWatch watch) throws IOException, InterruptedException {
-        UpDirectory.write(directory.password(), password);
-        UpDirectory.write(directory.adminPassword(), secret.adminPassword());
-        UpDirectory.write(directory.managerPassword(), secret.managerPassword());
-        try (Services services = new Services(configuration, log);
-                Running running = new Running(configuration, services, watch)) {
-            services.start(running.applied);
-            do {
-                services.requireAlive();
-                running.step();
-            } while (goesOnAfter(running.isReady ? RUNNING_MS : WAITING_MS));
-            log.accept("Stopping.");
-            running.view.handOver(log);
+    private void adopt(Peer self) throws IOException {
+        Path file = data.adoptable();
+        if (membership.peers().idOf(self) == 0) {
+            throw new IOException("only a machine in --peers can adopt " + file + ". Move it to one of them, or away");
+        }
+        if (!PeerWatch.isBlocked(new Peer(self.isLoopback() ? self.host() : "127.0.0.1", self.port()), self.port())) {
+            throw new IOException("port " + self.port() + " is in use. Stop the server that owns " + file + " first");
+        }
+        refound(self);
+        notices.log("The new cluster adopts " + data.adopt() + ", which is now in " + directory.node() + ".");
+    }
+
+    private void grow(RollCall roll) throws IOException {
+        if (seat(roll).orElse(null) instanceof Peer self) {
+            refound(self);
+            grows = false;
+            notices.log("The cluster grows to " + membership.peers() + ", with this machine's data.");
+        } else {
+            notices.waitFor(
+                    "self", "one of --peers to be this machine, which has the data. --address sets its address.");
+        }
+    }
+
+    private void refound(Peer self) throws IOException {
+        membership.refound(self);
+        credentials.store(membership.generation().number());
+        directory.store(membership.peers(), membership.generation());
+    }
+
+    /** Refuses the orders that would needlessly give up data, and returns whether another is pending. */
+    private boolean hasOrder(RollCall roll) throws IOException {
+        if (Stream.of(Order.values()).noneMatch(order -> order.isPending(directory))) {
+            return false;
+        }
+        if (!roll.isContested()) {
+            Order.REJOIN.refuse(
+                    directory, "no running peer belongs to another cluster, so this machine keeps its data");
+        }
+        if (!data.isInCluster() || seat(roll).isEmpty()) {
+            Order.RECOVER.refuse(directory, "run this on a machine that is in --peers and has the cluster's data");
+        } else if (roll.hasQuorum() || roll.isOutvoted()) {
+            Order.RECOVER.refuse(
+                    directory, "enough machines are running for the managers to work. See torc cluster status");
+        }
+        return Stream.of(Order.values()).anyMatch(order -> order.isPending(directory));
+    }
+
+    private void obey(RollCall roll) throws IOException {
+        boolean rejoins = roll.isContested() && Order.REJOIN.isPending(directory);
+        String outcome;
+        if (rejoins) {
+            grows = false;
+            outcome = "This machine's data is now in " + data.setAsideAll() + ". Delete it when you no longer need it.";
+        } else {
+            refound(seat(roll).orElseThrow());
+            outcome = "Rebuilding the cluster from this machine.";
+        }
+        notices.log(outcome);
+        (rejoins ? Order.REJOIN : Order.RECOVER).confirm(directory, outcome);
+    }
+
+    private void serve(Peer self, RollCall first, PeerWatch watch, HealthPort health)
+            throws IOException, InterruptedException {
+        Generation generation = membership.generation();
+        long dataBytes =
+                new MemoryPlan(options).sizedSettings().memory.maxMemory.longValue();
+        notices.log("Starting %s as %s, with %s for data."
+                .formatted(
+                        membership.peers().idOf(self) == 0 ? "a node and a proxy" : "a manager, a node and a proxy",
+                        self,
+                        dataBytes == 0 ? "no limit" : Quantity.written((double) dataBytes)));
+        Configuration configuration = new Configuration(options, directory, credentials, self, generation.number());
+        RollCall roll;
+        try (RunningMachine running =
+                new RunningMachine(configuration, tls, generation, membership, watch, health, notices)) {
+            running.start(first);
+            for (roll = watch.greetAll(); keepsRunning(roll, generation); roll = watch.greetAll()) {
+                running.step(roll);
+                checkFiles(self);
+                if (!goesOnAfter(running.isReady() ? RUNNING_MS : WAITING_MS)) {
+                    notices.log("Stopping.");
+                    running.handOver();
+                    return;
+                }
+            }
+        }
+        if (roll.isOutvoted()) {
+            directory.dropManager(); // it may have copied the other cluster's state by now
+        }
+    }
+
+    private boolean keepsRunning(RollCall roll, Generation started) throws IOException {
+        if (roll.isOutvoted()) {
+            notices.log("Most peers belong to another cluster, so this machine stops serving.");
+            return false;
+        }
+        if (roll.own().generation().number() != started.number()) {
+            notices.log("The cluster has been rebuilt from another machine, so this machine's processes restart.");
+            return false;
+        }
+        return !hasOrder(roll);
+    }
+
+    private void checkFiles(Peer self) {
+        notices.problem("unused", data.unusedFiles());
+        try {
+            certificate.renew(self.host());
+            notices.problem("tls", null);
+        } catch (IOException e) {
+            notices.problem("tls", MachineCertificate.refusal(e));
         }
     }
 
     private boolean goesOnAfter(long pauseMs) throws InterruptedException {
         return !stopped.await(pauseMs, TimeUnit.MILLISECONDS);
-    }
-
-    /** What is checked periodically while the services run. */
-    private final class Running implements AutoCloseable {
-        private final Configuration configuration;
-        private final Services services;
-        private final PeerWatch watch;
-        private PeerList applied = membership.peers();
-        private LocalView view;
-        private long diagnoseAtNs = System.nanoTime() + QUIET_NS;
-        private boolean hasProbed;
-        private boolean isReady;
-        private boolean isPlaced;
-
-        /** Whether the node and the proxy may not have the last replacement yet. */
-        private boolean isReaddressing;
-
-        Running(Configuration configuration, Services services, PeerWatch watch) {
-            this.configuration = configuration;
-            this.services = services;
-            this.watch = watch;
-            view = new LocalView(configuration, tls, applied);
-        }
-
-        void step() {
-            List<Answer> answers = watch.greetAll();
-            try {
-                followPeers();
-            } catch (IOException e) {
-                watch.once("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
-            }
-            try {
-                certificate.renew(configuration.self().host());
-            } catch (IOException e) {
-                watch.once("tls", MachineCertificate.refusal(e));
-            }
-            if (!isReady && view.isServing(password)) {
-                isReady = true;
-                services.persist();
-                log.accept("Ready at " + (tls == null ? "redis://" : "rediss://") + configuration.self()
-                        + " with the password in " + directory.password());
-            }
-            if (isReady && !isPlaced && view.succeedDeadNode()) {
-                isPlaced = true;
-                view.close();
-            }
-            if ((!isReady || !hasProbed) && System.nanoTime() - diagnoseAtNs > 0) {
-                watch.probePorts(answers);
-                if (!isReady) {
-                    watch.waitFor("cluster", view.diagnose());
-                }
-                hasProbed = true;
-                diagnoseAtNs = System.nanoTime() + QUIET_NS;
-            }
-        }
-
-        private void followPeers() throws IOException {
-            PeerList now = membership.peers();
-            if (!now.equals(applied)) {
-                services.readdress(now);
-                log.accept("The peers are now " + now + ".");
-                applied = now;
-                view.close();
-                view = new LocalView(configuration, tls, now);
-                isReaddressing = true;
-            }
-            if (isReaddressing && view.isServing(password)) {
-                services.readdress(now); // a proxy keeps its old list unless the managers answer
-                view.readdressNode();
-                isReaddressing = false;
-            }
-        }
-
-        @Override
-        public void close() {
-            view.close();
-        }
     }
 }

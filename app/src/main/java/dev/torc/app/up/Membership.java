@@ -1,32 +1,39 @@
 package dev.torc.app.up;
 
+import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
-import dev.torc.text.Plural;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from the peers' answers which machine this is, and whether it may start. It starts once a majority of the
- * peers agrees with it, so a mistyped option cannot found a second cluster. It does no I/O. Thread-safe.
+ * The peer list and the generation, on which the machines of one cluster converge by greeting each other. Thread-safe.
  */
 final class Membership {
-    /** A promoted replica applies its own clock to all TTLs. */
-    private static final long MAX_CLOCK_SKEW_MS = 30_000;
-
     private final String process;
-    private final String passwordMark;
+    private final Supplier<Holdings> holdings;
     private final LongSupplier wallMs;
     private PeerList peers;
+    private Generation generation;
 
     /** Whether the list is a cluster's, not just the command line's. */
     private boolean isConfirmed;
 
-    Membership(PeerList peers, boolean isConfirmed, String process, String passwordMark, LongSupplier wallMs) {
+    Membership(
+            PeerList peers,
+            boolean isConfirmed,
+            Generation generation,
+            String process,
+            Supplier<Holdings> holdings,
+            LongSupplier wallMs) {
         this.peers = peers;
         this.isConfirmed = isConfirmed;
+        this.generation = generation;
         this.process = process;
-        this.passwordMark = passwordMark;
+        this.holdings = holdings;
         this.wallMs = wallMs;
     }
 
@@ -34,52 +41,50 @@ final class Membership {
         return peers;
     }
 
-    synchronized Greeting greeting() {
-        return new Greeting(process, wallMs.getAsLong(), passwordMark, peers);
+    synchronized Generation generation() {
+        return generation;
     }
 
-    /** Learns of replacements from another machine, and returns the reply to it. */
+    synchronized Greeting greeting() {
+        return new Greeting(process, wallMs.getAsLong(), peers, generation, holdings.get());
+    }
+
+    /** Learns of replacements and recoveries from another machine, and returns the reply to it. */
     synchronized Greeting hear(Greeting other) {
-        if (peers.isSameCluster(other.peers())) {
+        ClusterIdentity own = holdings.get().cluster();
+        if (own.conflictsWith(other.cluster())) {
+            return greeting();
+        }
+        if (peers.hasSameFounders(other.peers())) {
             peers = peers.merge(other.peers());
+            if (own.matches(other.cluster())) {
+                advanceTo(other.generation());
+            }
         } else if (!isConfirmed && other.peers().isDescribedBy(peers)) {
             peers = other.peers();
         }
         return greeting();
     }
 
-    /** Returns why a peer does not count, or an empty text if it does. */
-    synchronized String objection(Answer answer) {
-        Greeting other = answer.greeting();
-        if (other == null) {
-            return answer.problem();
+    /**
+     * Takes a round of answers. A machine without data follows the cluster that it finds, even to an earlier
+     * generation.
+     */
+    synchronized RollCall hearAll(List<Answer> answers) {
+        answers.stream().map(Answer::greeting).filter(Objects::nonNull).forEach(this::hear);
+        if (!holdings.get().cluster().hasData()) {
+            generation = new RollCall(greeting(), answers).clusterToJoin().orElse(generation);
         }
-        if (!peers.isSameCluster(other.peers())) {
-            return "it has a different peer list, " + other.peers()
-                    + ". To take over from a dead machine, use that list and --replace";
-        }
-        long skewMs = other.wallMs() - wallMs.getAsLong();
-        return Math.abs(skewMs) <= MAX_CLOCK_SKEW_MS
-                ? ""
-                : "its clock is about " + Plural.of(Math.round(Math.abs(skewMs) / 60_000.0), "minute")
-                        + (skewMs > 0 ? " ahead of" : " behind") + " this machine's. Synchronize both with NTP";
+        return new RollCall(greeting(), answers);
     }
 
-    boolean hasOtherPassword(Answer answer) {
-        return answer.greeting() instanceof Greeting other
-                && !other.passwordMark().equals(passwordMark);
+    synchronized void advanceTo(Generation next) {
+        generation = Collections.max(List.of(generation, next));
     }
 
-    boolean isOwn(Answer answer) {
-        return answer.greeting() instanceof Greeting other && other.process().equals(process);
-    }
-
-    synchronized boolean hasMajority(List<Answer> answers) {
-        return answers.stream().map(Answer::peer).toList().equals(peers.current())
-                && answers.stream()
-                                .filter(answer -> objection(answer).isEmpty())
-                                .count()
-                        >= peers.majority();
+    /** Begins a generation in which this machine runs the only manager. */
+    synchronized void refound(Peer self) {
+        generation = generation.next(self, wallMs.getAsLong());
     }
 
     /**

@@ -1,5 +1,8 @@
 package dev.torc.app.up;
 
+import dev.torc.app.cluster.MachineProblems;
+import dev.torc.app.cluster.RunningTrials;
+import dev.torc.app.cluster.TryPlan;
 import dev.torc.app.process.ArgumentFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +63,9 @@ public final class OptionsFile {
                 depth++) {
             command = inner;
         }
+        if (command.getCommand() instanceof MachineCommand) {
+            target = "--dir";
+        }
         boolean hasTarget = has(words, target)
                 || has(words, ALIASES.getOrDefault(words.getFirst(), "--nodes"))
                 || target.equals("--managers") && environment.containsKey("TORC_MANAGERS");
@@ -77,7 +83,16 @@ public final class OptionsFile {
             command.setOverwrittenOptionsAllowed(true);
             words.addAll(depth, List.of(filed));
         } else {
-            for (String option : access(target, parse(path, filed), file != null)) {
+            UpOptions options = parse(path, filed);
+            List<String> access = access(target, options, file != null);
+            // A backup changes nothing, and often runs unattended.
+            if (named == null
+                    && !access.isEmpty()
+                    && !target.equals("--dir")
+                    && !spec.name().equals("backup")) {
+                refuseIfAmbiguous(target, Files.exists(Path.of(path)) ? path : "/dev/null");
+            }
+            for (String option : access) {
                 String name = option.split("=", 2)[0];
                 if (spec.findOption(name) != null && !has(words, name)) {
                     words.add(depth, option);
@@ -85,6 +100,15 @@ public final class OptionsFile {
             }
         }
         return words.toArray(String[]::new);
+    }
+
+    private static void refuseIfAmbiguous(String target, String file) throws IOException {
+        if (RunningTrials.find().orElse(null) instanceof TryPlan trial) {
+            throw new IOException("this machine runs two clusters. Choose one:\n"
+                    + "  for 'torc cluster try', add  " + target + " "
+                    + (target.equals("--managers") ? trial.managers().connectString() : "127.0.0.1:" + trial.port())
+                    + "\n  for 'torc up', add           " + OPTION + " " + file);
+        }
     }
 
     private static @Nullable String removeOption(List<String> words) {
@@ -115,7 +139,14 @@ public final class OptionsFile {
     /** Returns no options on a machine that does not run {@code torc up}. */
     private static List<String> access(String target, UpOptions options, boolean isNamed) throws IOException {
         UpDirectory directory = new UpDirectory(options.directory);
+        if (target.equals("--dir")) {
+            return List.of("--dir=" + directory.root());
+        }
         if (!Files.isReadable(directory.peersFile())) {
+            List<String> problems = MachineProblems.read(directory.problems());
+            if (!problems.isEmpty()) {
+                throw new IOException("'torc up' has not joined a cluster yet.\n\n" + String.join("\n\n", problems));
+            }
             if (isNamed || !options.peers.isEmpty()) {
                 throw new IOException("cannot read " + directory.peersFile()
                         + ". Start 'torc up' first, and run this command as its user or as root");
@@ -127,7 +158,9 @@ public final class OptionsFile {
         List<String> words = new ArrayList<>(
                 target.equals("--managers")
                         ? List.of(
-                                "--managers=" + peers.managers(),
+                                "--managers="
+                                        + directory.generation().voters(peers).managers(),
+                                "--problems-file=" + directory.problems(),
                                 "--password-file=" + directory.managerPassword(),
                                 "--node-password-file=" + directory.adminPassword(),
                                 "--ask")

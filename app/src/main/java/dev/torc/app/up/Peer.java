@@ -48,9 +48,13 @@ record Peer(String host, int port) implements Comparable<Peer> {
         return port + 3;
     }
 
+    int electionPort() {
+        return port + INTERNAL_PORTS;
+    }
+
     /** Returns its entry in the managers' list. */
     String manager() {
-        return at(managerPort()) + ":" + (port + 4) + ":" + (port + INTERNAL_PORTS);
+        return at(managerPort()) + ":" + (port + 4) + ":" + electionPort();
     }
 
     String at(int anyPort) {

@@ -66,7 +66,7 @@ record PeerList(List<List<Peer>> seats) {
         return seats.size() / 2 + 1;
     }
 
-    boolean isSameCluster(PeerList other) {
+    boolean hasSameFounders(PeerList other) {
         return founders().equals(other.founders());
     }
 

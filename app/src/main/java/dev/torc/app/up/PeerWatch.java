@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -16,52 +14,54 @@ import java.util.stream.IntStream;
 final class PeerWatch {
     private static final int PROBE_MS = 1_000;
 
+    /** Machines that start together need no advice about lost ones. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final GreetingPort port;
     private final Membership membership;
-    private final Consumer<String> log;
-    private final Map<String, String> reported = new HashMap<>();
+    private final Notices notices;
+    private long quorumAtNs = System.nanoTime();
 
-    PeerWatch(GreetingPort port, Membership membership, Consumer<String> log) {
+    PeerWatch(GreetingPort port, Membership membership, Notices notices) {
         this.port = port;
         this.membership = membership;
-        this.log = log;
+        this.notices = notices;
     }
 
-    List<Answer> greetAll() {
-        List<Answer> answers = membership.peers().current().stream()
+    RollCall greetAll() {
+        RollCall roll = membership.hearAll(membership.peers().current().stream()
                 .gather(Gatherers.mapConcurrent(PeerList.MAX_SEATS, peer -> port.call(peer, membership.greeting())))
-                .toList();
-        answers.forEach(this::take);
-        return answers;
+                .toList());
+        for (int seat = 0; seat < roll.answers().size(); seat++) {
+            Answer answer = roll.answers().get(seat);
+            String objection = roll.objection(answer);
+            if (!objection.isEmpty()) {
+                notices.problem(
+                        "peer " + seat,
+                        "Waiting for " + answer.peer() + ": " + objection + (objection.endsWith("?") ? "" : "."));
+            } else if (notices.problem("peer " + seat, null)) {
+                notices.log("Reached " + answer.peer() + ".");
+            }
+        }
+        if (roll.hasQuorum()) {
+            quorumAtNs = System.nanoTime();
+        }
+        notices.problem("recovery", System.nanoTime() - quorumAtNs > PATIENCE_NS ? roll.recovery() : null);
+        notices.problem("rivals", roll.choice());
+        return roll;
     }
 
     /** Whether an address leads to this process, with a certificate that names it. */
-    boolean leadsHere(Peer self) {
+    boolean leadsHere(Peer self, RollCall roll) {
         Answer answer = port.call(self, membership.greeting());
-        if (!membership.isOwn(answer)) {
-            waitFor(
+        if (!roll.isOwn(answer)) {
+            notices.waitFor(
                     "self",
                     "this machine at " + self + ": "
                             + (answer.greeting() == null ? answer.problem() : "another machine answers there")
                             + ". --address sets its address.");
         }
-        return membership.isOwn(answer);
-    }
-
-    private void take(Answer answer) {
-        if (answer.greeting() instanceof Greeting other) {
-            membership.hear(other);
-        }
-        String objection = membership.objection(answer);
-        String peer = answer.peer().toString();
-        if (!objection.isEmpty()) {
-            waitFor(peer, peer + ": " + objection + (objection.endsWith("?") ? "" : "."));
-        } else if (reported.remove(peer) != null) {
-            log.accept("Reached " + peer + ".");
-        }
-        if (membership.hasOtherPassword(answer)) {
-            once("password " + peer, "Warning: " + peer + " has a different application password.");
-        }
+        return roll.isOwn(answer);
     }
 
     /** Reports the internal ports that a firewall blocks on peers that answer. */
@@ -75,31 +75,20 @@ final class PeerWatch {
                             .boxed()
                             .toList();
             if (!blocked.isEmpty()) {
-                waitFor(
+                notices.waitFor(
                         "ports " + peer,
                         peer + ": these ports are unreachable: " + blocked + ". Check its log and the firewall.");
             }
         }
     }
 
-    private static boolean isBlocked(Peer peer, int port) {
+    static boolean isBlocked(Peer peer, int port) {
         try (Socket probe = new Socket()) {
             probe.connect(new InetSocketAddress(peer.host(), port), PROBE_MS);
             return false;
         } catch (IOException e) {
             boolean isLeadersPort = port == peer.managerPort() + 1; // the others do not listen there
             return !(isLeadersPort && e instanceof ConnectException);
-        }
-    }
-
-    void waitFor(String topic, String what) {
-        once(topic, "Waiting for " + what);
-    }
-
-    /** Prints a line, unless it was the last one on its topic. */
-    void once(String topic, String line) {
-        if (!line.equals(reported.put(topic, line))) {
-            log.accept(line);
         }
     }
 }

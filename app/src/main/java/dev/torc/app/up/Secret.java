@@ -42,8 +42,17 @@ final class Secret {
                 sign(text).getBytes(StandardCharsets.UTF_8), signature.getBytes(StandardCharsets.UTF_8));
     }
 
-    String managerPassword() {
-        return password("managers");
+    String managerPassword(long generation) {
+        return password("managers" + suffix(generation));
+    }
+
+    /** The first {@link Generation} has no suffix, as in version 1.1. */
+    static String suffix(long generation) {
+        return generation == 0 ? "" : " of generation " + generation;
+    }
+
+    String metricsPassword() {
+        return password("metrics");
     }
 
     String adminPassword() {

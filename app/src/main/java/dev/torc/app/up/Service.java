@@ -1,16 +1,17 @@
 package dev.torc.app.up;
 
+import dev.torc.app.process.Heartbeat;
 import dev.torc.app.process.Lifeline;
+import dev.torc.app.process.LocalPorts;
 import dev.torc.app.process.Supervisor;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A manager, node or proxy that is started through the launcher, and whose log lines are passed on with its name. */
 final class Service implements Supervisor.Child {
@@ -22,24 +23,28 @@ final class Service implements Supervisor.Child {
     /** With TLS, ZooKeeper logs each port probe as a failed handshake. */
     private static final Pattern ROUTINE = Pattern.compile("^\\S+ (\\S+ )?INFO |handshake with session 0x0$");
 
-    private final String name;
+    private final Part part;
     private final List<String> arguments;
-    private final String javaOptions;
-    private final Consumer<String> log;
-    private final boolean isVerbose;
+    private final Configuration configuration;
+    private final Notices notices;
     private final Deque<String> lastLines = new ConcurrentLinkedDeque<>();
+    private volatile @Nullable InetSocketAddress adminAddress;
 
-    Service(String name, List<String> arguments, String javaOptions, boolean isVerbose, Consumer<String> log) {
-        this.name = name;
+    Service(Part part, List<String> arguments, Configuration configuration, Notices notices) {
+        this.part = part;
         this.arguments = arguments;
-        this.javaOptions = javaOptions;
-        this.isVerbose = isVerbose;
-        this.log = log;
+        this.configuration = configuration;
+        this.notices = notices;
     }
 
     @Override
     public String name() {
-        return name;
+        return part.toString();
+    }
+
+    /** Returns where the current process serves its metrics and health checks. */
+    @Nullable InetSocketAddress adminAddress() {
+        return adminAddress;
     }
 
     @Override
@@ -48,28 +53,44 @@ final class Service implements Supervisor.Child {
         if (launcher == null) {
             throw new IOException("'up' must be started by the 'torc' script");
         }
-        ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(
-                Stream.concat(Stream.of(launcher), arguments.stream()).toList()));
+        List<String> command = new ArrayList<>(arguments);
+        command.addFirst(launcher);
+        InetSocketAddress admin = configuration.adminAddress(part);
+        if (admin == null) {
+            // Chosen for each process, because another socket may have taken the last one's port.
+            admin = new InetSocketAddress("127.0.0.1", LocalPorts.anyFree());
+            command.addAll(
+                    List.of("--admin-bind", admin.getHostString(), "--admin-port", Integer.toString(admin.getPort())));
+        }
+        adminAddress = admin;
+        ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(command));
         builder.environment().put("TORC_NO_BUILD", "1");
-        builder.environment().merge("TORC_JAVA_OPTS", javaOptions, (users, own) -> own + " " + users);
+        builder.environment()
+                .merge(
+                        "TORC_JAVA_OPTS",
+                        new MemoryPlan(configuration.options()).javaOptions(part),
+                        (users, own) -> own + " " + users);
         Process process = builder.redirectErrorStream(true).start();
-        Thread.ofPlatform().name("log-" + name).daemon().start(() -> forward(process));
+        Thread.ofPlatform().name("log-" + part).daemon().start(() -> forward(process));
         return process;
     }
 
     private void forward(Process process) {
-        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                lastLines.add(line);
-                if (lastLines.size() > LINES_KEPT) {
-                    lastLines.poll();
-                }
-                if (isVerbose || !ROUTINE.matcher(line).find()) {
-                    log.accept("[" + name + "] " + line);
-                }
-            }
+        try {
+            new Heartbeat(process, Heartbeat.INTERVAL)
+                    .follow(this::forward, () -> notices.log("The " + part + " is frozen, and will be restarted."));
         } catch (IOException e) {
-            log.accept("The " + name + "'s log was cut off: " + e.getMessage());
+            notices.log("The " + part + "'s log was cut off: " + e.getMessage());
+        }
+    }
+
+    private void forward(String line) {
+        lastLines.add(line);
+        if (lastLines.size() > LINES_KEPT) {
+            lastLines.poll();
+        }
+        if (configuration.options().isVerbose || !ROUTINE.matcher(line).find()) {
+            notices.print("[" + part + "] " + line);
         }
     }
 

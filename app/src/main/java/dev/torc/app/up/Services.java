@@ -2,85 +2,92 @@ package dev.torc.app.up;
 
 import dev.torc.app.process.Supervisor;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** The three child processes of a machine. One thread uses this object. */
+/** The child processes of a machine in one {@link Generation}. One thread changes this object, and any may read it. */
 final class Services implements AutoCloseable {
-    /** A manager has no hot code, so the optimizing compiler would only take memory. */
-    private static final String MANAGER_JVM = "-XX:TieredStopAtLevel=1";
+    private record Child(Service service, Supervisor supervisor) {}
 
     private final Configuration configuration;
     private final UpDirectory directory;
-    private final Consumer<String> log;
+    private final Notices notices;
+    private final Map<Part, Child> running = new ConcurrentSkipListMap<>();
+    private List<String> managerArguments = List.of();
 
-    /** In the order in which they stop. */
-    private final Deque<Supervisor> running = new ArrayDeque<>();
-
-    private @Nullable Supervisor manager;
-
-    Services(Configuration configuration, Consumer<String> log) {
+    Services(Configuration configuration, Notices notices) {
         this.configuration = configuration;
         this.directory = configuration.directory();
-        this.log = log;
+        this.notices = notices;
     }
 
-    void start(PeerList peers) throws IOException {
-        configure(peers);
-        int id = peers.idOf(configuration.self());
-        if (id != 0) {
-            if (directory.claimManager(id, configuration.secret())) {
-                log.accept(
-                        "The secret or this machine's seat has changed, so its manager starts empty. The data is kept.");
+    /** Writes the configuration, and has the processes reload it. The manager starts, restarts or stops as needed. */
+    void configure(PeerList peers, Generation generation) throws IOException {
+        PeerList voters = generation.voters(peers);
+        int id = voters.idOf(configuration.self());
+        List<String> wanted = id == 0 ? List.of() : configuration.manager(voters);
+        if (!wanted.equals(managerArguments) && running.remove(Part.MANAGER) instanceof Child manager) {
+            if (id == 0) {
+                notices.log("This machine has been replaced, so its manager stops.");
             }
-            manager = start("manager", configuration.manager(peers), MANAGER_JVM);
+            manager.supervisor.close();
         }
-        start("node", List.of("server", directory.nodeConfig().toString()), "");
-        start("proxy", List.of("proxy", "@" + directory.proxyOptions()), "");
-    }
-
-    private Supervisor start(String name, List<String> arguments, String javaOptions) throws IOException {
-        running.addFirst(
-                new Supervisor(new Service(name, arguments, javaOptions, configuration.options().isVerbose, log), log));
-        return running.getFirst();
-    }
-
-    private void configure(PeerList peers) throws IOException {
         Files.createDirectories(directory.node());
-        UpDirectory.write(directory.nodeConfig(), configuration.node(peers));
-        UpDirectory.write(directory.proxyOptions(), configuration.proxy(peers));
-        directory.store(peers);
+        configuration.credentials().store(generation.number());
+        new NodeFile(configuration.options(), directory).write(configuration.node(voters));
+        UpDirectory.write(directory.proxyOptions(), configuration.proxy(voters));
+        directory.store(peers, generation);
+        running.values().forEach(child -> child.supervisor.reload());
+        if (id != 0) {
+            List<String> owners =
+                    configuration.credentials().ownerMarks(peers.idOf(configuration.self()), generation.number());
+            if (directory.claimManager(id, owners)) {
+                notices.log(
+                        "The manager's state is from before a recovery, or for another secret or seat, so the manager starts empty. The data is kept.");
+            }
+            managerArguments = wanted;
+            start(Part.MANAGER, wanted);
+        }
     }
 
-    /** Applies a replacement to the manager and the proxy, without restarting them. */
-    void readdress(PeerList peers) throws IOException {
-        if (manager != null && peers.idOf(configuration.self()) == 0) {
-            log.accept("This machine has been replaced, so its manager stops.");
-            manager.close();
-            running.remove(manager);
-            manager = null;
+    void startNodeAndProxy() throws IOException {
+        start(Part.NODE, List.of("server", directory.nodeConfig().toString()));
+        start(Part.PROXY, List.of("proxy", "@" + directory.proxyOptions()));
+    }
+
+    private void start(Part part, List<String> arguments) throws IOException {
+        if (!runs(part)) {
+            Service service = new Service(part, arguments, configuration, notices);
+            running.put(part, new Child(service, new Supervisor(service, notices::log)));
         }
-        configure(peers);
-        running.forEach(Supervisor::reload);
+    }
+
+    boolean runs(Part part) {
+        return running.containsKey(part);
+    }
+
+    @Nullable InetSocketAddress adminAddress(Part part) {
+        return running.get(part) instanceof Child child ? child.service.adminAddress() : null;
     }
 
     /** Makes sure that one failing child no longer takes down the others. */
     void persist() {
-        running.forEach(Supervisor::persist);
+        running.values().forEach(child -> child.supervisor.persist());
     }
 
     void requireAlive() throws IOException {
-        if (running.stream().anyMatch(child -> child.failure() != null)) {
+        if (running.values().stream().anyMatch(child -> child.supervisor.failure() != null)) {
             throw new IOException("a process cannot start; see its messages above");
         }
     }
 
     @Override
     public void close() {
-        running.forEach(Supervisor::close);
+        running.values().forEach(child -> child.supervisor.close());
+        running.clear();
     }
 }

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The files below {@code --dir}.
@@ -20,13 +21,19 @@ import java.util.Set;
  * <pre>
  * node/, manager/   their data
  * peers             "torc-peers 1", then the {@link PeerList}
+ * generation        "torc-generation 1", then the {@link Generation}, unless it is the first
+ * set-aside-TIME/   data that an adoption or {@code torc cluster rejoin} has replaced
+ * metrics-password  for the metrics on the admin port
  * password          for applications
  * admin-password    for the nodes' ports and the console
  * run/              the children's configuration, rewritten at every start
  * </pre>
  */
 record UpDirectory(Path root) {
-    private static final String HEADER = "torc-peers 1";
+    static final String DEFAULT = "/var/lib/torc";
+
+    private static final String PEERS_HEADER = "torc-peers 1";
+    private static final String GENERATION_HEADER = "torc-generation 1";
 
     UpDirectory {
         root = root.toAbsolutePath();
@@ -50,6 +57,22 @@ record UpDirectory(Path root) {
 
     Path adminPassword() {
         return root.resolve("admin-password");
+    }
+
+    Path metricsPassword() {
+        return root.resolve("metrics-password");
+    }
+
+    Path topology() {
+        return node().resolve("cluster-topology");
+    }
+
+    private Path generationFile() {
+        return root.resolve("generation");
+    }
+
+    Path problems() {
+        return root.resolve("run/problems");
     }
 
     Path managerPassword() {
@@ -86,46 +109,84 @@ record UpDirectory(Path root) {
         return lock;
     }
 
-    Optional<PeerList> peers() throws IOException {
-        if (Files.notExists(peersFile())) {
-            return Optional.empty();
+    boolean isInUse() throws IOException {
+        Path lock = root.resolve("run/lock");
+        if (!Files.isReadable(lock)) {
+            return false;
         }
-        List<String> lines = TextFile.read(peersFile())
-                .utf8()
-                .strip()
-                .lines()
-                .map(String::strip)
-                .toList();
-        try {
-            if (lines.size() != 2 || !lines.getFirst().equals(HEADER)) {
-                throw new IllegalArgumentException("unknown format");
-            }
-            return Optional.of(PeerList.decode(lines.getLast()));
-        } catch (IllegalArgumentException e) {
-            throw new IOException(peersFile() + " is damaged. Delete it to fetch the list from the other machines", e);
+        try (LockedFile free = LockedFile.tryOpen(lock, Set.of(StandardOpenOption.READ))) {
+            return free == null;
         }
     }
 
-    void store(PeerList peers) throws IOException {
-        write(peersFile(), HEADER + "\n" + peers.encode());
-        write(managersFile(), peers.join(Peer::manager));
+    Optional<PeerList> peers() throws IOException {
+        return read(peersFile(), PEERS_HEADER, PeerList::decode);
+    }
+
+    Generation generation() throws IOException {
+        return read(generationFile(), GENERATION_HEADER, Generation::decode).orElse(Generation.FIRST);
+    }
+
+    private static <T> Optional<T> read(Path file, String header, Function<String, T> decoder) throws IOException {
+        if (Files.notExists(file)) {
+            return Optional.empty();
+        }
+        List<String> lines =
+                TextFile.read(file).utf8().strip().lines().map(String::strip).toList();
+        try {
+            if (lines.size() != 2 || !lines.getFirst().equals(header)) {
+                throw new IllegalArgumentException("unknown format");
+            }
+            return Optional.of(decoder.apply(lines.getLast()));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + " is damaged. Delete it to fetch it from the other machines", e);
+        }
+    }
+
+    void store(PeerList peers, Generation generation) throws IOException {
+        if (generation.equals(Generation.FIRST)) {
+            Files.deleteIfExists(generationFile());
+        } else {
+            write(generationFile(), GENERATION_HEADER + "\n" + generation.encode());
+        }
+        write(peersFile(), PEERS_HEADER + "\n" + peers.encode());
+        write(managersFile(), generation.voters(peers).join(Peer::manager));
     }
 
     /**
-     * Deletes a manager's state that belongs to another seat or secret. The other managers restore it, or rebuild it
-     * from the nodes.
+     * Deletes a manager's state that belongs to another seat, secret or generation. The other managers restore it, or
+     * rebuild it from the nodes.
+     *
+     * @param owners see {@link Credentials#ownerMarks}
+     * @return whether state was deleted
      */
-    boolean claimManager(int id, Secret secret) throws IOException {
+    boolean claimManager(int id, List<String> owners) throws IOException {
         Path mark = manager().resolve("owner");
-        String owner = secret.sign("manager " + id);
         boolean isForeign =
-                Files.exists(mark) && !Files.readString(mark).strip().equals(owner);
+                Files.exists(mark) && !owners.contains(Files.readString(mark).strip());
         if (isForeign) {
-            TryPlan.delete(manager());
+            dropManager();
         }
         Files.createDirectories(manager());
-        write(mark, owner);
+        write(mark, owners.getFirst());
+        Path number = manager().resolve("myid");
+        if (Files.exists(number) && !Files.readString(number).strip().equals(Integer.toString(id))) {
+            // A sole manager has ID 1, and keeps its state when it returns to its seat.
+            Files.deleteIfExists(manager().resolve("identity"));
+            Files.delete(number);
+        }
         return isForeign;
+    }
+
+    /** Renames the state first, because ZooKeeper would not start from a part of it. */
+    void dropManager() throws IOException {
+        Path dropped = root.resolve("run/dropped-manager");
+        if (Files.exists(dropped)) {
+            TryPlan.delete(dropped);
+        }
+        if (Files.exists(manager())) {
+            TryPlan.delete(Files.move(manager(), dropped));
+        }
     }
 
     /** Replaces a file that only its owner may read, unless it has this text already. */

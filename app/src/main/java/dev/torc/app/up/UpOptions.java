@@ -23,13 +23,19 @@ final class UpOptions {
     Path secretFile = Path.of("/etc/torc/secret");
 
     @Option(names = "--dir", paramLabel = "DIR", description = "data directory (default: ${DEFAULT-VALUE})")
-    Path directory = Path.of("/var/lib/torc");
+    Path directory = Path.of(UpDirectory.DEFAULT);
 
     @Option(
             names = "--port",
             paramLabel = "N",
             description = "port for applications; the next five are internal (default: ${DEFAULT-VALUE})")
     int port = Peer.DEFAULT_PORT;
+
+    @Option(
+            names = "--admin-port",
+            paramLabel = "N",
+            description = "HTTP port for health checks and metrics; 0 disables it (default: --port plus 10000)")
+    @Nullable Integer adminPort;
 
     @Option(
             names = "--password-file",
@@ -83,13 +89,13 @@ final class UpOptions {
     @Option(
             names = "--proxy",
             paramLabel = "OPTION",
-            description = "an option of 'torc proxy', such as 'admin-port 9121'; repeatable")
+            description = "an option of 'torc proxy', such as 'memcached-port 11211'; repeatable")
     List<String> proxyOptions = List.of();
 
     @Option(
             names = "--manager",
             paramLabel = "OPTION",
-            description = "an option of 'torc manager', such as 'admin-port 9122'; repeatable")
+            description = "an option of 'torc manager', such as 'lost-data continue'; repeatable")
     List<String> managerOptions = List.of();
 
     @Option(names = "--verbose", description = "print all log lines, not only warnings")
@@ -110,6 +116,13 @@ final class UpOptions {
         }
         if (address() instanceof Peer own && own.port() != port) {
             throw new IllegalArgumentException("--address takes no port; use --port");
+        }
+        if (adminPort != null
+                && (adminPort < 0
+                        || adminPort > 65_535
+                        || adminPort >= port && adminPort <= port + Peer.INTERNAL_PORTS)) {
+            throw new IllegalArgumentException("--admin-port " + adminPort
+                    + " (expected: 0 to 65535, and neither --port nor one of the next five)");
         }
         Peer _ = replaced();
         return PeerList.of(peers.stream()

@@ -24,11 +24,38 @@ class MembershipTest {
     }
 
     private static Membership fresh(PeerList peers) {
-        return new Membership(peers, false, "me", "mark", () -> 0);
+        return machine("me", peers, "", 0);
+    }
+
+    /** @param nodes the IDs in its topology */
+    private static Membership machine(String name, PeerList peers, String nodes, long wallMs) {
+        Greeting.Holdings holdings =
+                new Greeting.Holdings(ClusterIdentity.decode(nodes), "mark", "marks", UpDirectory.DEFAULT);
+        return new Membership(peers, false, Generation.FIRST, name, () -> holdings, () -> wallMs);
+    }
+
+    private Membership machine(String name, String nodes) {
+        return machine(name, abc, nodes, 0);
     }
 
     private static Answer answer(String host, PeerList peers, long wallMs) {
-        return new Answer(peer(host), Greeting.decode(new Greeting(host, wallMs, "mark", peers).encode()), "", "");
+        return answer(machine(host, peers, "", wallMs));
+    }
+
+    private static Answer answer(Membership machine) {
+        Greeting sent = machine.greeting();
+        return new Answer(peer(sent.process()), Greeting.decode(sent.encode()), "", "");
+    }
+
+    /** Returns what a machine concludes if only it and some others are running. */
+    private static RollCall roll(Membership own, Membership... others) {
+        return own.hearAll(own.peers().current().stream()
+                .map(peer -> Stream.concat(Stream.of(own), Stream.of(others))
+                        .map(MembershipTest::answer)
+                        .filter(answer -> answer.peer().equals(peer))
+                        .findFirst()
+                        .orElse(Answer.failed(peer, "down")))
+                .toList());
     }
 
     private final PeerList abc = list("a", "b", "c");
@@ -52,10 +79,10 @@ class MembershipTest {
         Membership own = fresh(abc);
         List<Answer> answers =
                 List.of(answer("a", abc, 0), answer("b", abc, -3_600_000), answer("c", list("a", "c", "d"), 0));
-        assertThat(own.hasMajority(withoutC)).isTrue();
-        assertThat(own.hasMajority(answers)).isFalse();
-        assertThat(own.objection(answers.get(1))).contains("60 minutes behind");
-        assertThat(own.objection(answers.get(2))).contains("different peer list");
+        assertThat(own.hearAll(withoutC).mayStart()).isTrue();
+        assertThat(own.hearAll(answers).mayStart()).isFalse();
+        assertThat(own.hearAll(answers).objection(answers.get(1))).contains("60 minutes behind");
+        assertThat(own.hearAll(answers).objection(answers.get(2))).contains("different peer list");
     }
 
     @Test
@@ -65,6 +92,78 @@ class MembershipTest {
         assertThatThrownBy(() -> own.join(peer("d"), peer("x"), withoutC)).hasMessageContaining("expected: one of");
         own.join(peer("d"), peer("c"), withoutC);
         assertThat(own.peers().idOf(peer("d"))).isEqualTo(3);
+    }
+
+    @Test
+    void onlyTheClusterWithAMajorityServesUntilAnOperatorChooses() {
+        Membership a = machine("a", "new1,new2");
+        Membership b = machine("b", "new2,new3");
+        Membership c = machine("c", "old");
+
+        assertThat(roll(a, b, c).mayStart()).isTrue();
+        assertThat(roll(c, a, b).isOutvoted()).isTrue();
+        assertThat(roll(c, a, b).mayStart()).isFalse();
+        assertThat(roll(a, c).mayStart()).isFalse();
+        assertThat(roll(c, a, b).choice()).isEqualTo(roll(a, b, c).choice()).isEqualTo("""
+                The machines have the data of different clusters. Choose one.
+                  To keep the data of a:6379 and b:6379, run
+                    on c:6379: torc cluster rejoin
+                  To keep the data of c:6379, run
+                    on a:6379: torc cluster rejoin
+                    on b:6379: torc cluster rejoin""");
+    }
+
+    @Test
+    void anEmptyMachineBreaksNoTie() {
+        Membership a = machine("a", "");
+        Membership b = machine("b", "new");
+        Membership c = machine("c", "old");
+
+        assertThat(List.of(roll(a, b, c), roll(b, a, c), roll(c, a, b))).noneMatch(RollCall::mayStart);
+        assertThat(List.of(roll(a, c), roll(c, a))).allMatch(RollCall::mayStart);
+    }
+
+    @Test
+    void successorsWaitUntilTheSurvivorIsRecovered() {
+        Membership c = machine("c", "old");
+        Membership d = machine("d", "");
+        assertThat(roll(d, c).mayStart()).isFalse();
+        assertThat(roll(d, c).recovery()).isEqualTo(roll(c).recovery()).endsWith("on c:6379: torc cluster recover");
+        assertThat(roll(d).recovery()).isNull();
+
+        c.refound(peer("c"));
+        assertThat(List.of(roll(c), roll(d, c))).allMatch(RollCall::mayStart).noneMatch(RollCall::hasFollowers);
+
+        d.join(peer("d"), peer("a"), roll(d, c).answers());
+        c.hear(d.greeting());
+        assertThat(roll(c, d).hasFollowers()).isTrue();
+    }
+
+    @Test
+    void aRecoveryAppliesOnlyToItsOwnCluster() {
+        Membership c = machine("c", "old");
+        c.refound(peer("c"));
+
+        assertThat(machine("a", "old").hear(c.greeting()).generation()).isEqualTo(c.generation());
+        assertThat(machine("b", "new").hear(c.greeting()).generation()).isEqualTo(Generation.FIRST);
+    }
+
+    @Test
+    void newMachinesWaitForASingleOneToGrow() {
+        RollCall roll = roll(machine("b", ""), machine("c", ""), machine("a", list("a"), "old", 0));
+
+        assertThat(roll.mayStart()).isFalse();
+        assertThat(roll.objection(roll.answers().getFirst())).endsWith("restart it with --peers " + abc);
+    }
+
+    @Test
+    void aGreetingOfVersion11Counts() {
+        Answer old = new Answer(peer("b"), Greeting.decode("b 0 mark a:6379,b:6379,c:6379"), "", "");
+        Membership a = machine("a", "old");
+
+        assertThat(a.hearAll(List.of(answer(a), old, withoutC.getLast())).mayStart())
+                .isTrue();
+        assertThat(a.greeting().encode()).startsWith("a 0 mark a:6379,b:6379,c:6379 ");
     }
 
     @Test

@@ -360,6 +360,11 @@ public final class ClusterMember implements ServerCluster {
         Shard after = next.shardOf(id);
         file.note(next);
         if (before != null && after != null && !before.primary().equals(after.primary())) {
+            log.warn(
+                    "Failover in {}: {} is now the primary, in epoch {}",
+                    after.id(),
+                    next.primary(after).address(),
+                    after.epoch());
             decisions.after(Timing.TICK_NANOS, file::write);
         } else {
             file.write();

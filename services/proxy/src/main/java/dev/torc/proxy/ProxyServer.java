@@ -30,6 +30,7 @@ import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -91,7 +92,9 @@ public final class ProxyServer implements AutoCloseable {
         admin = settings.adminPort() == 0
                 ? null
                 : new AdminServer(
-                        addresses().getFirst().resolve().getHostAddress(),
+                        Objects.requireNonNullElse(
+                                settings.adminBind(),
+                                addresses().getFirst().resolve().getHostAddress()),
                         Math.max(0, settings.adminPort()),
                         new ProxyMetrics(state, loops.values(), budget::used)::text,
                         this::isReady,

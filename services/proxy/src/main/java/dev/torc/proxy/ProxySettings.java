@@ -2,6 +2,7 @@ package dev.torc.proxy;
 
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.transport.TlsConfig;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param memoryBytes memory for requests and replies on their way
  * @param tls the certificate that clients see; null for none
  * @param nodeTls TLS settings for connections to nodes; null if those are plain
+ * @param adminBind the admin port's address; null for the first in {@code bind}
  */
 public record ProxySettings(
         String bind,
@@ -27,7 +29,22 @@ public record ProxySettings(
         long memoryBytes,
         @Nullable TlsConfig tls,
         @Nullable TlsConfig nodeTls,
-        ClientSettings clients) {
+        ClientSettings clients,
+        @Nullable String adminBind) {
+    public ProxySettings(
+            String bind,
+            int port,
+            int tlsPort,
+            int memcachedPort,
+            int adminPort,
+            int loops,
+            long memoryBytes,
+            @Nullable TlsConfig tls,
+            @Nullable TlsConfig nodeTls,
+            ClientSettings clients) {
+        this(bind, port, tlsPort, memcachedPort, adminPort, loops, memoryBytes, tls, nodeTls, clients, null);
+    }
+
     boolean hasTls() {
         return tls != null || nodeTls != null;
     }
@@ -39,6 +56,7 @@ public record ProxySettings(
                 && tlsPort == running.tlsPort
                 && memcachedPort == running.memcachedPort
                 && adminPort == running.adminPort
+                && Objects.equals(adminBind, running.adminBind)
                 && loops == running.loops
                 && clients.hotKeys() == running.clients.hotKeys()
                 && hasTls() == running.hasTls();

@@ -1,6 +1,7 @@
 package dev.torc.terminal;
 
 import java.io.Console;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -41,6 +42,15 @@ public final class Terminal {
     /** Whether the input and the output of this process are a terminal. */
     public static boolean isInteractive() {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    }
+
+    /** Asks whether to continue, if there is a terminal. Throws unless the answer is yes. */
+    public static void confirm() throws IOException {
+        if (isInteractive()
+                && System.console() instanceof Console console
+                && !String.valueOf(console.readLine("Continue? [y/N] ")).strip().matches("(?i)y(es)?")) {
+            throw new IOException("cancelled; nothing was changed");
+        }
     }
 
     /** Returns the writer for the report. Callers must flush it. */

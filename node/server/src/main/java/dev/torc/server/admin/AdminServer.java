@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +32,7 @@ public final class AdminServer implements AutoCloseable {
     private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
     private static final String TEXT_TYPE = "text/plain; charset=utf-8";
     private static final int OK = 200;
+    private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;
     private static final int UNAVAILABLE = 503;
@@ -60,6 +62,18 @@ public final class AdminServer implements AutoCloseable {
      */
     public AdminServer(String bind, int port, Supplier<String> metricsText, BooleanSupplier ready, Logger log)
             throws IOException {
+        this(bind, port, metricsText, _ -> true, ready, log);
+    }
+
+    /** Serves metrics only to some requests, and asks the others for a password. */
+    public AdminServer(
+            String bind,
+            int port,
+            Supplier<String> metricsText,
+            Predicate<HttpExchange> mayReadMetrics,
+            BooleanSupplier ready,
+            Logger log)
+            throws IOException {
         this.log = log;
         try {
             http = HttpPorts.bind(bind, port);
@@ -69,7 +83,14 @@ public final class AdminServer implements AutoCloseable {
         }
         threads = Executors.newVirtualThreadPerTaskExecutor();
         http.setExecutor(threads);
-        serve("/metrics", exchange -> answer(exchange, OK, METRICS_TYPE, metricsText.get()));
+        serve("/metrics", exchange -> {
+            if (mayReadMetrics.test(exchange)) {
+                answer(exchange, OK, METRICS_TYPE, metricsText.get());
+            } else {
+                exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"torc\"");
+                answer(exchange, UNAUTHORIZED, TEXT_TYPE, "metrics need a password\n");
+            }
+        });
         serve("/health/live", exchange -> answer(exchange, OK, TEXT_TYPE, "live\n"));
         serveHealth("ready", ready);
         serve("/", exchange -> answer(exchange, NOT_FOUND, TEXT_TYPE, "see /metrics, /health/live, /health/ready\n"));

@@ -43,6 +43,7 @@ final class TextReading {
             entry("dev.torc.server.JvmProcess", KERNEL),
             entry("dev.torc.app.cluster.SupervisedPart", LOG),
             entry("dev.torc.app.up.UpDirectory", OWN),
+            entry("dev.torc.app.up.StoredData", OWN),
             entry("dev.torc.relay.LocalBroker", LOG),
             entry("dev.torc.app.TrainingManager", PIPE),
             entry("dev.torc.app.process.Lifeline", PIPE),

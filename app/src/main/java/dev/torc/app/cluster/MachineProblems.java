@@ -1,0 +1,40 @@
+package dev.torc.app.cluster;
+
+import dev.torc.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The problems that {@code torc up} has found on this machine, which the managers cannot know. Their file has the
+ * supervisor's process ID, and then a paragraph for each problem. A picocli mixin.
+ */
+public final class MachineProblems {
+    private static final String SEPARATOR = "\n\n";
+
+    @Option(names = "--problems-file", hidden = true)
+    private @Nullable Path file;
+
+    public static String encode(Collection<String> problems) {
+        return ProcessHandle.current().pid() + SEPARATOR + String.join(SEPARATOR, problems);
+    }
+
+    List<String> read() throws IOException {
+        return file == null ? List.of() : read(file);
+    }
+
+    /** Returns nothing if the supervisor has exited. */
+    public static List<String> read(Path file) throws IOException {
+        if (!Files.isReadable(file)) {
+            return List.of();
+        }
+        List<String> parts = List.of(TextFile.read(file).utf8().strip().split(SEPARATOR, -1));
+        boolean isCurrent = parts.getFirst().matches("\\d{1,18}")
+                && ProcessHandle.of(Long.parseLong(parts.getFirst())).isPresent();
+        return isCurrent ? parts.subList(1, parts.size()) : List.of();
+    }
+}

@@ -1,0 +1,15 @@
+package dev.torc.app.up;
+
+import java.util.Locale;
+
+/** A machine's child processes, in the order in which they stop. */
+enum Part {
+    PROXY,
+    NODE,
+    MANAGER;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

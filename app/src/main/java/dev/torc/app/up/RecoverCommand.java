@@ -1,0 +1,103 @@
+package dev.torc.app.up;
+
+import dev.torc.coordination.CoordinationSettings;
+import dev.torc.coordination.TlsFiles;
+import dev.torc.manager.ClusterObserver;
+import dev.torc.manager.ClusterReport;
+import dev.torc.nodes.NodeAccess;
+import dev.torc.nodes.Work;
+import dev.torc.topology.Request;
+import dev.torc.topology.Shard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+
+/** {@code torc cluster recover}. */
+@Command(
+        name = "recover",
+        description = "Rebuild a cluster of 'torc up' from this machine, after most machines are lost for good.",
+        footer = {
+            "",
+            "This machine then serves alone, until others start at the lost addresses or with --replace.",
+            "Writes that only the lost machines had are gone, even if those machines return."
+        })
+public final class RecoverCommand extends MachineCommand {
+    private static final long PATIENCE_S = 120;
+    private static final long POLL_MS = 500;
+
+    /** How long other survivors get to report their data, which may be newer. */
+    private static final long REPORTING_NS = TimeUnit.SECONDS.toNanos(10);
+
+    @Override
+    void run(UpDirectory directory) throws IOException {
+        confirm(
+                "Make sure that the missing machines are off, and not just unreachable. Writes that only they have will be lost.");
+        terminal.println(Order.RECOVER.give(directory));
+        try (ClusterObserver observer = observe(directory)) {
+            ClusterReport report = awaitSurvivors(observer);
+            for (Shard shard : report.topology().shards()) {
+                if (!report.state(shard).hasPrimary()
+                        && report.lostBytes(shard) >= 0
+                        && !report.requests().containsKey(shard.id())) {
+                    observer.request(shard.id(), new Request(Request.Kind.CONTINUE, ""));
+                }
+            }
+            if (!await(observer, ClusterReport::isServed, 3 * REPORTING_NS).isServed()) {
+                throw new IOException("the managers are back, but not every shard is. See torc cluster status");
+            }
+        }
+        terminal.println(
+                "The cluster serves again. Start 'torc up' on the lost machines' successors, with --replace if their addresses differ.");
+    }
+
+    private static ClusterObserver observe(UpDirectory directory) throws IOException {
+        TlsFiles tls = Files.exists(directory.tlsKeys())
+                ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted())
+                : null;
+        return new ClusterObserver(
+                new CoordinationSettings(
+                        directory
+                                .generation()
+                                .voters(directory.peers().orElseThrow())
+                                .managers(),
+                        "torc",
+                        NodeAccess.firstLine(directory.managerPassword()),
+                        tls,
+                        CoordinationSettings.DEFAULT_TIMEOUT_MILLIS),
+                null);
+    }
+
+    private ClusterReport awaitSurvivors(ClusterObserver observer) throws IOException {
+        await(observer, report -> report.topology().isFormed(), TimeUnit.SECONDS.toNanos(PATIENCE_S));
+        terminal.println("Waiting for the surviving nodes to load and report their data.");
+        await(observer, ClusterReport::isServed, REPORTING_NS);
+        return await(
+                observer,
+                report -> report.pulses().values().stream()
+                        .noneMatch(pulse -> pulse.health().isLoading()),
+                Long.MAX_VALUE);
+    }
+
+    /** Returns the last report, whether or not it meets the condition. The manager restarts when other peers join. */
+    private static ClusterReport await(ClusterObserver observer, Predicate<ClusterReport> condition, long withinNs)
+            throws IOException {
+        long startNs = System.nanoTime();
+        long answeredNs = startNs;
+        while (true) {
+            try {
+                ClusterReport report = observer.look();
+                answeredNs = System.nanoTime();
+                if (condition.test(report) || answeredNs - startNs > withinNs) {
+                    return report;
+                }
+            } catch (IOException e) {
+                if (System.nanoTime() - answeredNs > TimeUnit.SECONDS.toNanos(PATIENCE_S)) {
+                    throw new IOException("the manager does not answer; see the log of 'torc up'", e);
+                }
+            }
+            Work.pause(POLL_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.torc.app.up;
+
+import dev.torc.coordination.TlsFiles;
+import dev.torc.terminal.Problem;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A machine while its processes run in one {@link Generation}: what is checked after each round of greetings. */
+final class RunningMachine implements AutoCloseable {
+    /** A usual start takes less, so until then there is nothing to diagnose. */
+    private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(15);
+
+    private final Configuration configuration;
+    private final @Nullable TlsFiles tls;
+    private final Membership membership;
+    private final PeerWatch watch;
+    private final HealthPort health;
+    private final Notices notices;
+    private final Services services;
+    private PeerList peers;
+    private Generation generation;
+    private LocalView view;
+    private long diagnoseAtNs = System.nanoTime() + QUIET_NS;
+    private boolean hasProbed;
+    private boolean isReady;
+    private boolean isPlaced;
+
+    /** Whether the configuration files lack a change. */
+    private boolean isOutdated;
+
+    /** Whether the node and the proxy may not have the last change yet. */
+    private boolean isReaddressing;
+
+    RunningMachine(
+            Configuration configuration,
+            @Nullable TlsFiles tls,
+            Generation generation,
+            Membership membership,
+            PeerWatch watch,
+            HealthPort health,
+            Notices notices) {
+        this.configuration = configuration;
+        this.tls = tls;
+        this.generation = generation;
+        this.membership = membership;
+        this.watch = watch;
+        this.health = health;
+        this.notices = notices;
+        peers = membership.peers();
+        services = new Services(configuration, notices);
+        view = new LocalView(configuration, tls, generation.voters(peers));
+    }
+
+    /**
+     * Starts the processes. An empty node that joins an existing cluster waits until the managers know that cluster,
+     * because empty managers would otherwise form a new one with it.
+     */
+    void start(RollCall roll) throws IOException {
+        health.show(services);
+        services.configure(peers, generation);
+        if (roll.own().cluster().hasData() || roll.clusterToJoin().isEmpty()) {
+            services.startNodeAndProxy();
+        }
+    }
+
+    boolean isReady() {
+        return isReady;
+    }
+
+    /** @throws IOException if a process cannot start */
+    void step(RollCall roll) throws IOException {
+        services.requireAlive();
+        try {
+            follow(roll);
+            notices.problem("update", null);
+        } catch (IOException e) {
+            notices.problem("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
+        }
+        if (!services.runs(Part.NODE) && view.managedCluster().hasData()) {
+            services.startNodeAndProxy();
+        }
+        if (!isReady && view.isServing()) {
+            isReady = true;
+            health.admitClients(true);
+            notices.print("Ready at " + (tls == null ? "redis://" : "rediss://") + configuration.self()
+                    + " with the password in " + configuration.directory().password());
+        }
+        if (isReady) {
+            services.persist();
+        }
+        if (isReady && !isPlaced && view.succeedDeadNode()) {
+            isPlaced = true;
+            view.close();
+        }
+        if ((!isReady || !hasProbed) && System.nanoTime() - diagnoseAtNs > 0) {
+            watch.probePorts(roll.answers());
+            if (!isReady) {
+                notices.waitFor("cluster", view.diagnose());
+            }
+            hasProbed = true;
+            diagnoseAtNs = System.nanoTime() + QUIET_NS;
+        }
+    }
+
+    private void follow(RollCall roll) throws IOException {
+        isOutdated |= configuration.credentials().refresh(roll, notices);
+        Generation next = Collections.max(List.of(generation, roll.own().generation()));
+        if (configuration.self().equals(next.soleManager())
+                && roll.hasFollowers()
+                && view.managedCluster().hasData()) {
+            next = next.withAllManagers();
+        }
+        if (!roll.own().peers().equals(peers) || !next.equals(generation)) {
+            peers = roll.own().peers();
+            generation = next;
+            isOutdated = true;
+            notices.log("The peers are now " + peers + ".");
+        }
+        if (isOutdated) {
+            services.configure(peers, generation);
+            view.close();
+            view = new LocalView(configuration, tls, generation.voters(peers));
+            isOutdated = false;
+            isReaddressing = true;
+        }
+        // The founder's manager must be first in the election, or the empty ones would elect each other.
+        if (!generation.equals(membership.generation())
+                && !PeerWatch.isBlocked(
+                        configuration.self(), configuration.self().electionPort())) {
+            membership.advanceTo(generation);
+        }
+        if (isReaddressing && view.isServing() && view.managedCluster().hasData()) {
+            services.configure(peers, generation); // a proxy keeps its old list unless the managers answer
+            view.readdressNode();
+            view.close();
+            isReaddressing = false;
+        }
+        notices.problem(
+                "sole",
+                generation.soleManager() == null || roll.hasFollowers()
+                        ? null
+                        : generation.soleManager()
+                                + " runs the only manager. Start 'torc up' on the other peers, or on new machines with --replace.");
+    }
+
+    /** Prepares for a planned stop. */
+    void handOver() {
+        health.admitClients(false);
+        if (services.runs(Part.NODE)) {
+            view.handOver(notices::log);
+        }
+    }
+
+    @Override
+    public void close() {
+        health.admitClients(false);
+        notices.problem("sole", null);
+        view.close();
+        services.close();
+    }
+}

@@ -1,0 +1,141 @@
+package dev.torc.app.up;
+
+import dev.torc.settings.Settings;
+import dev.torc.storage.WholeFile;
+import dev.torc.topology.MalformedException;
+import dev.torc.topology.TopologyFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The data below {@code --dir}: a node's, or what {@code torc server} or Redis has left there. Thread-safe. */
+final class StoredData {
+    private final UpDirectory directory;
+    private final Path dump;
+    private final Path journal;
+    private final Path singleAof;
+
+    /** Stands for data that no cluster has yet, and conflicts with every other identity. */
+    private final ClusterIdentity unique =
+            new ClusterIdentity(Set.of(UUID.randomUUID().toString()));
+
+    private byte[] topology = {};
+    private ClusterIdentity formed = ClusterIdentity.NONE;
+
+    StoredData(UpDirectory directory, Settings node) {
+        this.directory = directory;
+        dump = directory.root().resolve(node.persistence.snapshotFile.value());
+        journal = directory.root().resolve(node.persistence.journalDirectory.value());
+        singleAof = directory.root().resolve("appendonly.aof");
+    }
+
+    synchronized ClusterIdentity identity() {
+        return isInCluster() ? formed : isStandalone() || Files.exists(adoptionMark()) ? unique : ClusterIdentity.NONE;
+    }
+
+    synchronized boolean isInCluster() {
+        try {
+            byte[] stored = Files.readAllBytes(directory.topology());
+            if (!Arrays.equals(stored, topology)) {
+                formed = ClusterIdentity.of(TopologyFormat.decode(stored));
+                topology = stored;
+            }
+        } catch (IOException | MalformedException _) {
+            // A new node has no such file, and the node reports a damaged one.
+        }
+        return formed.hasData();
+    }
+
+    /** Whether this machine's only data is that of a standalone server. */
+    synchronized boolean isStandalone() {
+        return !isInCluster() && !leftovers().isEmpty();
+    }
+
+    private List<Path> leftovers() {
+        return Stream.of(dump, journal, singleAof).filter(Files::exists).toList();
+    }
+
+    private Path adoptionMark() {
+        return directory.node().resolve("adopted");
+    }
+
+    /** Returns a warning about files that the cluster does not use, or null. */
+    @Nullable String unusedFiles() {
+        List<Path> files = leftovers();
+        if (files.isEmpty() || !isInCluster()) {
+            return null;
+        }
+        return "This cluster does not use " + files.getFirst() + ". Move it away"
+                + (files.contains(dump) ? ", after 'torc restore " + dump + "' if you want its keys." : ".");
+    }
+
+    /**
+     * Returns the newest of a standalone server's files.
+     *
+     * @throws IOException if a node cannot load it
+     */
+    Path adoptable() throws IOException {
+        Path newest = leftovers().getFirst();
+        for (Path other : leftovers()) {
+            if (lastChange(other).compareTo(lastChange(newest)) > 0) {
+                newest = other;
+            }
+        }
+        if (filesIn(newest).stream().anyMatch(file -> file.toString().endsWith(".aof"))) {
+            throw new IOException(
+                    newest + " is a Redis AOF, which Torc cannot load. Start Redis on it, and stop it with"
+                            + " SHUTDOWN SAVE, so that " + dump + " has all data. To start empty, move the AOF away");
+        }
+        return newest;
+    }
+
+    /** Gives a standalone server's newest data to the node. That step comes last, so a crash repeats the others. */
+    synchronized Path adopt() throws IOException {
+        Path newest = adoptable();
+        setAside(Stream.concat(leftovers().stream().filter(file -> !file.equals(newest)), Stream.of(directory.node())));
+        Files.createDirectories(directory.node());
+        UpDirectory.write(adoptionMark(), newest.toString());
+        WholeFile.syncName(Files.move(newest, directory.node().resolve(newest.getFileName())));
+        return newest;
+    }
+
+    /** Leaves this machine without data, and returns where the files are now. Its processes must have stopped. */
+    synchronized Path setAsideAll() throws IOException {
+        directory.dropManager();
+        Path target = setAside(Stream.concat(leftovers().stream(), Stream.of(directory.node())));
+        topology = new byte[0];
+        formed = ClusterIdentity.NONE;
+        return target;
+    }
+
+    private Path setAside(Stream<Path> files) throws IOException {
+        Path target = directory.root().resolve("set-aside-" + Instant.now().toEpochMilli());
+        for (Path file : files.filter(Files::exists).toList()) {
+            Files.move(file, Files.createDirectories(target).resolve(file.getFileName()));
+        }
+        return target;
+    }
+
+    private static FileTime lastChange(Path path) throws IOException {
+        FileTime last = FileTime.fromMillis(0);
+        for (Path file : filesIn(path)) {
+            last = Collections.max(List.of(last, Files.getLastModifiedTime(file)));
+        }
+        return last;
+    }
+
+    private static List<Path> filesIn(Path path) throws IOException {
+        try (Stream<Path> files = Files.walk(path.toRealPath(), 1)) {
+            return files.filter(Files::isRegularFile).toList();
+        }
+    }
+}
