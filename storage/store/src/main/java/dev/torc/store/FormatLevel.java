@@ -46,8 +46,14 @@ public final class FormatLevel {
     /** The level from which managers record their lineage, and rebuild lost state from the nodes. */
     public static final int LINEAGE = 5;
 
+    /** The level from which a node applies cluster-wide settings. Older ones retain and ignore them. */
+    public static final int CLUSTER_SETTINGS = 6;
+
+    /** The level from which collections can be stored compressed. */
+    public static final int COMPRESSED_COLLECTIONS = CLUSTER_SETTINGS;
+
     /** The level of this version. */
-    public static final int CURRENT = LINEAGE;
+    public static final int CURRENT = CLUSTER_SETTINGS;
 
     private FormatLevel() {}
 }
