@@ -20,6 +20,8 @@ final class Change {
 
     record Whole(long value) implements Value {}
 
+    record Unsigned(long bits) implements Value {}
+
     record Real(double value) implements Value {}
 
     /** A member's name as a map key. It is comparable, so that colliding names cannot make a map slow. */

@@ -70,6 +70,11 @@ final class Editor implements Edits {
     }
 
     @Override
+    public void replaceUnsigned(Place place, long bits) {
+        replace(place, new Change.Unsigned(bits));
+    }
+
+    @Override
     public void replace(Place place, double value) {
         if (!Double.isFinite(value)) {
             throw new IllegalArgumentException("number, " + value + " (expected: a finite one)");

@@ -29,6 +29,9 @@ public interface Edits {
 
     void replace(Place place, long value);
 
+    /** @param bits an integer from 2^63 to 2^64 - 1 */
+    void replaceUnsigned(Place place, long bits);
+
     /** @param value a finite number */
     void replace(Place place, double value);
 

@@ -118,6 +118,7 @@ final class Rewrite {
         long end = switch (value) {
             case Change.Bool(boolean bool) -> Flat.put(at, bool ? Format.TRUE : Format.FALSE, 0, 0);
             case Change.Whole(long integer) -> Flat.putInteger(at, integer);
+            case Change.Unsigned(long bits) -> Flat.put(at, Format.UNSIGNED, bits, Long.BYTES);
             case Change.Real(double real) -> Flat.putReal(at, real);
             case Change.Copy _ -> throw new AssertionError();
         };

@@ -67,9 +67,13 @@ enum Arithmetic {
         if (document.kind(match.node()) == JsonKind.INTEGER && operand.kind(operand.root()) == JsonKind.INTEGER) {
             BigInteger right = integer(operand, operand.root());
             if (this != RAISE || right.signum() >= 0) {
-                long result = apply(integer(document, match.node()), right);
-                edits.replace(match, result);
-                return Long.toString(result);
+                BigInteger result = apply(integer(document, match.node()), right);
+                if (isSigned(result)) {
+                    edits.replace(match, result.longValue());
+                } else {
+                    edits.replaceUnsigned(match, result.longValue());
+                }
+                return result.toString();
             }
         }
         double result = apply(document.real(match.node()), operand.real(operand.root()));
@@ -85,17 +89,24 @@ enum Arithmetic {
         return document.isBeyondLong(node) ? bits.add(BigInteger.ONE.shiftLeft(Long.SIZE)) : bits;
     }
 
-    private long apply(BigInteger left, BigInteger right) {
+    private static boolean isSigned(BigInteger number) {
+        return number.bitLength() < Long.SIZE;
+    }
+
+    /** The result may exceed the signed range only if an operand does. */
+    private BigInteger apply(BigInteger left, BigInteger right) {
         BigInteger result = switch (this) {
             case ADD -> left.add(right);
             case MULTIPLY -> left.multiply(right);
             // From the 64th power on, only -1, 0 and 1 do not overflow, and only the exponent's last bit matters.
             case RAISE -> left.pow(right.bitLength() <= 6 ? right.intValue() : Long.SIZE + (right.intValue() & 1));
         };
-        if (result.bitLength() >= Long.SIZE) {
+        boolean isUnsigned =
+                result.signum() > 0 && result.bitLength() == Long.SIZE && !(isSigned(left) && isSigned(right));
+        if (!isSigned(result) && !isUnsigned) {
             throw new CommandException(JsonErrors.OVERFLOW);
         }
-        return result.longValue();
+        return result;
     }
 
     private double apply(double left, double right) {
