@@ -423,7 +423,7 @@ class ConsolePageTest {
             browser.click("[aria-label=Compression] button");
             browser.until(
                     "document.querySelector('[aria-label=Compression] .sentence')?.textContent.includes('would save about')");
-            assertThat(texts("[aria-label=Compression] td")).contains("all strings");
+            assertThat(texts("[aria-label=Compression] td")).contains("all values");
         } finally {
             for (String tag : tags) {
                 ask(tag, "CONFIG", "SET", "maxmemory", field(before, "maxmemory"));

@@ -88,6 +88,9 @@ final class SlotFetch implements Runnable {
     private String problem = "";
     private boolean isFull;
 
+    /** The number of the source's {@link Notes#COMPRESSION}. */
+    private long sourceCompression;
+
     private @Nullable SlotWriter writer;
     private @Nullable RangeTarget target;
 
@@ -304,6 +307,8 @@ final class SlotFetch implements Runnable {
                 Notes.Note passing = new Notes.Note(change.db(), text, 0);
                 Objects.requireNonNull(writer).note(what.slots(), () -> keyspace.pass(passing));
             }
+        } else if (text.equals(Notes.COMPRESSION)) {
+            sourceCompression = change.number();
         } else if (!MarkNotes.isOne(change)) {
             patterns.follow(change);
             SharedNotes.take(server, change);
@@ -335,6 +340,9 @@ final class SlotFetch implements Runnable {
     }
 
     private void makeRoom(long bytes) throws IOException {
+        if (keyspace.compressionFor(sourceCompression != 0) instanceof Compression compression) {
+            compression.expectImport(sourceCompression, bytes);
+        }
         while (keyspace.compression() instanceof Compression compression
                 && compression.delaysImport(bytes)
                 && !stopped) {

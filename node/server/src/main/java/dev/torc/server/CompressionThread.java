@@ -32,6 +32,7 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
     private volatile @Nullable Thread thread;
     private volatile boolean isClosed;
     private long creditNs = MAX_CREDIT_NS;
+    private boolean hasLoggedInheritance;
 
     CompressionThread(ServerState server, Runnable giveWay) {
         this.server = server;
@@ -86,6 +87,7 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
                 if (startNs - tickedNs >= TICK_NS) {
                     tickedNs = startNs;
                     compression.tick();
+                    logInheritance(compression);
                 }
                 step(compression);
             } catch (RuntimeException e) {
@@ -97,9 +99,19 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
         }
     }
 
+    private void logInheritance(Compression compression) {
+        if (!hasLoggedInheritance && compression.mode() == Compression.Mode.NO && compression.isOn()) {
+            hasLoggedInheritance = true;
+            server.log()
+                    .warn(
+                            "Compressing despite 'compression no', because the data was compressed at its source and needs that to fit into maxmemory. Set 'compression yes' here too");
+        }
+    }
+
     private void step(Compression compression) {
         long startNs = threadCpuNs();
         boolean hasMore = compression.work(server.random());
+        compression.updateNote();
         creditNs -= threadCpuNs() - startNs;
         if (isAwaited.getAndSet(false)) {
             server.waitingForRoom().release();

@@ -140,6 +140,12 @@ public final class EntryPieces implements AutoCloseable {
         return this;
     }
 
+    /** Returns a record's SET, for a caller that supplies the value. */
+    public Change withoutValue(int db, long record) {
+        begin(db, record, 0, 0);
+        return whole;
+    }
+
     private boolean isBackwards() {
         return whole.type() == Record.EXPIRING_HASH;
     }

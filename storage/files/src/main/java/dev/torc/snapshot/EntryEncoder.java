@@ -71,8 +71,10 @@ final class EntryEncoder implements Encoder {
             return;
         }
         try (pieces) {
-            if (pieces.open(large)) {
-                pieces.all(effect -> file.add(asStored(effect, large.record()).history(block.largeHistory)));
+            if (compression.keepsCompressed() && Record.isCompressed(large.record())) {
+                file.add(asStored(large).history(block.largeHistory));
+            } else if (pieces.open(large)) {
+                pieces.all(effect -> file.add(effect.history(block.largeHistory)));
             } else if (!Objects.requireNonNull(keyspace.ssd())
                     .drop(SsdTier.place(large.partition(), large.db(), large.record()))) {
                 throw new IOException("a value on the SSD cannot be read");
@@ -80,16 +82,15 @@ final class EntryEncoder implements Encoder {
         }
     }
 
-    /** A compressed string is always a single piece. */
-    private Change asStored(Change effect, long record) {
-        if (!compression.keepsCompressed() || !Record.isCompressed(record)) {
-            return effect;
-        }
-        return effect.value(
-                Record.STRING,
-                effect.encoding() | EntryFile.COMPRESSED,
-                Record.valueAddress(record, Record.layout(record)),
-                Record.storedLength(record));
+    /** A compressed value is a single piece, however long it is. */
+    private Change asStored(Cut.Large large) {
+        long record = large.record();
+        return pieces.withoutValue(large.db(), record)
+                .value(
+                        Record.type(record),
+                        Record.encoding(record) | EntryFile.COMPRESSED,
+                        Record.valueAddress(record),
+                        Record.storedLength(record));
     }
 
     @Override

@@ -23,13 +23,18 @@ public final class EntryFile {
     static final String MAGIC = "TORCE";
     static final String SIGNATURE = MAGIC + "0001";
 
-    /** Version 2 may have dictionaries and compressed strings. It is written only if there are any. */
+    /** Version 2 adds dictionaries, and compressed strings of less than 256 KB. It is no longer written. */
     static final String SIGNATURE_2 = MAGIC + "0002";
 
-    /** The fact of version 2 that lists the IDs of the dictionaries, whose blocks follow in this order. */
+    /**
+     * Version 3 adds longer compressed strings, hashes and JSON documents. It is written only if values are compressed.
+     */
+    static final String SIGNATURE_3 = MAGIC + "0003";
+
+    /** The fact that lists the IDs of the dictionaries, whose blocks follow in this order. */
     static final String DICTIONARIES = "dictionaries";
 
-    /** The bit in a SET's encoding that marks a compressed string. */
+    /** The bit in a SET's encoding that marks a compressed value. */
     static final int COMPRESSED = 4;
 
     /** This and a database's number name the fact that tells about how many keys the database gets. */

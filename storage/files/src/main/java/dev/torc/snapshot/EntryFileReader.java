@@ -39,7 +39,7 @@ public final class EntryFileReader implements AutoCloseable {
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final Scratch stored;
     private final Scratch plain;
-    private boolean hasCompressedStrings;
+    private boolean hasCompressedValues;
     private long offset;
     private long blockOffset;
 
@@ -66,11 +66,11 @@ public final class EntryFileReader implements AutoCloseable {
         read(head.address(), EntryFile.HEADER_BYTES);
         String signature =
                 new MemoryRange().set(head.address(), EntryFile.HEADER_BYTES).toLatin1();
-        hasCompressedStrings = signature.equals(EntryFile.SIGNATURE_2);
-        if (!signature.equals(EntryFile.SIGNATURE) && !hasCompressedStrings) {
+        hasCompressedValues = signature.equals(EntryFile.SIGNATURE_2) || signature.equals(EntryFile.SIGNATURE_3);
+        if (!signature.equals(EntryFile.SIGNATURE) && !hasCompressedValues) {
             throw bad(
                     "signature " + signature.replaceAll("\\W", "?"),
-                    EntryFile.SIGNATURE + " or " + EntryFile.SIGNATURE_2);
+                    EntryFile.SIGNATURE + " to " + EntryFile.SIGNATURE_3);
         }
         EntryBlock first = block();
         long address = content(first);
@@ -85,13 +85,13 @@ public final class EntryFileReader implements AutoCloseable {
             String[] parts = line.split("=", 2);
             facts.put(parts[0], parts.length == 2 ? parts[1] : "");
         }
-        if (hasCompressedStrings != facts.containsKey(EntryFile.DICTIONARIES)) {
-            throw bad("signature " + signature, "version 2 exactly if the file lists dictionaries");
+        if (hasCompressedValues != facts.containsKey(EntryFile.DICTIONARIES)) {
+            throw bad("signature " + signature, "version 2 or 3 exactly if the file lists dictionaries");
         }
     }
 
-    boolean hasCompressedStrings() {
-        return hasCompressedStrings;
+    boolean hasCompressedValues() {
+        return hasCompressedValues;
     }
 
     /** Reads the dictionaries, which precede all effects. */
@@ -128,7 +128,7 @@ public final class EntryFileReader implements AutoCloseable {
                 Dictionaries own = new Dictionaries(_ -> {});
                 FileDictionaries dictionaries = new FileDictionaries(own)) {
             readDictionaries(dictionaries);
-            Codec codec = hasCompressedStrings ? own.take() : null;
+            Codec codec = hasCompressedValues ? own.take() : null;
             for (EntryBlock block = next(); block != null; block = next()) {
                 for (effects.of(content(block), block.length()); effects.hasNext(); ) {
                     to.take(checked(effects, check, dictionaries, codec));

@@ -42,7 +42,7 @@ public final class EntryFileWriter implements AutoCloseable {
         facts.forEach(
                 (name, value) -> lines.append(name).append('=').append(value).append('\n'));
         try (NativeBuffer signature = NativeBuffer.copyOf(
-                        facts.containsKey(EntryFile.DICTIONARIES) ? EntryFile.SIGNATURE_2 : EntryFile.SIGNATURE);
+                        facts.containsKey(EntryFile.DICTIONARIES) ? EntryFile.SIGNATURE_3 : EntryFile.SIGNATURE);
                 NativeBuffer text = NativeBuffer.copyOf(lines.toString())) {
             put(signature.address(), signature.size());
             block(EntryFile.FACTS, text.address(), text.size(), 0);

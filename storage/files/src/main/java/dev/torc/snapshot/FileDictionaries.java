@@ -28,7 +28,7 @@ final class FileDictionaries implements AutoCloseable {
 
     static boolean isCompressed(Change effect) {
         return effect.effect() == Change.Effect.SET
-                && effect.type() == Record.STRING
+                && Record.isCompressibleType(effect.type())
                 && (effect.encoding() & EntryFile.COMPRESSED) != 0;
     }
 
@@ -50,19 +50,19 @@ final class FileDictionaries implements AutoCloseable {
     }
 
     private static Change withValue(Change set, long value, int length) {
-        return set.value(Record.STRING, set.encoding() & ~EntryFile.COMPRESSED, value, length);
+        return set.value(set.type(), set.encoding() & ~EntryFile.COMPRESSED, value, length);
     }
 
     private Dictionary dictionaryOf(long trailer) {
         int id = StoredForm.dictionary(trailer);
         Dictionary found = id == 0 ? Dictionary.NONE : byFileId.get(id);
         if (found == null) {
-            throw new IllegalArgumentException("a compressed string needs dictionary " + id + ", which the file lacks");
+            throw new IllegalArgumentException("a compressed value needs dictionary " + id + ", which the file lacks");
         }
         return found;
     }
 
-    /** Returns an applier that passes compressed strings on either as they are, or plain. */
+    /** Returns an applier that passes compressed values on either as they are, or plain. */
     Replay.Applier before(Replay.Applier next, boolean keepsCompressed) {
         return (change, key, nowMs) -> {
             if (!isCompressed(change)) {

@@ -320,7 +320,7 @@ public final class HeldValue implements AutoCloseable {
     }
 
     private OpaqueBytes opaque() {
-        return new OpaqueView().open(record());
+        return new OpaqueView().open(partition, record());
     }
 
     private long extensionAddress() {

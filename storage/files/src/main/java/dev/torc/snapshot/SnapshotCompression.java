@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * How a snapshot writes compressed strings. A base snapshot keeps them as they are while compression is on, so that a
- * restart need not compress them again. All other files get plain strings. Either way, the snapshot holds on to the
+ * How a snapshot writes compressed values. A base snapshot keeps them as they are while compression is on, so that a
+ * restart need not compress them again. All other files get plain values. Either way, the snapshot holds on to the
  * dictionaries until it ends.
  */
 final class SnapshotCompression implements AutoCloseable {
@@ -19,7 +19,7 @@ final class SnapshotCompression implements AutoCloseable {
     static final String FACT = "torc-compressed";
 
     private final Keyspace keyspace;
-    private final boolean hasCompressedStrings;
+    private final boolean hasCompressedValues;
     private final boolean keepsCompressed;
     private List<Dictionary> retained;
 
@@ -27,9 +27,9 @@ final class SnapshotCompression implements AutoCloseable {
     SnapshotCompression(Keyspace keyspace, boolean isBase) {
         this.keyspace = keyspace;
         Compression compression = keyspace.compression();
-        hasCompressedStrings = compression != null && compression.stats().keys() > 0;
+        hasCompressedValues = compression != null && compression.stats().keys() > 0;
         keepsCompressed =
-                hasCompressedStrings && isBase && compression != null && compression.mode() != Compression.Mode.NO;
+                hasCompressedValues && isBase && compression != null && compression.mode() != Compression.Mode.NO;
         retained = compression == null ? List.of() : compression.dictionaries().retainAll();
     }
 
@@ -48,7 +48,7 @@ final class SnapshotCompression implements AutoCloseable {
                     EntryFile.DICTIONARIES,
                     retained.stream().map(each -> Integer.toString(each.id())).collect(Collectors.joining(",")));
         }
-        return hasCompressedStrings ? Map.of(FACT, "1") : Map.of();
+        return hasCompressedValues ? Map.of(FACT, "1") : Map.of();
     }
 
     /** Decompresses the value of a copied SET if the file needs that. */

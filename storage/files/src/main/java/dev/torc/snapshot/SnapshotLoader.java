@@ -126,7 +126,7 @@ public final class SnapshotLoader {
         if (reader.facts().containsKey(SnapshotCompression.FACT)) {
             keyspace.useCompression();
         }
-        if (!reader.hasCompressedStrings()) {
+        if (!reader.hasCompressedValues()) {
             new EntryFileLoader(keyspace, applier, afterEntry).load(reader, fileBytes, executor, workers, nowMs);
             return;
         }

@@ -41,7 +41,7 @@ class CompressedSnapshotTest {
         for (int i = 0; i < KEYS - 1; i++) {
             data.set(i % 2, "key:" + i, CachedRecords.json(1, i), i % 3 == 0 ? Data.NOW + i : Record.NEVER);
         }
-        data.set(0, "longest", "x".repeat(StoredForm.MAX_LENGTH), Record.NEVER);
+        data.set(0, "longest", "x".repeat((256 << 10) - 1), Record.NEVER);
         SplittableRandom random = new SplittableRandom(1);
         while (compression.work(random::nextLong)) {
             compression.tick();
@@ -138,6 +138,44 @@ class CompressedSnapshotTest {
         }
         assertThatThrownBy(() -> copy.load(file.toByteArray()))
                 .isInstanceOf(RdbFormatException.class)
-                .hasMessageContaining("damaged compressed string");
+                .hasMessageContaining("damaged compressed value");
+    }
+
+    private void addValuesOfVersion3() {
+        data.set(0, "page", "page".repeat(StoredForm.MAX_LENGTH / 4), Record.NEVER);
+        for (int length : List.of(500, 300_000)) {
+            long text = data.value("h".repeat(length));
+            data.edit(0, "hash:" + length, Record.HASH, Data.NOW, hash -> hash.put(text, 4, text, length));
+            String document = OpaqueSamples.document("[\"" + "d".repeat(length) + "\"]");
+            data.withKey(
+                    0,
+                    "document:" + length,
+                    Data.NOW,
+                    (partition, key, _) -> partition.set(
+                            0, key, Record.JSON, 0, data.value(document), document.length(), Record.NEVER, Data.NOW));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hashesDocumentsAndLongStringsSurviveBothKindsOfFile(boolean isBase) throws Exception {
+        addValuesOfVersion3();
+        Map<String, Data.Entry> plain = data.entries();
+        compression.drain();
+        assertThat(compression.stats().keys()).isEqualTo(KEYS + 5);
+
+        copy.loadAll(data.save(isBase ? Data.ENTRIES : Data.PLAIN));
+        assertThat(copy.entries()).isEqualTo(plain);
+        data.keyspace.check();
+    }
+
+    @Test
+    void theGoldenFileOfVersion3LoadsWithoutDecompressing() throws IOException {
+        addValuesOfVersion3();
+        loadAsBase(copy, Files.readAllBytes(Path.of("src/test/resources/dev/torc/snapshot/entries-3.golden")));
+
+        assertThat(copy.keyspace.useCompression().stats().keys()).isEqualTo(KEYS + 5);
+        copy.keyspace.check();
+        assertThat(copy.entries()).isEqualTo(data.entries());
     }
 }

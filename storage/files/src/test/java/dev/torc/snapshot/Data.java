@@ -3,6 +3,7 @@ package dev.torc.snapshot;
 import dev.torc.memory.Memory;
 import dev.torc.memory.PageHeap;
 import dev.torc.store.CollectionEditor;
+import dev.torc.store.CollectionView;
 import dev.torc.store.Keyspace;
 import dev.torc.store.PackedValue;
 import dev.torc.store.Partition;
@@ -103,7 +104,7 @@ final class Data implements AutoCloseable {
                 keyspace.walks().forEach(keyspace.partition(p), db, Long.MIN_VALUE, record -> {
                     long layout = Record.layout(record);
                     String name = Memory.toLatin1(Record.keyAddress(record, layout), Record.keyLength(layout));
-                    String value = !Record.hasCollection(record) ? string(record) : collection(d, record);
+                    String value = !Record.hasCollection(record) ? string(record) : collection(record);
                     entries.put(d + " " + name, new Entry(value, Record.expireAtMs(record, layout)));
                 });
             }
@@ -116,10 +117,10 @@ final class Data implements AutoCloseable {
                 Objects.requireNonNull(PackedValue.string(keyspace.partition(0), record)), StandardCharsets.ISO_8859_1);
     }
 
-    private String collection(int db, long record) {
+    private String collection(long record) {
         long layout = Record.layout(record);
         key.set(Record.keyAddress(record, layout), Record.keyLength(layout), keyspace.hasher());
-        return Collections.text(editor.open(db, key, Record.type(record), record, NOW));
+        return Collections.text(new CollectionView().open(keyspace.partitionOf(key), record));
     }
 
     /** Changes the key's collection; what else it has stays as it is. */

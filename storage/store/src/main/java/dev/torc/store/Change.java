@@ -309,7 +309,7 @@ public final class Change {
         return offset;
     }
 
-    /** Returns the trailer for the record if a SET's value is a compressed string, or else 0. */
+    /** Returns the trailer for the record if a SET's value is a compressed value, or else 0. */
     long trailer() {
         return trailer;
     }

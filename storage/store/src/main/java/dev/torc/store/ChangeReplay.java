@@ -147,11 +147,11 @@ public final class ChangeReplay {
         int db = partition.keyspace.inner(change.db());
         switch (change.effect()) {
             case SET -> {
-                requireValue(change);
                 if (change.trailer() != 0) {
                     partition.reporter.loaded(db, key, partition.compressed().load(db, key, change, extension, nowMs));
                     partition.extensions().deleteIfInvalidated(db, key, extension);
                 } else {
+                    requireValue(change);
                     partition.set(db, key, change, extension, nowMs);
                 }
                 AccessHistory.restore(partition, db, key, change.history(), nowMs);

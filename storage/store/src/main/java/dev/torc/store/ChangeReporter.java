@@ -155,7 +155,7 @@ final class ChangeReporter {
         reportSet(db, key, record, value, valueLength);
     }
 
-    /** Reports a compressed string from a base snapshot. There is no sink while that is loaded. */
+    /** Reports a compressed value from a base snapshot. There is no sink while that is loaded. */
     void loaded(int db, Key key, long record) {
         sampled.stored(db, key.hash(), record, false);
         reportIfLarge(db, key, Record.stringLength(record));

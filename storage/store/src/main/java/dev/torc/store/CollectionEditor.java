@@ -43,7 +43,7 @@ public final class CollectionEditor implements AutoCloseable {
     }
 
     /**
-     * Opens a collection.
+     * Opens a collection. A compressed one gets a new, plain record, so read with a {@link CollectionView} instead.
      *
      * @param of the key, whose bytes must not change until {@link #close}
      * @param ofType one of {@link Record}'s types of collections
@@ -55,7 +55,7 @@ public final class CollectionEditor implements AutoCloseable {
         partition = keyspace.partitionOf(of);
         db = inDb;
         type = ofType;
-        space.open(partition, inDb, ofType, record, nowMs);
+        space.open(partition, inDb, ofType, partition.compressed().inflate(inDb, key, record), nowMs);
         collection.open(Kind.of(ofType), keyspace.sink() == null ? null : log);
         sizeBefore = record == 0 ? Change.MISSING : collection.count();
         return collection;
@@ -93,6 +93,10 @@ public final class CollectionEditor implements AutoCloseable {
             partition.sampled.changed(db, key);
             if (collection.kind() == Kind.EXPIRING_HASH) {
                 partition.fields.noteExpiry(db, key.hash(), FieldExpiry.earliestMs(collection));
+            } else if (collection.count() > sizeBefore) {
+                partition.compressed().written(db, key.hash(), record);
+            } else {
+                partition.compressed().accessedInPart(db, key.hash(), record);
             }
         }
         space.close();

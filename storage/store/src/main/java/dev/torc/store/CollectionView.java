@@ -13,12 +13,14 @@ public final class CollectionView {
     private final View view = new View();
     private final Collection collection = new Collection(view, 0);
 
-    /** Opens the collection of a record, which must not be a string. */
+    /**
+     * Opens the collection of a record, which must not be a string. A compressed one is valid until the next one of its
+     * partition is opened.
+     */
     public Collection open(Partition partition, long record) {
-        long layout = Record.layout(record);
         view.of(
-                Record.valueAddress(record, layout),
-                Record.valueLength(layout),
+                partition.compressed().plainAddress(record),
+                Record.stringLength(record),
                 partition.collections.nodes(),
                 Nodes.LIVE);
         return collection.open(Kind.of(Record.type(record)), null);

@@ -1,20 +1,29 @@
 package dev.torc.store;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.Scratch;
 import dev.torc.store.compression.Codec;
 import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.StoredForm;
 import dev.torc.store.hashing.Key;
+import dev.torc.values.Collection;
+import dev.torc.values.CollectionHead;
+import dev.torc.values.Kind;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the strings of a partition between their plain and their compressed form. That is not a write: the journal,
+ * Changes the values of a partition between their plain and their compressed form. That is not a write: the journal,
  * listeners and the eviction state do not notice it. Guarded by the partition's lock.
  */
 final class CompressedValues {
     private final Partition partition;
     private final Keyspace keyspace;
+    private final PackedValue decompressed;
+    private @Nullable CollectionView trees;
+
+    /** Holds the value that was last unpacked for a reader without a buffer of its own. */
+    private final Scratch buffer;
 
     /** Null while compression is off. */
     @Nullable CompressionQueue queue;
@@ -27,6 +36,8 @@ final class CompressedValues {
     CompressedValues(Keyspace keyspace, Partition partition) {
         this.partition = partition;
         this.keyspace = keyspace;
+        this.decompressed = new PackedValue(keyspace.pages());
+        this.buffer = new Scratch(keyspace.pages());
     }
 
     void used(long hash, long record) {
@@ -35,10 +46,36 @@ final class CompressedValues {
         }
     }
 
-    void written(long hash, int length) {
-        if (queue != null) {
-            queue.written(hash, length);
+    /** Offers a new plain value of any type for compression. */
+    void written(int db, long hash, long record) {
+        if (keyspace.compression() != null && queue != null && db != keyspace.hidden()) {
+            queue.written(hash, record);
         }
+    }
+
+    /** Like {@link #written}, but the value stays plain while there is room, because more small accesses are likely. */
+    void accessedInPart(int db, long hash, long record) {
+        if (keyspace.compression() != null && queue != null && db != keyspace.hidden()) {
+            queue.accessedInPart(hash, record);
+        }
+    }
+
+    /** Returns the length of a value's plain bytes in one piece, or -1 if such values are never compressed. */
+    int compressibleLength(long record) {
+        if (!Record.isCompressibleType(Record.type(record)) || Record.isOffloaded(record)) {
+            return -1;
+        }
+        if (!LargeCollections.isLarge(record)) {
+            return Record.stringLength(record);
+        }
+        return CollectionHead.count(Kind.HASH, Record.valueAddress(record)) > StoredForm.MAX_FIELDS
+                ? -1
+                : (int) Math.min(tree(record).packedLength(), Integer.MAX_VALUE);
+    }
+
+    private Collection tree(long record) {
+        trees = trees == null ? new CollectionView() : trees;
+        return trees.open(partition, record);
     }
 
     void databasesSwapped() {
@@ -47,8 +84,31 @@ final class CompressedValues {
         }
     }
 
-    /** Returns the address of a string's plain bytes: in its record, or else in the codec. It needs no lock. */
-    long plainAddress(long record, Codec codec) {
+    /** Returns the address of a record's plain bytes. Those of a compressed one are valid until the next call. */
+    long plainAddress(long record) {
+        if (!Record.isCompressed(record)) {
+            return Record.valueAddress(record);
+        }
+        try (decompressed) {
+            int length = Record.stringLength(record);
+            long copy = buffer.room(length);
+            Memory.copy(decompressed.plainAddress(keyspace, record), copy, length);
+            return copy;
+        }
+    }
+
+    void releaseBuffer() {
+        buffer.close();
+    }
+
+    /** Returns the address of a value's {@link #compressibleLength} bytes, valid until the next call. */
+    long packedAddress(long record, Codec codec) {
+        if (LargeCollections.isLarge(record)) {
+            Collection hash = tree(record);
+            long packed = buffer.room(hash.packedLength());
+            hash.copyPacked(0, hash.count(), packed);
+            return packed;
+        }
         long value = Record.valueAddress(record);
         return Record.isCompressed(record)
                 ? codec.decompress(dictionaryOf(record), value, Record.storedLength(record))
@@ -62,16 +122,19 @@ final class CompressedValues {
     }
 
     /**
-     * Counts a read of a compressed record, and returns the record to read. A hot string becomes plain if it fits
-     * without an eviction. With compression off, any string does while there is plenty of room.
+     * Counts a read of a compressed record, and returns the record to read. A hot value becomes plain if it fits
+     * without an eviction. One that is read in part does while there is plenty of room, and with compression off any
+     * value does.
      *
      * @param mayReplace false if the caller still holds the record from an earlier lookup
      */
-    long forReading(int db, Key key, long record, boolean mayReplace) {
+    long forReading(int db, Key key, long record, boolean isInPart, boolean mayReplace) {
         reads++;
         KeyspaceMemory memory = keyspace.memory();
         long bytes = partition.memory().plainBytes(record);
-        boolean prefersPlain = queue == null ? memory.hasPlentyOfRoom(bytes) : queue.isHot(key.hash());
+        boolean prefersPlain = queue == null
+                ? memory.hasPlentyOfRoom(bytes)
+                : queue.isHot(key.hash()) || isInPart && queue.mayDefer(bytes);
         // A cache that evicts never has headroom. What this partition has yet to publish must still fit.
         long spareBytes = partition.stats().evicted() > 0 && memory.mayEvict(db, record)
                 ? memory.publishStep()
@@ -91,15 +154,25 @@ final class CompressedValues {
         if (record == 0 || !Record.isCompressed(record)) {
             return record;
         }
-        int length = Record.stringLength(record);
-        try (PackedValue plain = new PackedValue(keyspace.pages())) {
-            long target = copy(record, plain.of(partition, record).address(), length, Record.expireAtMs(record), 0);
-            partition.stringWritten(db, key, length);
-            return replace(db, key.hash(), record, target);
+        try (decompressed) {
+            return inflate(db, key, record, decompressed.plainAddress(keyspace, record));
         }
     }
 
-    /** Replaces a string by an equal one in {@link StoredForm}. */
+    /**
+     * Replaces a compressed record by its plain bytes. A hash stays packed until an edit, so its fields keep their
+     * order.
+     */
+    long inflate(int db, Key key, long record, long plain) {
+        int length = Record.stringLength(record);
+        long target = copy(record, plain, length, Record.expireAtMs(record), 0);
+        Objects.requireNonNull(keyspace.compression()).inflation.add((long) length - Record.storedLength(record));
+        replace(db, key.hash(), record, target);
+        accessedInPart(db, key.hash(), target);
+        return target;
+    }
+
+    /** Replaces a value by an equal one in {@link StoredForm}. */
     void store(int db, long hash, long record, long stored, int length) {
         store(db, hash, record, stored, length, Record.expireAtMs(record), 0);
     }
@@ -109,7 +182,7 @@ final class CompressedValues {
         return store(db, hash, record, Record.valueAddress(record), Record.storedLength(record), expireAtMs, room);
     }
 
-    /** Compresses a key's fresh copy of a compressed string, by reusing the source's bytes. */
+    /** Compresses a key's fresh copy of a compressed value, by reusing the source's bytes. */
     void copied(int db, Key key, long source) {
         long record = partition.findDeadOrAlive(db, key);
         if (record != 0) {
@@ -120,16 +193,16 @@ final class CompressedValues {
     /** Applies a SET from a base snapshot whose value is in {@link StoredForm}. The keyspace must have no sink. */
     long load(int db, Key key, Change set, long extension, long nowMs) {
         long record = partition.place(
-                db, key, Record.STRING, set.encoding(), set.valueLength(), set.expireAtMs(), extension, nowMs);
+                db, key, set.type(), set.encoding(), set.valueLength(), set.expireAtMs(), extension, nowMs);
         Memory.copy(set.value(), Record.valueAddress(record), set.valueLength());
-        Record.markCompressed(record, set.trailer());
+        Record.markCompressed(record, set.type(), set.trailer());
         count(record, 1);
         return record;
     }
 
     private long store(int db, long hash, long record, long stored, int length, long expireAtMs, int room) {
         long target = copy(record, stored, length, expireAtMs, room);
-        Record.markCompressed(target, StoredForm.trailerOf(stored, length));
+        Record.markCompressed(target, Record.type(record), StoredForm.trailerOf(stored, length));
         return replace(db, hash, record, target);
     }
 
@@ -141,7 +214,7 @@ final class CompressedValues {
 
     private long replace(int db, long hash, long record, long target) {
         count(target, 1);
-        count(record, -1);
+        partition.discardValue(record);
         partition.replace(db, hash, record, target);
         return target;
     }

@@ -4,7 +4,7 @@ import dev.torc.store.compression.Codec;
 import dev.torc.store.compression.Dictionaries;
 import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.Feedback;
-import dev.torc.store.compression.HotStrings;
+import dev.torc.store.compression.HotValues;
 import dev.torc.store.compression.Samples;
 import dev.torc.store.compression.StoredForm;
 import java.util.Optional;
@@ -17,13 +17,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transparent compression of cold strings. A keyspace has no such object until compression is first used.
+ * Transparent compression of cold strings, hashes and JSON documents. A keyspace has no such object until compression
+ * is first used.
  *
  * <h2>The usual path</h2>
  *
- * A write stores the plain string and adds its key to a {@link CompressionQueue}. A background thread calls
- * {@link #work}, which compresses queued strings unless they are {@linkplain HotStrings hot}, trains dictionaries, and
- * recompresses what earlier dictionaries hold. A read decompresses into a buffer and leaves the record as it is.
+ * A write stores the plain value and adds its key to a {@link CompressionQueue}. A background thread calls
+ * {@link #work}, which compresses queued values unless they are {@linkplain HotValues hot}, trains dictionaries, and
+ * recompresses what earlier dictionaries hold. A read decompresses into a buffer and leaves the record as it is. Values
+ * that are accessed in parts stay plain while there is room ({@link Inflation}).
  *
  * <h2>When memory is short</h2>
  *
@@ -32,11 +34,15 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Threads that load or replicate do the compression themselves ({@link #makeRoomForLoad}).
  *   <li>Imports, and writes that would be refused, wait while there is a {@linkplain #hasBacklog backlog}.
+ *   <li>Writes wait if decompressed values have taken their room ({@link #delaysWrite}).
  *   <li>Other writes evict as usual, because a cache must not stall.
  * </ul>
  *
  * A receiver trains its own dictionary, which may be slightly worse than the sender's. If the data still does not fit,
- * it is <em>squeezed</em>: recompressed at a stronger level until it does.
+ * it is <em>squeezed</em>: recompressed at a stronger level until it does, together with hot and skipped values.
+ *
+ * <p>A receiver does all this even with the mode NO if the data has a {@link CompressionNote}. It then keeps
+ * compressing until the data would fit in plain form, or the mode is set.
  *
  * <p>Thread-safe. Methods that compress take partition locks, so their caller must hold none.
  */
@@ -45,7 +51,7 @@ public final class Compression {
     public enum Mode {
         NO,
         YES,
-        /** For tests: every string is compressed before the next command, even if it is hot or grows. */
+        /** For tests: every value is compressed before the next command, even if it is hot or grows. */
         FORCED
     }
 
@@ -73,7 +79,7 @@ public final class Compression {
         }
     }
 
-    /** Imports and hot strings leave {@code maxmemory} divided by this free, so that they cause no eviction. */
+    /** Imports and hot values leave {@code maxmemory} divided by this free, so that they cause no eviction. */
     static final int HEADROOM_SHARE = 64;
 
     private static final int MAX_DICTIONARIES = 16;
@@ -85,6 +91,8 @@ public final class Compression {
     final AtomicInteger unfinished = new AtomicInteger();
 
     final Keyspace keyspace;
+    final Inflation inflation;
+    private final CompressionNote note;
     private final KeyspaceMemory memory;
     private final Host host;
     private final Dictionaries dictionaries;
@@ -94,9 +102,10 @@ public final class Compression {
     private final AtomicLong cpuNs = new AtomicLong();
     private volatile Mode mode = Mode.NO;
 
-    /** Whether partitions have queues. With the mode NO they do only while a load would not fit otherwise. */
+    /** Whether partitions have queues. With the mode NO they do only while the data would not fit otherwise. */
     private volatile boolean isActive;
 
+    private volatile boolean isSqueezeDue;
     private volatile boolean isSqueezing;
     private volatile boolean isEvicting;
 
@@ -114,6 +123,8 @@ public final class Compression {
         this.keyspace = keyspace;
         this.memory = keyspace.memory();
         this.host = host;
+        this.inflation = new Inflation(keyspace);
+        this.note = keyspace.compressionNote();
         dictionaries = new Dictionaries(memory::chargeDictionaries);
         dictionaries.give(dictionaries.take()); // fails now if zstd cannot be loaded
         squeeze = newPass();
@@ -127,8 +138,35 @@ public final class Compression {
     /** Strings that are compressed already stay so, whatever the mode. */
     public void mode(Mode to) {
         mode = to;
+        note.setInherited(false);
         tolerateExcess();
         activate(to != Mode.NO);
+    }
+
+    /** Whether new values are compressed, because of the mode or because inherited data needs it. */
+    public boolean isOn() {
+        return mode != Mode.NO || note.isInherited() && !memory.hasPlentyOfRoom(savedBytes());
+    }
+
+    long savedBytes() {
+        return keyspace.sum(partition -> partition.compressed().plainBytes - partition.compressed().storedBytes);
+    }
+
+    /** Records in the journal whether the data is compressed. Call it after {@link #work}. */
+    public void updateNote() {
+        note.update(isOn());
+    }
+
+    /** Prepares for importing so many bytes from a server whose {@link CompressionNote} has this number. */
+    public void expectImport(long noteNumber, long bytes) {
+        if (noteNumber != 0 && !memory.hasPlentyOfRoom(bytes)) {
+            if (noteNumber == CompressionNote.ON) {
+                note.setInherited(true);
+            }
+            if (!isActive) {
+                activate(true);
+            }
+        }
     }
 
     private void activate(boolean on) {
@@ -161,14 +199,14 @@ public final class Compression {
                 cpuNs.get());
     }
 
-    // ---- which strings are compressed
+    // ---- which values are compressed
 
     public boolean isForced() {
         return mode == Mode.FORCED;
     }
 
     boolean takesLength(int length) {
-        return length <= StoredForm.MAX_LENGTH && (length >= StoredForm.MIN_LENGTH || isForced());
+        return length <= StoredForm.MAX_LENGTH && length >= (isForced() ? 0 : StoredForm.MIN_LENGTH);
     }
 
     boolean keeps(int plainLength, int storedLength) {
@@ -179,9 +217,9 @@ public final class Compression {
         return memory.hasPlentyOfRoom(0) || dictionaries.count() > MAX_DICTIONARIES / 2;
     }
 
-    void tried(boolean hasShrunk) {
+    void tried(int length, boolean hasShrunk) {
         boolean wasResting = feedback.isResting();
-        feedback.tried(hasShrunk);
+        feedback.tried(length, hasShrunk);
         if (!hasShrunk) {
             incompressible.incrementAndGet();
         } else if (wasResting && !feedback.isResting()) {
@@ -193,8 +231,14 @@ public final class Compression {
 
     /** Does a piece of work, and returns whether more should follow immediately. One thread calls this. */
     public boolean work(LongSupplier random) {
+        if (isSqueezeDue) {
+            startSqueeze();
+        }
         if (!isActive) {
             return false;
+        }
+        if (inflation.isScanUrgent()) {
+            scanForDeferred();
         }
         if (isSqueezing && (squeeze == null || !memory.isShortOf(2 * headroom()))) {
             isSqueezing = false;
@@ -217,23 +261,40 @@ public final class Compression {
             squeeze = advance(cursor, true);
             return true;
         }
+        inflation.queuesDrained();
         return false;
+    }
+
+    private void scanForDeferred() {
+        unfinished.incrementAndGet(); // the backlog must not seem empty in between
+        try {
+            inflation.scanRequested();
+            forEachQueue(CompressionQueue::requestScan);
+        } finally {
+            unfinished.decrementAndGet();
+        }
     }
 
     /** Runs once per second, on the thread that calls {@link #work}. */
     public void tick() {
         boolean decays = ++ticks % TICKS_PER_DECAY == 0;
         forEachQueue(queue -> queue.tick(decays));
+        keyspace.forEachPartition(partition -> partition.compressed().releaseBuffer());
         dictionaries.freeUnused();
         long evicted = evictedKeys();
         isEvicting = evicted > evictedKeys;
         evictedKeys = evicted;
-        if (isActive && mode == Mode.NO && !hasBacklog() && !keyspace.isHeld(Keyspace.Hold.LOADING)) {
+        if (inflation.tick(hasBacklog())) {
+            scanForDeferred();
+        }
+        if (!isActive && isOn()) {
+            activate(true);
+        } else if (isActive && !isOn() && !hasBacklog() && !keyspace.isHeld(Keyspace.Hold.LOADING)) {
             activate(false);
         }
     }
 
-    /** Compresses all queued strings on the calling thread. */
+    /** Compresses all queued values on the calling thread. */
     public void drain() {
         while (compressQueued(false)) {
             Thread.onSpinWait();
@@ -258,7 +319,7 @@ public final class Compression {
         return new IndexCursor(keyspace.partition(0), keyspace.databases());
     }
 
-    /** Queues some strings for recompression. Returns where the pass continues, or null at its end. */
+    /** Queues some values for recompression. Returns where the pass continues, or null at its end. */
     private @Nullable IndexCursor advance(IndexCursor cursor, boolean isStrong) {
         Partition partition = cursor.partition();
         LongPredicate isWanted = record -> CompressionStep.isImprovable(record, dictionaries.current(), isStrong);
@@ -282,6 +343,12 @@ public final class Compression {
                     feedback.rejected(keyspace.flushes() == flushes ? training.sampleBytes() : 0);
                     return;
                 }
+                // The dictionary takes its memory before it saves any.
+                toleratedBytes = Math.max(
+                        toleratedBytes,
+                        Math.min(memory.usedBytes(), memory.maxmemory())
+                                + Dictionary.memoryBytes(better.get().dictionary().length)
+                                + headroom());
                 dictionaries.add(better.get().dictionary()).release();
                 feedback.adopted(training.sampleBytes(), better.get().misfitShare());
             }
@@ -334,7 +401,13 @@ public final class Compression {
 
     /** Whether work is waiting that may free memory. */
     public boolean hasBacklog() {
-        return isActive && (feedback.isTrainingDue() || unfinished.get() > 0 || isSqueezing || recompression != null);
+        return isSqueezeDue
+                || isActive
+                        && (inflation.isScanUrgent()
+                                || feedback.isTrainingDue()
+                                || unfinished.get() > 0
+                                || isSqueezing
+                                || recompression != null);
     }
 
     /** Lifts the CPU budget for a moment, because a client waits. */
@@ -352,9 +425,26 @@ public final class Compression {
                 || !memory.isShortOf(bytes + (memory.evictionPolicy().evicts() ? headroom() : 0))) {
             return false;
         }
+        inflation.recall();
         if (!hasBacklog()) {
-            startSqueeze();
+            requestSqueeze();
         }
+        return hasBacklog();
+    }
+
+    /** Whether so much was decompressed in a cache that has held all its keys that {@link #delaysWrite} may apply. */
+    public boolean isInflated() {
+        return isActive && !isEvicting && memory.maxmemory() != 0 && inflation.bytes() > headroom();
+    }
+
+    /**
+     * Whether a write to an {@linkplain #isInflated inflated} cache should wait for compression instead of evicting.
+     */
+    public boolean delaysWrite(long bytes) {
+        if (!memory.isShortOf(bytes + headroom())) {
+            return false;
+        }
+        inflation.recall();
         return hasBacklog();
     }
 
@@ -363,24 +453,51 @@ public final class Compression {
         if (isForced()) {
             drain();
         }
-        boolean mustFit = isActive || keyspace.isHeld(Keyspace.Hold.LOADING);
+        boolean mustFit = isActive || note.isPresent() || keyspace.isHeld(Keyspace.Hold.LOADING);
         if (keyspace.mayDelete() || !memory.isShortOf(mustFit ? 0 : -headroom())) {
             return;
         }
         if (!isActive) {
             activate(true);
         }
+        if (inflation.isScanUrgent()) {
+            scanForDeferred();
+        }
         while (memory.isShortOf(0) && compressQueued(false)) {
             Thread.onSpinWait();
         }
         toleratedBytes = memory.usedBytes() + headroom();
         if (memory.isShortOf(0) && !feedback.isResting()) {
-            startSqueeze();
+            requestSqueeze();
+        }
+    }
+
+    /** Called before a restarted or promoted server may evict. Takes no lock. */
+    void loadEnded() {
+        if ((isActive || note.isPresent()) && memory.isShortOf(headroom() / 4)) {
+            tolerateExcess();
+            isSqueezeDue = true;
+            host.hurry();
+        }
+    }
+
+    /** A squeeze runs at most once for each training, because another one would gain little. */
+    private void requestSqueeze() {
+        if (!isSqueezing && squeeze != null) {
+            isSqueezeDue = true;
         }
     }
 
     private void startSqueeze() {
-        isSqueezing = squeeze != null;
+        if (!isActive) {
+            activate(true);
+        }
+        forEachQueue(CompressionQueue::addHotAndSkipped);
+        if (squeeze == null) {
+            squeeze = newPass();
+        }
+        isSqueezing = true;
+        isSqueezeDue = false;
     }
 
     /** Lets compression, rather than eviction, deal with the data that is there now. */

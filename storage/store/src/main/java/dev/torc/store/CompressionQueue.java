@@ -1,29 +1,29 @@
 package dev.torc.store;
 
-import dev.torc.store.compression.HotStrings;
+import dev.torc.store.compression.HotValues;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a partition whose strings await compression. A ring holds their hashes. When it overflows, a scan of the
+ * The keys of a partition whose values await compression. A ring holds their hashes. When it overflows, a scan of the
  * index finds the rest, so nothing is forgotten and the memory is fixed. Guarded by the partition's lock.
  */
 final class CompressionQueue {
     private static final int SERVER_RING_ENTRIES = 1 << 18;
     private static final int PROBES_PER_TICK = 4;
-    private static final int WRITES_PER_PROBE = 512;
+    private static final int SKIPPED_BYTES_PER_PROBED = 512;
     private static final int SERVER_HOT_CELLS = 1 << 16;
 
     /** Their entries fit into the smallest ring, and take about ten microseconds to visit. */
     private static final int BUCKETS_PER_REFILL = 16;
 
-    /** Hot strings may take a partition's share of {@code maxmemory} divided by this. */
+    /** Hot values may take a partition's share of {@code maxmemory} divided by this. */
     private static final int HOT_SHARE = 16;
 
     private final Compression compression;
     private final Partition partition;
-    private final HotStrings hot;
+    private final HotValues hot;
     private final long[] ring;
     private long head;
     private long tail;
@@ -37,7 +37,10 @@ final class CompressionQueue {
     /**
      * While new data is incompressible, only the first few values of each second are tried, and a sample of the rest.
      */
-    private long probesLeft;
+    private int probesLeft;
+
+    /** The sample goes by bytes, so that it finds a few long values among many short ones. */
+    private long bytesUntilProbe;
 
     /** Whether values were passed over, and need a scan once the reason is gone. */
     private boolean hasSkipped;
@@ -49,7 +52,7 @@ final class CompressionQueue {
         this.partition = partition;
         int partitions = compression.keyspace.partitions();
         ring = new long[SERVER_RING_ENTRIES / partitions];
-        hot = new HotStrings(SERVER_HOT_CELLS / partitions, this::add);
+        hot = new HotValues(SERVER_HOT_CELLS / partitions, this::add);
         tick(false);
     }
 
@@ -58,15 +61,29 @@ final class CompressionQueue {
     void used(long hash, long record) {
         if (hot.samples()
                 && (Record.isCompressed(record) || !compression.feedback.isResting() && isPlainCandidate(record))) {
-            hot.count(hash, Record.stringLength(record));
+            hot.count(hash, partition.compressed().compressibleLength(record));
         }
     }
 
-    void written(long hash, int length) {
+    /** See {@link Inflation#hasRoomFor}. */
+    boolean mayDefer(long moreBytes) {
+        return !compression.isForced() && compression.inflation.hasRoomFor(moreBytes);
+    }
+
+    void accessedInPart(long hash, long record) {
+        if (!mayDefer(0)) {
+            written(hash, record);
+        } else if (isPlainCandidate(record) && !isHot(hash)) {
+            compression.inflation.defer();
+        }
+    }
+
+    void written(long hash, long record) {
+        int length = partition.compressed().compressibleLength(record);
         if (!compression.takesLength(length)) {
             return;
         }
-        if (compression.feedback.isResting() && --probesLeft < 0 && probesLeft % WRITES_PER_PROBE != 0) {
+        if (compression.feedback.isResting() && !probes(length)) {
             hasSkipped = true;
             return;
         }
@@ -78,11 +95,24 @@ final class CompressionQueue {
         }
     }
 
+    private boolean probes(int length) {
+        bytesUntilProbe -= length;
+        if (bytesUntilProbe > 0 && probesLeft == 0) {
+            return false;
+        }
+        probesLeft = Math.max(0, probesLeft - 1);
+        bytesUntilProbe = (long) SKIPPED_BYTES_PER_PROBED * length;
+        return true;
+    }
+
     boolean isHot(long hash) {
         return hot.isHot(hash) && !compression.isForced();
     }
 
     private void add(long hash) {
+        if (head != tail && ring[(int) (tail - 1) & ring.length - 1] == hash) {
+            return; // several edits in a row
+        }
         if (tail - head < ring.length) {
             ring[(int) tail++ & ring.length - 1] = hash;
         } else {
@@ -94,9 +124,8 @@ final class CompressionQueue {
     // ---- for the compressor
 
     boolean isPlainCandidate(long record) {
-        return !Record.hasTrailer(record)
-                && Record.type(record) == Record.STRING
-                && compression.takesLength(Record.stringLength(record));
+        return !Record.isCompressed(record)
+                && compression.takesLength(partition.compressed().compressibleLength(record));
     }
 
     /** Needs no lock. */
@@ -158,6 +187,12 @@ final class CompressionQueue {
         if (hasSkipped) {
             requestScan();
         }
+    }
+
+    /** Queues the values that were left plain to save CPU time. */
+    void addHotAndSkipped() {
+        hot.clear();
+        scanIfSkipped();
     }
 
     void databasesSwapped() {

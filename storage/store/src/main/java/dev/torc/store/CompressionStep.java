@@ -5,9 +5,7 @@ import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.Feedback;
 import dev.torc.store.compression.StoredForm;
 
-/**
- * Compresses the next few strings of a partition. The lock is held only to copy a string out and to swap it back in.
- */
+/** Compresses the next few values of a partition. The lock is held only to copy a value out and to swap it back in. */
 final class CompressionStep {
     /** A step takes about half a millisecond. */
     private static final int MAX_BYTES = 32 << 10;
@@ -81,9 +79,9 @@ final class CompressionStep {
 
     private void compress(CompressionQueue queue, int db, long hash, long record, boolean isFromWrite) {
         CompressedValues values = partition.compressed();
-        int length = Record.stringLength(record);
+        int length = values.compressibleLength(record);
         boolean isPlain = !Record.isCompressed(record);
-        codec.setInput(values.plainAddress(record, codec), length);
+        codec.setInput(values.packedAddress(record, codec), length);
         bytes += length;
         int stored;
         partition.unlock();
@@ -96,7 +94,7 @@ final class CompressionStep {
             return;
         }
         long now = candidate(queue, db, hash);
-        if (now == 0 || !codec.hasInput(values.plainAddress(now, codec), Record.stringLength(now))) {
+        if (now == 0 || !codec.hasInput(values.packedAddress(now, codec), values.compressibleLength(now))) {
             return; // whoever changed the value has queued it again
         }
         if (!dictionary.equals(compression.dictionaries().current())) {
@@ -116,7 +114,7 @@ final class CompressionStep {
             feedback.probed(Feedback.isMisfit(stored, without));
         }
         if (isFromWrite) {
-            compression.tried(compression.keeps(length, stored));
+            compression.tried(length, compression.keeps(length, stored));
         }
         return stored;
     }

@@ -107,17 +107,15 @@ final class DictionaryTraining implements AutoCloseable {
     }
 
     private void add(Partition partition, long record) {
-        if (record == 0
-                || Record.type(record) != Record.STRING
-                || Record.isOffloaded(record)
-                || Record.stringLength(record) < StoredForm.MIN_LENGTH) {
+        int length = record == 0 ? 0 : partition.compressed().compressibleLength(record);
+        if (length < StoredForm.MIN_LENGTH || length > StoredForm.MAX_LENGTH) {
             return;
         }
         int mark = (int) Record.hash(record, keyspace.hasher()) & 0xF_FFFF;
         if (!seen.get(mark)) {
             seen.set(mark);
             Samples to = mark % HELD_OUT_SHARE == 0 ? heldOut : training;
-            to.add(partition.compressed().plainAddress(record, codec), Record.stringLength(record));
+            to.add(partition.compressed().packedAddress(record, codec), length);
         }
     }
 

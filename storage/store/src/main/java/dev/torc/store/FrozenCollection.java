@@ -27,6 +27,7 @@ public final class FrozenCollection implements AutoCloseable {
     private final int view;
     private final Scratch headCopy;
     private final Scratch pieceCopy;
+    private final PackedValue plain;
     private final View whole = new View();
     private final Collection source = new Collection(whole, 0);
     private final View part = new View();
@@ -51,6 +52,7 @@ public final class FrozenCollection implements AutoCloseable {
         this.view = view;
         this.headCopy = new Scratch(pages);
         this.pieceCopy = new Scratch(pages);
+        this.plain = new PackedValue(pages);
     }
 
     /**
@@ -81,8 +83,8 @@ public final class FrozenCollection implements AutoCloseable {
     private static FrozenCollection inPlace(
             Partition partition, long record, int view, boolean backwards, PageHeap pages) {
         FrozenCollection made = new FrozenCollection(partition, Kind.of(Record.type(record)), view, pages);
-        made.value = Record.valueAddress(record);
-        made.valueLength = Record.valueLength(Record.layout(record));
+        made.value = made.plain.plainAddress(partition.keyspace, record);
+        made.valueLength = Record.stringLength(record);
         made.range(0, CollectionHead.count(made.kind, made.value), backwards);
         return made;
     }
@@ -181,6 +183,7 @@ public final class FrozenCollection implements AutoCloseable {
     public void close() {
         headCopy.close();
         pieceCopy.close();
+        plain.close();
         if (head != null) {
             partition.runLocked(() -> partition.collections.nodes().closeView(view));
         }

@@ -70,6 +70,8 @@ public final class Keyspace {
     private volatile boolean reportsDeadKeys;
     private volatile @Nullable SsdTier ssd;
     private volatile @Nullable Compression compression;
+    private final CompressionNote compressionNote = new CompressionNote(this);
+    private volatile boolean lacksZstd;
     private Compression.Host compressionHost = Compression.Host.NONE;
     private volatile @Nullable SlotSet keptSlots;
     private WholeDatabases whole = WholeDatabases.NONE;
@@ -214,7 +216,7 @@ public final class Keyspace {
      * take. May wait, so no lock may be held.
      */
     public void moveSurplus() {
-        if (compression instanceof Compression used) {
+        if (compressionFor(compressionNote.isPresent()) instanceof Compression used) {
             used.makeRoomForLoad();
         }
         SsdTier tier = ssd;
@@ -235,7 +237,7 @@ public final class Keyspace {
     }
 
     /**
-     * Prepares for compressed strings, without turning compression on.
+     * Prepares for compressed values, without turning compression on.
      *
      * @throws LinkageError if zstd cannot be loaded
      */
@@ -248,6 +250,22 @@ public final class Keyspace {
             compressionHost.start(used);
         }
         return used;
+    }
+
+    /** Returns {@link #compression()}, after preparing it if incoming data was compressed and zstd can be loaded. */
+    public @Nullable Compression compressionFor(boolean wasCompressed) {
+        if (wasCompressed && compression == null && memory.maxmemory() != 0 && !lacksZstd) {
+            try {
+                useCompression();
+            } catch (LinkageError e) {
+                lacksZstd = true; // the data stays plain, and KeyspaceMemory.excessWarning reports if it does not fit
+            }
+        }
+        return compression;
+    }
+
+    CompressionNote compressionNote() {
+        return compressionNote;
     }
 
     public synchronized void compressionHost(Compression.Host host) {
@@ -482,7 +500,9 @@ public final class Keyspace {
                 || !notesEditor.put(db, text, number)) {
             return false;
         }
-        if (isNewPattern) {
+        if (text.equals(Notes.COMPRESSION)) {
+            compressionNote.changed(number);
+        } else if (isNewPattern) {
             byte[] pattern = text.substring(Notes.MATCH.length()).getBytes(StandardCharsets.ISO_8859_1);
             for (Partition partition : partitions) {
                 partition.reporter.matched(pattern);
@@ -707,6 +727,9 @@ public final class Keyspace {
         int bit = 1 << why.ordinal();
         if ((why == Hold.REPLICA || why == Hold.LOADING) && isHeld(why)) {
             invalidations.mayBeBehind();
+            if (!on && compressionFor(compressionNote.isPresent()) instanceof Compression used) {
+                used.loadEnded();
+            }
         }
         holds = on ? holds | bit : holds & ~bit;
     }

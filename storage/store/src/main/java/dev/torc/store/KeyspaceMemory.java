@@ -68,6 +68,9 @@ public final class KeyspaceMemory {
     /** Part of the limit from which on eviction is prepared. */
     private static final double NEARLY_FULL = 0.9;
 
+    /** Beyond so many victims, a value from the SSD is not worth the room that it takes. */
+    private static final int OFFLOADS_PER_FETCH = 32;
+
     /** Time after which values are looked for again that can be offloaded, in milliseconds. */
     private static final long REST_MS = 50;
 
@@ -129,6 +132,11 @@ public final class KeyspaceMemory {
             bytes += partition.memory().usedBytes();
         }
         return bytes;
+    }
+
+    /** Like {@link #usedBytesNow}, but as if no value were compressed. */
+    public long plainBytesNow() {
+        return usedBytesNow() + (keyspace.compression() instanceof Compression used ? used.savedBytes() : 0);
     }
 
     /** Bytes of the pages that data lies in. */
@@ -424,6 +432,9 @@ public final class KeyspaceMemory {
      */
     private boolean evict(
             long bytes, long owed, int entriesMin, @Nullable Partition own, long nowMs, LongSupplier random) {
+        if (keyspace.ssd() instanceof SsdTier tier) {
+            tier.repayOverdraft();
+        }
         if (!keyspace.mayDelete() && (keyspace.ssd() == null || nowMs < nothingToMoveUntilMs)) {
             return mayExceed(bytes);
         }
@@ -464,6 +475,25 @@ public final class KeyspaceMemory {
             }
         }
         return true;
+    }
+
+    /**
+     * Moves values to the SSD until {@code bytes} more fit, and evicts no key. No lock may be held.
+     *
+     * @return whether the bytes fit
+     */
+    boolean offloadFor(long bytes, long nowMs, LongSupplier random) {
+        for (int i = 0; i < OFFLOADS_PER_FETCH && evictionPolicy.evicts() && isShortOf(bytes); i++) {
+            Partition partition = choose(null, random);
+            partition.lock();
+            try {
+                partition.victims.offloadOne(nowMs);
+                partition.memory().publishNow();
+            } finally {
+                partition.unlock();
+            }
+        }
+        return !isShortOf(bytes);
     }
 
     /**

@@ -92,6 +92,7 @@ final class LargeCollectionWriter {
         long record = partition.place(db, key, type, encoding, length, expireAtMs, extension, nowMs);
         Memory.copy(head, Record.valueAddress(record), length);
         partition.memory().publish();
+        partition.compressed().written(db, key.hash(), record);
         return record;
     }
 

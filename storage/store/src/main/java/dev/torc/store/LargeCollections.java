@@ -30,7 +30,7 @@ final class LargeCollections {
 
     /** Returns whether a record contains only the head of a collection. */
     static boolean isLarge(long record) {
-        return Record.hasCollection(record) && CollectionHead.isLarge(Record.valueAddress(record));
+        return Record.typeInHeader(record) != Record.STRING && CollectionHead.isLarge(Record.valueAddress(record));
     }
 
     /** Returns the size in bytes of the nodes that belong to a record, or 0. */

@@ -107,7 +107,20 @@ final class OffloadedValues {
         SsdTier tier = Objects.requireNonNull(keyspace.ssd());
         tier.blockingReads.increment();
         long slot = databases.indexForWriting(db).locateRecord(hash, record);
-        return tier.read(SsdTier.place(db, hash, record), value -> endRead(db, slot, hash, value));
+        long fetched = tier.read(SsdTier.place(db, hash, record), value -> endRead(db, slot, hash, value));
+        if (fetched != 0 && !keyspace.memory().isShortOf(0)) {
+            partition.compressed().written(db, hash, fetched);
+        }
+        return fetched;
+    }
+
+    /** Offers a value that has come back from this position, unless it was changed or compressed since. */
+    void offerForCompression(Place from) {
+        int db = keyspace.inner(from.db());
+        long slot = find(db, from, false);
+        if (slot != 0) {
+            partition.compressed().written(db, from.hash(), Index.recordAt(slot));
+        }
     }
 
     /** Ends a read like {@link #endRead}, if a key of this database still needs it. */
@@ -141,13 +154,26 @@ final class OffloadedValues {
         long record = Index.recordAt(slot);
         if (value != 0) {
             long expireAtMs = Record.expireAtMs(record);
-            return replace(db, slot, value, Record.ssdPosition(record), true, expireAtMs, 0);
+            long fetched = replace(db, slot, value, Record.ssdPosition(record), true, expireAtMs, 0);
+            if (keyspace.compression() != null) {
+                accountFor(db, hash, fetched);
+            }
+            return fetched;
         }
         Record.lose(record);
         if (!keyspace.mustStay(db, record)) {
             partition.evict(db, hash, slot);
         }
         return 0;
+    }
+
+    private void accountFor(int db, long hash, long fetched) {
+        partition.memory().publishNow();
+        if (keyspace.memory().isShortOf(0)) {
+            Objects.requireNonNull(keyspace.ssd()).overdraw(SsdTier.place(db, hash, fetched));
+        } else if (keyspace.memory().hasPlentyOfRoom(0)) {
+            partition.compressed().written(db, hash, fetched);
+        }
     }
 
     /** Copies a record whose value is offloaded, with another expiry time and surplus bytes for an extension. */

@@ -10,10 +10,12 @@ import dev.torc.values.opaque.OpaqueBytes;
 public final class OpaqueView {
     private final OpaqueBytes bytes = new OpaqueBytes();
 
-    /** Opens the value of a record, which must be opaque. Each call returns the same object. */
-    public OpaqueBytes open(long record) {
-        long layout = Record.layout(record);
-        return bytes.of(Record.valueAddress(record, layout), Record.valueLength(layout));
+    /**
+     * Opens the value of a record, which must be opaque. Each call returns the same object. A compressed value is valid
+     * until the next one of its partition is opened.
+     */
+    public OpaqueBytes open(Partition partition, long record) {
+        return bytes.of(partition.compressed().plainAddress(record), Record.stringLength(record));
     }
 
     /** Returns an empty buffer in the memory of a partition's keyspace, for a value's text. The caller closes it. */

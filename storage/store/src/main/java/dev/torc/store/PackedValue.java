@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides values in one piece, as the journal, dumps and {@link Partition#set} need them. Small values are read in
- * place, large collections are copied from their nodes, and strings are decompressed or read from the SSD. The object
+ * place, large collections are copied from their nodes, and others are decompressed or read from the SSD. The object
  * serves one value after another. Each is valid until the next one, or until something changes.
  */
 public final class PackedValue implements AutoCloseable {
@@ -65,7 +65,7 @@ public final class PackedValue implements AutoCloseable {
         return type == Record.SORTED_SET ? withDoubles() : this;
     }
 
-    /** Selects a string in {@link StoredForm}. The caller must keep its dictionary from being freed. */
+    /** Selects a value in {@link StoredForm}. The caller must keep its dictionary from being freed. */
     public PackedValue decompress(Keyspace keyspace, long stored, int storedLength) {
         lender = Objects.requireNonNull(keyspace.compression()).dictionaries();
         codec = codec == null ? lender.take() : codec;
@@ -75,7 +75,7 @@ public final class PackedValue implements AutoCloseable {
         return this;
     }
 
-    /** Returns the address of the plain bytes of a string that is in memory. */
+    /** Returns the address of the plain bytes of a value that is in memory. */
     long plainAddress(Keyspace keyspace, long record) {
         long stored = Record.valueAddress(record);
         return Record.isCompressed(record) ? decompress(keyspace, stored, Record.storedLength(record)).address : stored;

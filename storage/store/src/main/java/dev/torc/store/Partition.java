@@ -33,12 +33,13 @@ import org.jspecify.annotations.Nullable;
  * {@link ExtensionEditor}         changes tags, numbers and marks of values
  * {@link LargeCollections}        collections that are too large for one record
  * {@link LargeCollectionWriter}   stores, copies and moves them
+ * {@link EntryMoves}              copies and moves entries to other keys
  * {@link CollectionEditor}        changes collections in place; each user creates one
  * {@link ExpiryCrawler}           frees expired keys that no command asks for
  * {@link FieldExpiry}             frees fields of hashes that have expired
  * {@link VictimSearch}            evicts the entries that {@link Evictor} chooses; {@link AgeSweeper} updates their state
  * {@link OffloadedValues}         moves strings to the SSD and back
- * {@link CompressedValues}        compresses strings in place, and knows which are due
+ * {@link CompressedValues}        compresses values in place, and knows which are due
  * {@link PartitionTags}           knows entries whose tags were invalidated, and frees them
  * {@link PartitionMemory}         figures and compaction
  * {@link ChangeReporter}          reports to the sink and the {@link KeyListener}; {@link PartitionStats} has counters
@@ -74,6 +75,7 @@ public final class Partition extends PartitionCounters {
     final Keyspace keyspace;
     final Heap heap;
     final LargeCollections collections;
+    final LargeCollectionWriter largeWriter;
     final ExpiryCrawler crawler;
     final FieldExpiry fields;
     final VictimSearch victims;
@@ -93,7 +95,7 @@ public final class Partition extends PartitionCounters {
     private final PartitionMemory memory;
     private final StringEditor strings;
     private final ExtensionEditor extensions;
-    private final LargeCollectionWriter largeWriter;
+
     private final PartitionTags tags;
     private @Nullable CollectionEditor replayed;
     private @Nullable PartitionCut cut;
@@ -168,13 +170,6 @@ public final class Partition extends PartitionCounters {
 
     CompressedValues compressed() {
         return compressed;
-    }
-
-    /** Offers a plain string for compression. */
-    void stringWritten(int db, Key key, int length) {
-        if (keyspace.compression() != null && db != keyspace.hidden()) {
-            compressed.written(key.hash(), length);
-        }
     }
 
     OffloadedValues offloaded() {
@@ -481,9 +476,7 @@ public final class Partition extends PartitionCounters {
                 ? offered(key, value, valueLength, extension)
                 : 0;
         long record = place(db, key, type, encoding, valueLength, expireAtMs, extension, offered, nowMs);
-        if (type == Record.STRING) {
-            stringWritten(db, key, valueLength);
-        }
+
         try {
             // Report before the value is copied: the journal's atomic operation would have to wait for those writes.
             reporter.set(db, key, record, value, valueLength);
@@ -492,6 +485,7 @@ public final class Partition extends PartitionCounters {
                 Memory.copy(value, Record.valueAddress(record), valueLength);
             }
         }
+        compressed.written(db, key.hash(), record);
         return record;
     }
 
@@ -527,48 +521,6 @@ public final class Partition extends PartitionCounters {
         try (NativeBuffer copy = extension == 0 ? null : NativeBuffer.copyOf(Extension.toArray(extension))) {
             long kept = copy == null ? 0 : copy.address(); // the record is about to be freed
             setCollection(db, key, by.kind().number(), encoding, by, Record.expireAtMs(record), kept, nowMs);
-        }
-    }
-
-    /**
-     * Stores a copy of another key's entry, with its expiry time and extension.
-     *
-     * @param view the other key's {@linkplain ValueLookup#view view}; the caller also holds the lock of {@code source}
-     */
-    public void copy(Partition source, long view, int db, Key to, long nowMs) {
-        int type = Record.type(view);
-        int encoding = Record.encoding(view);
-        long layout = Record.layout(view);
-        long expireAtMs = Record.expireAtMs(view, layout);
-        long extension = Record.extension(view, layout);
-        if (LargeCollections.isLarge(view)) {
-            setCollection(
-                    db, to, type, encoding, new CollectionView().open(source, view), expireAtMs, extension, nowMs);
-            return;
-        }
-        try (PackedValue plain = Record.isCompressed(view) ? new PackedValue(keyspace.pages()) : null) {
-            long value = plain == null ? Record.valueAddress(view) : plain.plainAddress(keyspace, view);
-            setExtended(db, to, type, encoding, value, Record.stringLength(view), expireAtMs, extension, nowMs);
-            if (plain != null) {
-                compressed.copied(db, to, view); // only the journal needed the plain bytes
-            }
-        }
-    }
-
-    /**
-     * Moves an entry to another key, whose partition the caller has locked too. Within a partition, the nodes of a
-     * large collection are not copied.
-     *
-     * @param view the {@linkplain ValueLookup#view view} of the key {@code from}
-     */
-    public void move(int db, Key from, long view, int toDb, Key to, long nowMs) {
-        Partition target = keyspace.partitionOf(to);
-        if (target.number == number && LargeCollections.isLarge(view)) {
-            long moved = largeWriter.move(db, from, view, toDb, to, nowMs);
-            extensions.deleteIfInvalidated(toDb, to, Record.extension(moved));
-        } else {
-            target.copy(this, view, toDb, to, nowMs);
-            delete(db, from);
         }
     }
 

@@ -66,8 +66,7 @@ public final class PartitionMemory {
     }
 
     /**
-     * Like {@link #chunkBytes(long)}, but as if a compressed string were plain. That reveals nothing about other
-     * values.
+     * Like {@link #chunkBytes(long)}, but as if a compressed value were plain. That reveals nothing about other values.
      */
     public long plainBytes(long record) {
         if (!Record.isCompressed(record)) {

@@ -12,7 +12,7 @@ import dev.torc.values.opaque.OpaqueBytes;
  *
  * <pre>
  * offset 0        1 byte    bits 0-2 type (1..7), bit 3 an extension follows, bits 4-5 encoding, bits 6-7 expiry field;
- *                           bits 0-3 all 0 mark a free chunk, type 0 with bit 3 a string with a trailer
+ *                           bits 0-3 all 0 mark a free chunk, type 0 with bit 3 a value with a trailer
  * offset 1        1..5      key length, varint (7 bits a byte, least significant first)
  *                 1..5      value length, varint
  *                 0, 5, 8   expiry: none, milliseconds since 2020 (until 2054), Unix milliseconds, or 8 free bytes
@@ -28,6 +28,8 @@ import dev.torc.values.opaque.OpaqueBytes;
  *
  * <p>An {@linkplain dev.torc.values.opaque opaque value} has the bits of a string with encoding 3. The number of its
  * type is the value's first byte, which stays in the record when the value is offloaded.
+ *
+ * <p>A compressed record has its type in the trailer. A compressed hash is always packed, however long it is.
  *
  * <p>Records of at least {@value #ROOMY} bytes always have an expiry field, so EXPIRE never copies a large value.
  */
@@ -66,6 +68,8 @@ public final class Record {
 
     /** Types from this number up to 15 are {@linkplain dev.torc.values.opaque opaque}. Their encoding is 0. */
     public static final int FIRST_OPAQUE = 8;
+
+    public static final int JSON = FIRST_OPAQUE;
 
     /** The highest type that this version knows. */
     public static final int LAST_OPAQUE = 9;
@@ -108,6 +112,9 @@ public final class Record {
 
     /** Bit of the position on the SSD: the value was read since it was written there. */
     private static final int READ_SINCE = 4;
+
+    /** Where the trailer of a compressed record has the four bits of its type. */
+    private static final int TRAILER_TYPE_SHIFT = 16;
 
     private static final int TRAILER_FLAGS = 7;
 
@@ -256,7 +263,12 @@ public final class Record {
         }
     }
 
-    // ---- compressed strings
+    // ---- compressed values
+
+    /** Hashes with field TTLs are not, because every lookup reads their earliest expiry time. */
+    public static boolean isCompressibleType(int type) {
+        return type == STRING || type == HASH || type == JSON;
+    }
 
     /** Returns whether a record is compressed or on the SSD. */
     static boolean hasTrailer(long record) {
@@ -277,8 +289,8 @@ public final class Record {
         return valueLength(layout(record)) + (isCompressed(record) ? StoredForm.TRAILER_BYTES : 0);
     }
 
-    /** Turns a string record whose value is a {@link StoredForm} into a compressed one with this trailer. */
-    static void markCompressed(long record, long trailer) {
+    /** Turns a record whose value is a {@link StoredForm} into a compressed one with this trailer. */
+    static void markCompressed(long record, int type, long trailer) {
         long layout = layout(record);
         boolean isExtended = isExtended(record);
         long end = record + footprint(record, layout);
@@ -289,7 +301,9 @@ public final class Record {
             Memory.copy(rest, moved, end - rest);
         }
         Memory.putByte(record, Memory.getByte(record) & ~TYPE | WITH_TRAILER);
-        Memory.putLong(record + size(layout(record)), trailer & ~TRAILER_FLAGS | (isExtended ? TRAILER_EXTENDED : 0));
+        Memory.putLong(
+                record + size(layout(record)),
+                trailer & ~TRAILER_FLAGS | (long) type << TRAILER_TYPE_SHIFT | (isExtended ? TRAILER_EXTENDED : 0));
     }
 
     // ---- values on the SSD
@@ -319,8 +333,8 @@ public final class Record {
     }
 
     /**
-     * Returns the length of a string or an opaque value, even if offloaded, or of a collection's part in the record.
-     * Returns 0 for a missing key, whose record is 0.
+     * Returns the length of a string or an opaque value, even if offloaded, or of a collection's part in the record. A
+     * compressed value counts with its plain length. Returns 0 for a missing key, whose record is 0.
      */
     public static int stringLength(long record) {
         if (record == 0) {
@@ -391,10 +405,16 @@ public final class Record {
      * {@link #STREAM}, {@link #EXPIRING_HASH}, or one from {@link #FIRST_OPAQUE} on.
      */
     public static int type(long record) {
+        if (isCompressed(record)) {
+            return (int) (trailer(record) >>> TRAILER_TYPE_SHIFT) & 15;
+        }
         return isOpaque(record) ? opaqueType(record) : typeInHeader(record);
     }
 
-    /** Returns the type like {@link #type}, but {@link #STRING} for an opaque value. Reads only the first byte. */
+    /**
+     * Returns the type like {@link #type}, but {@link #STRING} for an opaque or compressed value. Reads only the first
+     * byte.
+     */
     static int typeInHeader(long record) {
         return Math.max(Memory.getByte(record) & TYPE, STRING);
     }
@@ -409,7 +429,7 @@ public final class Record {
 
     /** Returns whether a record has a collection. Strings and opaque values are plain bytes. */
     public static boolean hasCollection(long record) {
-        return (Memory.getByte(record) & COLLECTION) != 0;
+        return (Memory.getByte(record) & COLLECTION) != 0 || isCompressed(record) && type(record) == HASH;
     }
 
     public static boolean isOpaqueType(int type) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -43,6 +44,8 @@ public final class SsdTier extends SsdReader {
     private final LongSupplier random;
     final LongAdder blockingReads = new LongAdder();
     private final ReadOnceValues readOnce;
+    private final SsdOverdraft overdraft = new SsdOverdraft();
+    private final Consumer<Place> repayment = this::keepOrOffloadAgain;
 
     private final ValueLog.Owner owner = new ValueLog.Owner() {
         @Override
@@ -164,15 +167,48 @@ public final class SsdTier extends SsdReader {
 
     @Override
     protected void arrived(Place from, long value, boolean mayOffloadSoon) {
+        Place staying = null;
         if (value != 0) {
             offloadReadOnce(from.length());
-            keyspace.memory().makeRoom(from.length(), nowMs.getAsLong(), random);
-            if (mayOffloadSoon) {
-                readOnce.add(from);
+            if (keyspace.compression() == null) {
+                keyspace.memory().makeRoom(from.length(), nowMs.getAsLong(), random);
+            } else {
+                // One plain value may displace hundreds of compressed ones, so none of them is evicted for it.
+                repayOverdraft();
+                keyspace.memory().offloadFor(from.length(), nowMs.getAsLong(), random);
             }
+            staying = mayOffloadSoon ? readOnce.add(from) : from;
         }
         Partition partition = keyspace.partitionOf(from.hash());
         partition.runLocked(() -> partition.offloaded().arrived(keyspace.inner(from.db()), from, value));
+        if (staying != null
+                && keyspace.compression() != null
+                && !keyspace.memory().isShortOf(0)) {
+            offerForCompression(staying);
+        }
+    }
+
+    /** Called under the partition's lock for a fetched value that exceeds {@code maxmemory}. */
+    void overdraw(Place from) {
+        overdraft.add(from);
+    }
+
+    /** Frees the memory that fetched values took beyond the limit, without evicting a key. No lock may be held. */
+    void repayOverdraft() {
+        overdraft.repay(repayment);
+    }
+
+    private void keepOrOffloadAgain(Place place) {
+        if (keyspace.memory().offloadFor(0, nowMs.getAsLong(), random)
+                || !locked(place, values -> values.offloadAgain(this, place))) {
+            offerForCompression(place);
+        }
+    }
+
+    /** A compressed value forgets its place on the SSD, so those that will leave again soon are not offered. */
+    private void offerForCompression(Place place) {
+        Partition partition = keyspace.partitionOf(place.hash());
+        partition.runLocked(() -> partition.offloaded().offerForCompression(place));
     }
 
     /** Sends the oldest {@link ReadOnceValues} back to the SSD while memory lacks so many bytes. */

@@ -17,6 +17,9 @@ public final class StringEditor {
     /** Maximum number of surplus bytes that a growing string gets for later appends. */
     public static final int APPEND_ROOM_MAX = 1 << 20;
 
+    /** A write of less than a string's length divided by this is an access in part. */
+    private static final int PART_SHARE = 4;
+
     private final Partition partition;
 
     StringEditor(Partition partition) {
@@ -57,7 +60,11 @@ public final class StringEditor {
         }
         Memory.copy(bytes, value + offset, length);
         Extension.forgetUnique(Record.extension(target));
-        partition.stringWritten(db, key, Math.max(oldLength, offset + length));
+        if (length < oldLength / PART_SHARE) {
+            partition.compressed().accessedInPart(db, key.hash(), target);
+        } else {
+            partition.compressed().written(db, key.hash(), target);
+        }
         partition.reporter.setRange(db, key, record == 0 ? Change.MISSING : oldLength, offset, bytes, length);
         return target;
     }
@@ -70,12 +77,13 @@ public final class StringEditor {
      * @return the record
      */
     public long patch(int db, Key key, long record, long patch, int length) {
-        int oldLength = Record.valueLength(Record.layout(record));
+        int oldLength = Record.stringLength(record);
         int newLength = Patch.valueLength(patch);
-        long target = own(db, key, record, newLength);
+        long target = own(db, key, partition.compressed().inflate(db, key, record), newLength);
         long value = Record.valueAddress(target);
         Memory.fill(value + oldLength, newLength - oldLength, 0);
         Patch.apply(patch, length, value);
+        partition.compressed().accessedInPart(db, key.hash(), target);
         partition.reporter.patch(db, key, target, oldLength, patch, length);
         return target;
     }
@@ -107,7 +115,7 @@ public final class StringEditor {
      */
     public long setValue(int db, Key key, long found, int encoding, long value, int valueLength) {
         long record = partition.compressed().inflate(db, key, found);
-        partition.stringWritten(db, key, valueLength);
+
         boolean mustStay = mustStay(db, key, record);
         if (!mustStay) {
             Record.forgetSsd(record);
@@ -129,6 +137,7 @@ public final class StringEditor {
         long targetLayout = Record.layout(target);
         Memory.copy(value, Record.valueAddress(target, targetLayout), valueLength);
         Extension.forgetUnique(Record.extension(target, targetLayout));
+        partition.compressed().written(db, key.hash(), target);
         partition.reporter.set(db, key, target, Record.valueAddress(target, targetLayout), valueLength);
         return target;
     }

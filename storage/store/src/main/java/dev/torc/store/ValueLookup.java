@@ -2,6 +2,9 @@ package dev.torc.store;
 
 import dev.torc.store.Partition.Access;
 import dev.torc.store.hashing.Key;
+import dev.torc.values.Collection;
+import dev.torc.values.Kind;
+import dev.torc.values.View;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,13 +20,16 @@ import java.util.function.BooleanSupplier;
  *
  * <p>A view is a record whose bytes are read through {@link #address}. It takes no memory, and stays valid until the
  * command changes the key or looks it up for modification. A command may hold any number of views, but the bytes of
- * only two at a time. Viewing a hot string makes it plain if there is room ({@link CompressedValues#forReading}).
+ * only two at a time. Viewing a hot value makes it plain if there is room ({@link CompressedValues#forReading}).
  */
 public final class ValueLookup {
     private final Keyspace keyspace;
     private final BooleanSupplier mayRerun;
     private final PackedValue first;
     private final PackedValue second;
+    private final View hashBytes = new View();
+    private final Collection hash;
+    private boolean readsPart;
 
     /** A Bloom filter of the keys whose compressed records the command holds, and which must not be replaced. */
     private long viewed;
@@ -34,11 +40,18 @@ public final class ValueLookup {
         this.mayRerun = mayRerun;
         this.first = new PackedValue(keyspace.pages());
         this.second = new PackedValue(keyspace.pages());
+        this.hash = new Collection(hashBytes, keyspace.hasher().valueSeed());
     }
 
     /** Invalidates all views, because another command begins. */
     public void releaseViews() {
         viewed = 0;
+        readsPart = false;
+    }
+
+    /** Declares that the command reads only a small part of its value, which should stay plain while there is room. */
+    public void expectPartialRead() {
+        readsPart = true;
     }
 
     /** Returns a read-only view of a key's value, or 0 if the key is missing. */
@@ -47,24 +60,29 @@ public final class ValueLookup {
         if (record == 0 || !Record.hasTrailer(record)) {
             return record;
         }
-        return Record.isCompressed(record) ? viewCompressed(db, key, record) : fetch(db, key, record, access);
+        return Record.isCompressed(record) ? viewCompressed(db, key, record, access) : fetch(db, key, record, access);
     }
 
-    /** Returns a key's record with its plain value inside, or 0 if the key is missing. */
-    public long toModify(int db, Key key, long nowMs, Access access) {
+    /**
+     * Returns a key's record with its plain value inside, or 0 if the key is missing. A value of another type is left
+     * as it is.
+     */
+    public long toModify(int db, Key key, int type, long nowMs, Access access) {
         Partition partition = keyspace.partitionOf(key);
         long record = partition.find(db, key, nowMs, access);
-        if (record == 0 || !Record.hasTrailer(record)) {
+        if (record == 0 || !Record.hasTrailer(record) || Record.type(record) != type) {
             return record;
         }
         return Record.isCompressed(record)
-                ? partition.compressed().inflate(db, key, record)
+                ? partition.compressed().inflate(db, key, record, address(record))
                 : fetch(db, key, record, access);
     }
 
-    private long viewCompressed(int db, Key key, long record) {
+    private long viewCompressed(int db, Key key, long record, Access access) {
         long bit = 1L << key.hash();
-        long view = keyspace.partitionOf(key).compressed().forReading(db, key, record, (viewed & bit) == 0);
+        long view = keyspace.partitionOf(key)
+                .compressed()
+                .forReading(db, key, record, readsPart && access == Access.READ, (viewed & bit) == 0);
         viewed |= view == record ? bit : 0;
         return view;
     }
@@ -87,6 +105,15 @@ public final class ValueLookup {
     /** Returns the address of a view's {@link Record#stringLength} bytes, valid until the next call; 0 for no view. */
     public long address(long view) {
         return view == 0 ? 0 : first.plainAddress(keyspace, view);
+    }
+
+    /**
+     * Opens a hash that is not {@linkplain #isInPlace in place} for reading. It is valid as long as an
+     * {@link #address}.
+     */
+    public Collection hash(long view) {
+        hashBytes.of(address(view), Record.stringLength(view));
+        return hash.open(Kind.HASH, null);
     }
 
     /** Like {@link #address} with a buffer of its own, for comparing two values. */

@@ -60,6 +60,15 @@ final class VictimSearch {
      * @return number of bytes freed, or 0 if this partition has no candidate
      */
     long evictOne(long nowMs, boolean onlyOffload) {
+        return freeOne(nowMs, onlyOffload, true);
+    }
+
+    /** Moves one value to the SSD like {@link #evictOne}, but keeps its key if the SSD does not admit it. */
+    void offloadOne(long nowMs) {
+        freeOne(nowMs, true, false);
+    }
+
+    private long freeOne(long nowMs, boolean onlyOffload, boolean mayEvict) {
         if (evictor.policy().volatileOnly() && stats.hasNoVolatileKeys()) {
             return 0; // otherwise a command without memory would search all segments in vain
         }
@@ -88,7 +97,7 @@ final class VictimSearch {
                 && wantsOffloadable
                 && lost == 0
                 && partition.offloaded().offload(tier, db, slot, hash, evictor.isProven(Index.state(value)));
-        if (!isOffloaded && keyspace.mustStay(db, record)) {
+        if (!isOffloaded && (!mayEvict && lost == 0 || keyspace.mustStay(db, record))) {
             return 0;
         }
         // TinyLFU remembers only keys that are gone. If such a key returns, its value is admitted to the SSD.

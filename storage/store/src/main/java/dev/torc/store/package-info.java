@@ -42,7 +42,7 @@
  * editors: read values, and change them in place
  *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
  *   shared  LargeCollections LargeCollectionWriter PackedValue
- *   own     RecordSpace OpaqueView ValueLookup ValueOffloadedException
+ *   own     EntryMoves RecordSpace OpaqueView ValueLookup ValueOffloadedException
  *   uses    records index keyspace expiry maxmemory ssd compression tags changes sampling
  *
  * walks: visit many keys, for SCAN, copies, counts and prefetching
@@ -61,11 +61,12 @@
  *
  * ssd: offloads strings to the SSD, and fetches them back
  *   shared  SsdTier OffloadedValues
- *   uses    records index keyspace editors maxmemory
+ *   own     SsdOverdraft
+ *   uses    records index keyspace editors maxmemory compression
  *
- * compression: compresses cold strings in the background
- *   shared  Compression CompressedValues
- *   own     CompressionQueue CompressionStep DictionaryTraining IndexCursor
+ * compression: compresses cold values in the background
+ *   shared  Compression CompressedValues CompressionNote
+ *   own     CompressionQueue CompressionStep DictionaryTraining IndexCursor Inflation
  *   uses    records index keyspace editors maxmemory cuts changes
  *
  * tags: invalidates all entries with a tag at once, and frees them later

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.CachedRecords;
 import dev.torc.store.compression.Dictionary;
+import dev.torc.store.eviction.EvictionPolicy;
+import dev.torc.store.notes.Notes;
+import dev.torc.tier.MemoryDrive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -14,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompressionTest {
     private static final long NOW = 1_700_000_000_000L;
@@ -67,7 +72,7 @@ class CompressionTest {
         return store.locked(key(number), (partition, key) -> {
             long record = partition.find(0, key, NOW, Partition.Access.READ);
             return Record.isCompressed(record)
-                    && Record.isCompressed(partition.compressed().forReading(0, key, record, true));
+                    && Record.isCompressed(partition.compressed().forReading(0, key, record, false, true));
         });
     }
 
@@ -206,5 +211,130 @@ class CompressionTest {
             isDone.set(true);
             background.join();
         }
+    }
+
+    private void writePage(int number) {
+        store.set(
+                1, key(number), StoreFixture.bytes(CachedRecords.json(1, number).repeat(200)), Record.NEVER, NOW);
+    }
+
+    @Test
+    void aFewLongPagesAreCompressedAmongManyShortIncompressibleValues() {
+        writeNoise(0, 10_000);
+        settle();
+        for (int page = 0; page < 40; page++) {
+            writeNoise(10_000 + 400 * page, 10_000 + 400 * (page + 1));
+            writePage(page);
+            compression.drain();
+        }
+        assertThat(compression.stats().keys()).isEqualTo(40);
+    }
+
+    @Test
+    void aLoadCompressesSkippedAndHotValuesBeforeItEvicts() {
+        KeyspaceMemory memory = keyspace.memory();
+        memory.evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW);
+        keyspace.hold(Keyspace.Hold.LOADING, true);
+        for (int i = 0; i < 100; i++) {
+            store.set(1, key(0), new byte[50_000], Record.NEVER, NOW);
+        }
+        writeNoise(0, 10_000);
+        settle();
+        writeNoise(10_000, 11_000);
+        store.set(1, key(1), new byte[2_000], Record.NEVER, NOW);
+        compression.drain();
+        assertThat(compression.stats().keys()).isZero();
+
+        memory.maxmemory(memory.usedBytesNow() - 30_000);
+        keyspace.hold(Keyspace.Hold.LOADING, false);
+        do {
+            memory.evictSome(100, NOW, random::nextLong);
+        } while (compression.work(random::nextLong));
+
+        assertThat(compression.stats().keys()).isEqualTo(2);
+        assertThat(keyspace.size()).isEqualTo(11_002);
+        assertThat(memory.isShortOf(0)).isFalse();
+    }
+
+    @Test
+    void aPromotedReplicaCompressesOnlyAsLongAsItsDataNeedsIt() {
+        compression.mode(Compression.Mode.NO);
+        keyspace.memory().maxmemory(1 << 20);
+        keyspace.hold(Keyspace.Hold.REPLICA, true);
+        keyspace.runAllLocked(() -> keyspace.note(0, Notes.COMPRESSION, CompressionNote.ON));
+        write(1, 0, KEYS);
+        keyspace.hold(Keyspace.Hold.REPLICA, false);
+        settle();
+        write(1, 0, KEYS);
+        settle();
+        compression.updateNote();
+        assertThat(compression.stats().keys()).isEqualTo(KEYS);
+        assertThat(keyspace.notes().numberOf(0, Notes.COMPRESSION)).isEqualTo(CompressionNote.ON);
+
+        keyspace.memory().maxmemory(16 << 20);
+        settle();
+        compression.updateNote();
+        assertThat(keyspace.notes().numberOf(0, Notes.COMPRESSION)).isEqualTo(CompressionNote.LEFT_OVER);
+
+        write(1, 0, KEYS);
+        settle();
+        compression.updateNote();
+        assertThat(compression.stats().keys()).isZero();
+        assertThat(keyspace.notes().all()).isEmpty();
+    }
+
+    private SsdTier offloadedRecords(int count) {
+        SsdTier tier = store.addSsd(new MemoryDrive(4 << 20, random), 64 << 10, () -> NOW);
+        keyspace.memory().evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW);
+        write(1, 0, count);
+        settle();
+        for (int i = 0; i < count; i++) {
+            assertThat(store.offload(key(i))).isTrue();
+            tier.work();
+        }
+        return tier;
+    }
+
+    private void fetch(SsdTier tier, int number, boolean blocks) {
+        if (!blocks) {
+            tier.threads()
+                    .fetch(
+                            store.locked(
+                                    key(number),
+                                    (partition, key) -> SsdTier.place(partition, 0, partition.findDeadOrAlive(0, key))),
+                            true,
+                            () -> {});
+        }
+        assertThat(store.get(0, key(number), NOW)).asString().isEqualTo(CachedRecords.json(1, number));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void valuesThatReturnFromTheSsdAreCompressedAgain(boolean blocks) {
+        SsdTier tier = offloadedRecords(200);
+        for (int i = 0; i < 200; i++) {
+            fetch(tier, i, blocks);
+        }
+        settle();
+
+        assertThat(compression.stats().keys()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readingFromTheSsdEvictsNothing(boolean blocks) {
+        SsdTier tier = offloadedRecords(200);
+        writeNoise(200, KEYS); // too short for the SSD
+        settle();
+        KeyspaceMemory memory = keyspace.memory();
+        memory.maxmemory(memory.usedBytesNow() + 300);
+        settle();
+        for (int i = 0; i < 200; i++) {
+            fetch(tier, i, blocks);
+            memory.makeRoom(0, NOW, random::nextLong); // as the next command does
+            assertThat(memory.isShortOf(0)).isFalse();
+        }
+
+        assertThat(keyspace.size()).isEqualTo(KEYS);
     }
 }

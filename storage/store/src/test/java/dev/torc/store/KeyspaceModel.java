@@ -188,9 +188,7 @@ final class KeyspaceModel implements AutoCloseable {
             assertThat(fixture.string(db, key, record)).isEqualTo(entry.value);
         } else {
             assertThat(Record.type(record)).isEqualTo(elements.type);
-            try (CollectionEditor editor = fixture.editor) {
-                elements.assertEquals(editor.open(db, key, elements.type, record, START_MS));
-            }
+            elements.assertEquals(new CollectionView().open(fixture.keyspace.partitionOf(key), record));
         }
     }
 
@@ -288,7 +286,7 @@ final class KeyspaceModel implements AutoCloseable {
                 return 0L;
             }
             if (Record.isCompressed(record)) {
-                p.copy(p, record, target, k, now);
+                EntryMoves.copy(p, record, target, k, now);
                 return record;
             }
             long layout = Record.layout(record);

@@ -160,7 +160,7 @@ class LargeCollectionsTest {
         while (partition.freeDiscarded(100)) {}
         long nodes = partition.heap.usedBytes(Heap.STRUCTURES);
         Key target = new Key().set(store.put(to), to.length, store.keyspace.hasher());
-        partition.move(0, store.key(from), record, 0, target, NOW);
+        EntryMoves.move(partition, 0, store.key(from), record, 0, target, NOW);
         partition.unlock();
 
         assertThat(partition.heap.usedBytes(Heap.STRUCTURES)).isEqualTo(nodes);

@@ -168,7 +168,7 @@ final class ReplicaSender implements AutoCloseable {
         }
         server.log().info("Replica {} is starting a full sync, {}", replica, Plural.of(keys, "key"));
         if (replica.formatLevel() < FormatLevel.SPREAD_COPIES
-                || keyspace.memory().usedBytesNow() < SPREAD_BYTES_MIN) {
+                || keyspace.memory().plainBytesNow() < SPREAD_BYTES_MIN) {
             return start(Mode.COPY, journal.endIfOpen(), keys);
         }
         order = CopyOrder.SPREAD;

@@ -46,7 +46,8 @@ final class ChangedKeys {
 
     void add(Change change) {
         if (change.effect() == Change.Effect.NOTE
-                && Stream.of(Notes.HEARD, Notes.PAST, Notes.SPARED).anyMatch(MarkNotes.text(change)::startsWith)) {
+                && Stream.of(Notes.HEARD, Notes.PAST, Notes.SPARED, Notes.COMPRESSION)
+                        .anyMatch(MarkNotes.text(change)::startsWith)) {
             return;
         }
         changes++;

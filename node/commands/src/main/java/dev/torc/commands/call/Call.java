@@ -475,7 +475,7 @@ public final class Call implements Arguments {
      * @throws CommandException if the key has another type
      */
     public Collection open(Key of, int type, Partition.Access access) {
-        long record = access == Partition.Access.WRITE ? findToModify(of) : findView(of, access);
+        long record = access == Partition.Access.WRITE ? findToModify(of, type) : findView(of, access);
         if (record != 0 && Record.type(record) != type) {
             if (Record.plainType(record) == type) {
                 return openExpiring(of, record, access);
@@ -496,8 +496,11 @@ public final class Call implements Arguments {
         return hash;
     }
 
-    /** Opens the collection of a record that was found before. */
+    /** Opens the collection of a record that was found before. A view must only be read. */
     public Collection open(Key of, int type, long record) {
+        if (record != 0 && !ValueLookup.isInPlace(record)) {
+            return values.hash(record);
+        }
         return collections.open(db(), of, type, record, nowMs);
     }
 
@@ -665,16 +668,24 @@ public final class Call implements Arguments {
         return values.view(db(), of, nowMs, effective(access));
     }
 
-    /** Finds a value to change in place, which counts as a use. That may take memory, so only writes may call this. */
-    public long findToModify(Key of) {
-        return findToModify(of, Partition.Access.WRITE);
+    /**
+     * Finds a value to change in place, which counts as a use. That may take memory, so only writes may call this. A
+     * value of another type is found like metadata, and the caller must refuse it.
+     */
+    public long findToModify(Key of, int type) {
+        return findToModify(of, type, Partition.Access.WRITE);
     }
 
-    public long findToModify(Key of, Partition.Access access) {
+    public long findToModify(Key of, int type, Partition.Access access) {
         if (CheckedMode.ON && spec().isReadonly()) {
             throw new AssertionError(spec() + " is read-only, but looks up a value to modify");
         }
-        return values.toModify(db(), of, nowMs, effective(access));
+        return values.toModify(db(), of, type, nowMs, effective(access));
+    }
+
+    /** Finds a string like {@link #findToModify}, or throws Redis's error if the key has another type. */
+    public long findStringToModify(Key of) {
+        return requireString(findToModify(of, Record.STRING));
     }
 
     /** Returns the reader of views. */

@@ -62,7 +62,7 @@ public final class OpaqueValues {
      * @throws CommandException if the key has another type
      */
     public @Nullable OpaqueBytes find(Key key, OpaqueType type, Partition.Access access) {
-        record = access == Partition.Access.READ ? call.findView(key) : call.findToModify(key, access);
+        record = access == Partition.Access.READ ? call.findView(key) : call.findToModify(key, type.number(), access);
         if (record != 0 && Record.type(record) != type.number()) {
             throw new CommandException(Errors.WRONG_TYPE);
         }
@@ -72,9 +72,7 @@ public final class OpaqueValues {
     /** Returns the value of a record that has an opaque type and is not offloaded, as {@link #find} does. */
     public OpaqueBytes select(long of) {
         record = of;
-        long layout = Record.layout(of);
-        if (found.of(Record.valueAddress(of, layout), Record.valueLength(layout))
-                .isIncomplete()) {
+        if (found.of(call.values().address(of), Record.stringLength(of)).isIncomplete()) {
             throw new CommandException(
                     "ERR only some pieces of the value have arrived, so try later or delete its key");
         }

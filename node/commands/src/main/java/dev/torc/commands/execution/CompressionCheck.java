@@ -8,7 +8,10 @@ import dev.torc.commands.call.spec.Trait;
 import dev.torc.store.Compression;
 import java.util.Objects;
 
-/** Holds a command that lacks memory while compression can still free some. Imports wait even before they evict. */
+/**
+ * Holds a command that lacks memory while compression can still free some. Imports wait even before they evict, and so
+ * do writes whose room decompressed values have taken.
+ */
 record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) implements AdmissionCheck {
     @Override
     public boolean isOn() {
@@ -20,6 +23,9 @@ record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) i
         Compression compression = Objects.requireNonNull(server.keyspace().compression());
         boolean isImport = call.spec().has(Trait.HAS_PAYLOAD) || call.spec().has(Trait.HAS_EFFECTS);
         if (isImport && compression.delaysImport(demand.memoryBytes())) {
+            return awaitNextStep(call, compression);
+        }
+        if (compression.isInflated() && demand.writes() && compression.delaysWrite(demand.memoryBytes())) {
             return awaitNextStep(call, compression);
         }
         if (compression.isForced()) {

@@ -9,6 +9,7 @@ import dev.torc.store.Compression;
 import dev.torc.store.KeyspaceMemory;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -62,9 +63,11 @@ class CompressedReadsTest {
         return memory.usedBytesNow();
     }
 
-    @Test
-    void noReadOnlyCommandTakesMemory() {
-        Stage.OWN_KEYS.forEach(key -> cache.run("set", key, key.repeat(100)));
+    @ParameterizedTest
+    @ValueSource(strings = {"set %s %s", "hset %s field %s", "json.set %s $ [\"%s\"]"})
+    void noReadOnlyCommandTakesMemory(String write) {
+        Stage.OWN_KEYS.forEach(key -> cache.run(
+                String.format(Locale.ROOT, write, key, key.repeat(100)).split(" ")));
         compression.drain();
         assertThat(compression.stats().keys()).isEqualTo(Stage.OWN_KEYS.size());
         long used = fillUp();
@@ -182,5 +185,138 @@ class CompressedReadsTest {
         assertThat(cache.run("bitcount", "year")).isEqualTo(":365\r\n");
         assertThat(memory.usedBytesNow()).isLessThan(memory.maxmemory());
         assertThat(cache.keyspace().size()).isEqualTo(365 + 3_000 + 1);
+    }
+
+    private void storeHashesAndDocument() {
+        runOnBoth("hset", "h1", "n", "7", "data", "tea".repeat(300));
+        runOnBoth("hset", "h2", "data", "tea".repeat(299) + "cup", "n", "3");
+        runOnBoth("hset", "h3", "data", "milk".repeat(25_000), "n", "5");
+        runOnBoth("json.set", "doc", "$", "{\"n\":1,\"a\":[1,2],\"text\":\"" + "tea".repeat(1_000) + "\"}");
+        runOnBoth("set", "page", "page".repeat(260_000));
+        runOnBoth("rpush", "ids", "1", "2", "3");
+        compression.drain();
+        assertThat(compression.stats().keys()).isEqualTo(5);
+    }
+
+    @Test
+    void readingHashesAndDocumentsTakesNoMemory() {
+        storeHashesAndDocument();
+        long used = fillUp();
+        for (String command : List.of(
+                "hgetall h1",
+                "hgetall h3",
+                "hmget h3 n x",
+                "hlen h2",
+                "hscan h1 0 count 1",
+                "httl h1 fields 1 n",
+                "dump h1",
+                "type h3",
+                "object encoding h1",
+                "object encoding h3",
+                "sort_ro ids by h*->data alpha get h*->n",
+                "sort_ro ids by h*->n",
+                "json.get doc",
+                "json.get doc $.a",
+                "json.mget doc h1 doc $.n",
+                "type doc",
+                "dump doc",
+                "getrange page -9 -1")) {
+            assertThat(runOnBoth(command.split(" "))).doesNotStartWith("-");
+        }
+
+        assertThat(memory.usedBytesNow()).isEqualTo(used);
+    }
+
+    @Test
+    void aWriteOfTheWrongTypeLeavesTheValueCompressed() {
+        storeHashesAndDocument();
+        for (String command : List.of(
+                "lpush page x",
+                "hset page f v",
+                "append h1 x",
+                "incr doc",
+                "pfadd h3 x",
+                "json.del h1 $.n",
+                "bf.add doc x",
+                "smove page h1 x")) {
+            assertThat(runOnBoth(command.split(" "))).startsWith("-");
+        }
+
+        assertThat(compression.stats().keys()).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "getbit page 77",
+                "getrange page 5 9",
+                "bitfield_ro page get u8 0",
+                "append page x",
+                "setbit page 7 1",
+                "hget h3 n",
+                "hincrby h3 n 1",
+                "hset h1 n 8",
+                "json.get doc $.n",
+                "json.numincrby doc $.n 1"
+            })
+    void aValueThatIsAccessedInPartsStaysPlainUntilItsRoomIsNeeded(String command) {
+        storeHashesAndDocument();
+        memory.maxmemory(4 << 20);
+        runOnBoth(command.split(" "));
+        compression.drain();
+        assertThat(compression.stats().keys()).isEqualTo(4);
+
+        fillUp();
+        settle();
+        assertThat(compression.stats().keys()).isEqualTo(5);
+        runOnBoth(command.split(" "));
+        cache.keyspace().check();
+    }
+
+    @Test
+    void anEditedValueIsCompressedAgainAfterAMinute() {
+        storeHashesAndDocument();
+        runOnBoth("hset", "h1", "n", "8");
+        for (int second = 0; second < 60; second++) {
+            compression.tick();
+        }
+        compression.drain();
+
+        assertThat(compression.stats().keys()).isEqualTo(5);
+    }
+
+    @Test
+    void aWriteWaitsForTheRoomThatReadsHaveTaken() {
+        storeHashesAndDocument();
+        memory.maxmemory(3 << 19);
+        runOnBoth("getbit", "page", "7");
+        String value = "v".repeat(600_000);
+
+        assertThat(cache.run(cache.newClient(), "set", "new", value)).doesNotContain("OK");
+        settle();
+        assertThat(cache.run("set", "new", value)).contains("OK");
+        assertThat(cache.keyspace().size()).isEqualTo(7);
+    }
+
+    @Test
+    void hashesWithManyFieldsOrFieldTtlsStayPlain() {
+        storeHashesAndDocument();
+        runOnBoth("hpexpire", "h1", "100", "fields", "1", "n");
+        for (int i = 0; i < 1_000; i++) {
+            cache.run("hset", "h2", "field:" + i, "value");
+        }
+        fillUp();
+        settle();
+        cache.advance(101);
+
+        assertThat(compression.stats().keys()).isEqualTo(3);
+        assertThat(cache.run("hlen", "h1")).isEqualTo(":1\r\n");
+    }
+
+    private void settle() {
+        Random random = new Random(1);
+        for (int steps = 0; compression.work(random::nextLong); steps++) {
+            assertThat(steps).isLessThan(100_000);
+        }
     }
 }

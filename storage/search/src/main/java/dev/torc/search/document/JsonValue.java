@@ -51,7 +51,7 @@ final class JsonValue implements ValueReader.Reusable {
         if (Record.type(record) != JsonType.TYPE.number()) {
             return false;
         }
-        OpaqueBytes bytes = view.open(record);
+        OpaqueBytes bytes = view.open(partition, record);
         owner = partition;
         work.reset();
         try {

@@ -13,6 +13,7 @@ import dev.torc.search.schema.Metric;
 import dev.torc.search.schema.Schema;
 import dev.torc.search.schema.SearchException;
 import dev.torc.store.ChangeReplay;
+import dev.torc.store.EntryMoves;
 import dev.torc.store.Keyspace;
 import dev.torc.store.Partition;
 import dev.torc.store.Record;
@@ -182,7 +183,7 @@ class IndexModelTest {
                 long record = partition.find(from, key, primary.nowMs, Partition.Access.WRITE);
                 try (KeyBuffer buffer = new KeyBuffer(primary.keyspace.hasher())) {
                     if (record != 0) {
-                        partition.move(from, key, record, to, buffer.set(target), primary.nowMs);
+                        EntryMoves.move(partition, from, key, record, to, buffer.set(target), primary.nowMs);
                     }
                 }
             });

@@ -10,35 +10,62 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts strings to and from their {@link StoredForm}, without allocating. One thread at a time uses a codec, but any
+ * Converts values to and from their {@link StoredForm}, without allocating. One thread at a time uses a codec, but any
  * thread may call {@link #unbind}.
  */
 @SuppressWarnings("ReferenceEquality") // dictionaries have identity
 public final class Codec implements AutoCloseable {
-    // The four regions of the buffer. Decompression disturbs neither the input nor the result of a compression.
-    private static final int INPUT = 0;
-    private static final int COMPRESSED = StoredForm.MAX_STORED_LENGTH;
-    private static final int FRAME = 2 * StoredForm.MAX_STORED_LENGTH;
-    private static final int PLAIN = 3 * StoredForm.MAX_STORED_LENGTH;
+    /** Memory for a value in both forms, with the stored one first. It grows with the longest value so far. */
+    private static final class Buffer {
+        private static final int FIRST_CAPACITY = 64 << 10;
+
+        int plainOffset = StoredForm.maxStoredLength(FIRST_CAPACITY);
+        NativeBuffer memory = NativeBuffer.shared(2L * plainOffset + Long.BYTES, Long.BYTES);
+        ByteBuffer view = memory.asByteBuffer();
+        long stored = memory.address();
+
+        long plain() {
+            return stored + plainOffset;
+        }
+
+        /** Makes room for so many bytes in each form. Growing discards the contents. */
+        void ensure(int length) {
+            if (length > plainOffset) {
+                int offset = Math.max(length, 2 * plainOffset);
+                NativeBuffer larger = NativeBuffer.shared(2L * offset + Long.BYTES, Long.BYTES);
+                memory.close();
+                memory = larger;
+                plainOffset = offset;
+                view = memory.asByteBuffer();
+                stored = memory.address();
+            }
+        }
+    }
 
     private final ZstdCompressCtx writer = new ZstdCompressCtx();
     private final ZstdDecompressCtx reader = new ZstdDecompressCtx();
-    private final NativeBuffer memory = NativeBuffer.shared(4L * StoredForm.MAX_STORED_LENGTH, Long.BYTES);
-    private final ByteBuffer view = memory.asByteBuffer();
-    private final long base = memory.address();
+
+    // Decompression disturbs neither the input nor the result of a compression.
+    private final Buffer writing = new Buffer();
+    private final Buffer reading = new Buffer();
+
     private @Nullable Dictionary writesWith;
     private @Nullable Dictionary readsWith;
     private int boundLevel;
     private int inputLength;
 
-    /** Copies the string that {@link #compress} will work on. */
+    /** The stored length of the value in {@link #reading}, or 0. */
+    private int lastReadLength;
+
+    /** Copies the value that {@link #compress} will work on. */
     public void setInput(long address, int length) {
         inputLength = Objects.checkIndex(length, StoredForm.MAX_LENGTH + 1);
-        Memory.copy(address, base + INPUT, length);
+        writing.ensure(StoredForm.maxStoredLength(length));
+        Memory.copy(address, writing.plain(), length);
     }
 
     public boolean hasInput(long address, int length) {
-        return length == inputLength && Memory.equal(address, base + INPUT, length);
+        return length == inputLength && Memory.equal(address, writing.plain(), length);
     }
 
     /** Writes the input's stored form to {@link #compressed}, and returns its length. */
@@ -53,18 +80,20 @@ public final class Codec implements AutoCloseable {
             writesWith = dictionary;
             boundLevel = level;
         }
-        int room = StoredForm.MAX_STORED_LENGTH - StoredForm.TRAILER_BYTES;
-        int length = writer.compressDirectByteBuffer(view, COMPRESSED, room, view, INPUT, inputLength);
-        Memory.putLong(base + COMPRESSED + length, StoredForm.trailer(inputLength, dictionary.id(), isStrong));
+        int room = writing.plainOffset - StoredForm.TRAILER_BYTES;
+        int length =
+                writer.compressDirectByteBuffer(writing.view, 0, room, writing.view, writing.plainOffset, inputLength);
+        Memory.putLong(writing.stored + length, StoredForm.trailer(inputLength, dictionary.id(), isStrong));
         return length + StoredForm.TRAILER_BYTES;
     }
 
     public long compressed() {
-        return base + COMPRESSED;
+        return writing.stored;
     }
 
     /**
-     * Returns the address of a string's plain bytes, which are valid until the next call.
+     * Returns the address of a value's plain bytes, which are valid until the next call and must not be modified.
+     * Repeating the last value costs only a comparison, which helps a read that is followed by an update.
      *
      * @throws IllegalArgumentException if the stored form is damaged
      */
@@ -77,21 +106,25 @@ public final class Codec implements AutoCloseable {
                 reader.loadDict(dictionary.forReading());
             }
             readsWith = dictionary;
+        } else if (storedLength == lastReadLength && Memory.equal(stored, reading.stored, storedLength)) {
+            return reading.plain();
         }
+        lastReadLength = 0;
+        reading.ensure(Math.max(storedLength, expected));
         int frameLength = storedLength - StoredForm.TRAILER_BYTES;
-        Memory.copy(stored, base + FRAME, frameLength);
+        Memory.copy(stored, reading.stored, storedLength);
         int length;
         try {
             length = reader.decompressDirectByteBuffer(
-                    view, PLAIN, StoredForm.MAX_STORED_LENGTH, view, FRAME, frameLength);
+                    reading.view, reading.plainOffset, reading.plainOffset, reading.view, 0, frameLength);
         } catch (ZstdException e) {
-            throw new IllegalArgumentException("damaged compressed string: " + e.getMessage(), e);
+            throw new IllegalArgumentException("damaged compressed value: " + e.getMessage(), e);
         }
         if (length != expected) {
-            throw new IllegalArgumentException(
-                    "compressed string of " + length + " bytes (expected: " + expected + ")");
+            throw new IllegalArgumentException("compressed value of " + length + " bytes (expected: " + expected + ")");
         }
-        return base + PLAIN;
+        lastReadLength = storedLength;
+        return reading.plain();
     }
 
     /** Lets go of the dictionaries that were used last, so that they can be closed. */
@@ -107,6 +140,7 @@ public final class Codec implements AutoCloseable {
         unbind();
         writer.close();
         reader.close();
-        memory.close();
+        writing.memory.close();
+        reading.memory.close();
     }
 }

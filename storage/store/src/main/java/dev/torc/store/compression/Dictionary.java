@@ -51,8 +51,12 @@ public final class Dictionary implements AutoCloseable {
     }
 
     /** Returns what counts towards {@code maxmemory}: the bytes, and zstd's copies for reading and writing. */
+    public static long memoryBytes(int length) {
+        return 3L * length;
+    }
+
     long memoryBytes() {
-        return 3L * bytes.length;
+        return memoryBytes(bytes.length);
     }
 
     /** Adds a reference. The caller must have one already. */

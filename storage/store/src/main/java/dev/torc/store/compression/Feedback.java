@@ -16,7 +16,9 @@ public final class Feedback {
     /** A rise in the share of misfits that is four standard deviations beyond chance. */
     private static final double DRIFT = 0.25;
 
-    /** One success offsets this many failures, so data counts as incompressible if under 2% of it shrinks. */
+    /**
+     * A byte that shrinks offsets this many that do not, so data counts as incompressible if under 2% of it shrinks.
+     */
     private static final int SUCCESS_WEIGHT = 64;
 
     private static final int FAILURES_TO_REST = 4_096;
@@ -29,7 +31,11 @@ public final class Feedback {
     private int misfits;
     private double usualMisfitShare;
     private double lastMisfitShare;
-    private int failures;
+
+    /** The incompressible bytes that no success has offset, in units of {@link #meanFailedLength}. May be negative. */
+    private double failures;
+
+    private double meanFailedLength = StoredForm.MIN_LENGTH;
     private volatile boolean isResting;
     private volatile boolean isTrainingDue;
 
@@ -69,9 +75,16 @@ public final class Feedback {
     }
 
     /** Takes the result for a newly written value. */
-    public synchronized void tried(boolean hasShrunk) {
-        failures = Math.clamp(failures + (hasShrunk ? -SUCCESS_WEIGHT : 1L), 0, FAILURES_TO_REST);
-        boolean rests = isResting ? failures > FAILURES_TO_RESUME : failures == FAILURES_TO_REST;
+    public synchronized void tried(int length, boolean hasShrunk) {
+        if (hasShrunk) {
+            double credit = SUCCESS_WEIGHT * (length / meanFailedLength);
+            // Credit does not accumulate, but that of one long value covers the short ones until the next.
+            failures = Math.max(failures - credit, Math.min(failures, -credit));
+        } else {
+            failures = Math.min(failures + Math.clamp(length / meanFailedLength, 1, SUCCESS_WEIGHT), FAILURES_TO_REST);
+            meanFailedLength += (length - meanFailedLength) / SUCCESS_WEIGHT;
+        }
+        boolean rests = isResting ? failures > FAILURES_TO_RESUME : failures >= FAILURES_TO_REST;
         if (rests && (!isResting || values % (4 * FAILURES_TO_REST) == 0)) {
             isTrainingDue = true; // short values may shrink only with a dictionary of their own
         } else if (isResting && !rests) {

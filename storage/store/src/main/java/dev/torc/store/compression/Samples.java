@@ -6,9 +6,9 @@ import dev.torc.memory.NativeBuffer;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Copies of strings outside the Java heap, from which a dictionary is trained or by which it is judged. */
+/** Copies of values outside the Java heap, from which a dictionary is trained or by which it is judged. */
 public final class Samples implements AutoCloseable {
-    /** Only this much of a longer string is kept. A dictionary matters little for the rest. */
+    /** Only this much of a longer value is kept. A dictionary matters little for the rest. */
     public static final int MAX_LENGTH = 16 << 10;
 
     /** A dictionary needs this many times its size in samples. */

@@ -50,6 +50,9 @@ public final class Notes {
     /** First word of texts that say how far the data has heard a source of changes: {@code MarkNotes}. */
     public static final String HEARD = "heard ";
 
+    /** The note of data that is compressed in memory: {@code CompressionNote}. */
+    public static final String COMPRESSION = "compression";
+
     /** Maximum number of notes. */
     public static final int COUNT_MAX = 2_000;
 

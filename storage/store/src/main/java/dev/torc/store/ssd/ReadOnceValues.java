@@ -50,21 +50,24 @@ public final class ReadOnceValues {
         return places.size() <= VALUES_MAX / COMMAND_PART && bytes <= bytesMax() / COMMAND_PART;
     }
 
-    /** Queues a value that comes back to memory, unless it was read lately. */
-    public synchronized void add(Place place) {
+    /**
+     * Queues a value that comes back to memory, unless it was read lately.
+     *
+     * @return a value that now stays in memory, which may be this one, or null
+     */
+    public synchronized @Nullable Place add(Place place) {
         // About as many keys are remembered as memory has room for such values.
         int cells = Math.clamp(maxmemory.getAsLong() / Math.max(1, place.length()), 1, REMEMBERED_MAX);
         int cell = Integer.remainderUnsigned((int) place.hash(), cells);
         int mark = (int) (place.hash() >>> Integer.SIZE);
         if (remembered[cell] == mark) {
-            return;
+            return place;
         }
         remembered[cell] = mark;
-        if (queue.size() == 2 * VALUES_MAX) {
-            removeOldest(); // nobody has needed its room, so it stays
-        }
+        Place staying = queue.size() == 2 * VALUES_MAX ? removeOldest() : null; // nobody has needed its room
         queue.add(place);
         queuedBytes += place.length();
+        return staying;
     }
 
     /** Removes and returns the oldest value if there are too many. */

@@ -12,17 +12,23 @@ import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.savings.CompressionCommand;
 import dev.torc.server.RunningServer;
+import dev.torc.sync.SyncCommand;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.DeflaterInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Large
@@ -45,6 +51,18 @@ class CompressedServerTest {
         RunningServer server = start("source", lines);
         TripleData.fill(server.client());
         return server;
+    }
+
+    private RunningServer filledWithoutCompression() throws IOException {
+        RunningServer server = start("source", "compression no", "maxmemory 0");
+        TripleData.send(server.client(), i -> List.of("SET", "record:" + i, TripleData.value(i)));
+        return server;
+    }
+
+    private static void awaitFullSync(RunningServer replica) {
+        SsdValues.await(
+                "the full sync",
+                () -> replica.client().expect("INFO", "replication").text().contains("master_link_status:up"));
     }
 
     private static void assertIntact(RunningServer server) {
@@ -75,25 +93,42 @@ class CompressedServerTest {
         }
     }
 
-    @Test
-    void aFullSyncAndAFailoverLoseNothing() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"yes", "no"})
+    void aFullSyncAndAFailoverLoseNothing(String compression) throws IOException {
         try (RunningServer primary = filled();
-                RunningServer replica = start("replica", "replicaof 127.0.0.1 " + primary.port())) {
-            SsdValues.await(
-                    "the full sync",
-                    () -> replica.client().expect("INFO", "replication").text().contains("master_link_status:up"));
+                RunningServer replica =
+                        start("replica", "compression " + compression, "replicaof 127.0.0.1 " + primary.port())) {
+            awaitFullSync(replica);
             replica.client().expect("REPLICAOF", "NO", "ONE");
             assertIntact(replica);
         }
     }
 
     @Test
-    void aReplicaWithoutCompressionKeepsEverythingAndWarns() throws IOException {
-        try (RunningServer primary = filled();
+    void compressionThatWasTurnedOnAtRunTimeReachesAReplicaAndARestart() throws IOException {
+        try (RunningServer primary = start("source", "compression no", "appendonly yes");
                 RunningServer replica = start("replica", "compression no", "replicaof 127.0.0.1 " + primary.port())) {
+            awaitFullSync(replica);
+            primary.client().expect("CONFIG", "SET", "compression", "yes");
+            TripleData.fill(primary.client());
             SsdValues.await(
-                    "the full sync",
-                    () -> replica.client().expect("INFO", "replication").text().contains("master_link_status:up"));
+                    "replication", () -> replica.server().state().keyspace().size() == TripleData.KEYS);
+            replica.client().expect("REPLICAOF", "NO", "ONE");
+            assertIntact(replica);
+            assertThat(SsdValues.figure(replica.client(), "compression_enabled"))
+                    .isOne();
+        }
+        try (RunningServer restarted = start("source", "compression no", "appendonly yes")) {
+            assertIntact(restarted);
+        }
+    }
+
+    @Test
+    void aReplicaThatLacksRoomForPlainDataKeepsEverythingAndWarns() throws IOException {
+        try (RunningServer primary = filledWithoutCompression();
+                RunningServer replica = start("replica", "compression no", "replicaof 127.0.0.1 " + primary.port())) {
+            awaitFullSync(replica);
             assertThat(replica.server()
                             .state()
                             .keyspace()
@@ -111,13 +146,23 @@ class CompressedServerTest {
     void aRestoreLosesNothingOrFails() throws IOException {
         String backups = home.resolve("backups").toString();
         try (RunningServer source = filled();
-                RunningServer target = start("target");
-                RunningServer small = start("small", "compression no")) {
+                RunningServer target = start("target", "compression no");
+                RunningServer small = start("small", "compression no", "user default on nopass ~* &* +@all -config")) {
             torc(0, new BackupCommand(), "--from", source.address(), "--to", backups);
             torc(0, new RestoreCommand(), "--from", backups, "--to", target.address());
             assertIntact(target);
             assertThat(torc(1, new RestoreCommand(), "--from", backups, "--to", small.address()))
-                    .contains("evicted");
+                    .contains("evicted", "compression yes");
+        }
+    }
+
+    @Test
+    void aSyncTurnsCompressionOnAtATargetThatNeedsIt() throws IOException {
+        try (RunningServer source = filled();
+                RunningServer target = start("target", "compression no")) {
+            assertThat(torc(0, new SyncCommand(), "--from", source.address(), "--to", target.address(), "--once"))
+                    .contains("Turned compression on");
+            assertIntact(target);
         }
     }
 
@@ -151,7 +196,8 @@ class CompressedServerTest {
 
     @Test
     void writesAreRefusedOnlyWhenEverythingIsCompressed() throws IOException {
-        try (RunningServer server = start("source", "maxmemory 2mb", "maxmemory-policy noeviction")) {
+        try (RunningServer server =
+                start("source", "maxmemory " + TripleData.MEMORY_BYTES / 3, "maxmemory-policy noeviction")) {
             List<RespReply> replies = TripleData.send(
                     server.client(),
                     i -> List.of(
@@ -181,6 +227,33 @@ class CompressedServerTest {
             assertThat(json).contains("record:*");
             assertThat(Long.parseLong(json.replaceFirst("(?s).*\"saved_bytes\": *(\\d+).*", "$1")))
                     .isBetween(saved * 19 / 20, saved * 21 / 20);
+        }
+    }
+
+    @Test
+    void theEstimateCoversHashesAndDocumentsAndNoticesClientsThatCompress() throws IOException {
+        try (RunningServer server = start("source", "compression no", "maxmemory 0")) {
+            for (int i = 0; i < 200; i++) {
+                server.client().expect("HSET", "session:" + i, "data", TripleData.value(i));
+                server.client().expect("JSON.SET", "product:" + i, "$", TripleData.value(200 + i));
+            }
+            assertThat(torc(0, new CompressionCommand(), "--server", server.address()))
+                    .containsPattern("(?m)^session:.* [3-9]\\.\\d$")
+                    .containsPattern("(?m)^product:.* [3-9]\\.\\d$")
+                    .doesNotContain("already");
+
+            for (int i = 0; i < 200; i++) {
+                try (InputStream zlib = new DeflaterInputStream(
+                        new ByteArrayInputStream(TripleData.value(i).getBytes(StandardCharsets.ISO_8859_1)))) {
+                    server.client()
+                            .expect(
+                                    "SET",
+                                    "view:" + i,
+                                    "header" + new String(zlib.readAllBytes(), StandardCharsets.ISO_8859_1));
+                }
+            }
+            assertThat(torc(0, new CompressionCommand(), "--server", server.address()))
+                    .contains("Clients already compress");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.ssd.SsdValues;
 import dev.torc.peers.CachedRecords;
+import dev.torc.peers.Effort;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import java.util.ArrayList;
@@ -13,15 +14,17 @@ import java.util.stream.IntStream;
 
 /** Keys whose plain values take more than three times {@link #MEMORY_BYTES}. */
 public final class TripleData {
-    public static final int MEMORY_BYTES = 6 << 20;
-    public static final int KEYS = 24_000;
+    public static final int MEMORY_BYTES = Effort.of(3 << 19, 6 << 20);
+    public static final int KEYS = Effort.of(6_000, 24_000);
 
     private static final int BATCH = 500;
+    private static final List<String> VALUES =
+            IntStream.range(0, KEYS).mapToObj(i -> CachedRecords.json(i % 3, i)).toList();
 
     private TripleData() {}
 
     static String value(int number) {
-        return CachedRecords.json(number % 3, number);
+        return VALUES.get(number);
     }
 
     /** Writes faster than the server compresses. It must make the writes wait, and not refuse them. */

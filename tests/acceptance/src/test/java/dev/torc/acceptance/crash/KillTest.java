@@ -82,6 +82,8 @@ class KillTest {
                     appendOnly,
                     "--appendfsync",
                     fsync,
+                    "--compression",
+                    this == EVERYSEC ? "forced" : this == SNAPSHOTS ? "yes" : "no",
                     "--snapshot-max-rate",
                     SNAPSHOT_RATE,
                     "--auto-aof-rewrite-min-size",

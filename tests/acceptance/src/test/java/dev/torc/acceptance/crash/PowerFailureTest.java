@@ -73,7 +73,13 @@ class PowerFailureTest {
 
     private RunningServer start(Disk disk, String fsync) throws IOException {
         return CrashServers.onDisk(
-                directory, disk, 0, "appendonly yes", "appendfsync " + fsync, "auto-aof-rewrite-min-size 1mb");
+                directory,
+                disk,
+                0,
+                "appendonly yes",
+                fsync.equals("always") ? "compression forced" : "",
+                "appendfsync " + fsync,
+                "auto-aof-rewrite-min-size 1mb");
     }
 
     private Disk crashedWhileItStarts(Disk disk, String fsync, Random random) throws Exception {

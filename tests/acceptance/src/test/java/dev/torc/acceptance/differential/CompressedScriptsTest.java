@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Compares Redis with a server that compresses every string before the next command. */
+/** Compares Redis with a server that compresses every string and hash before the next command. */
 @Large
 class CompressedScriptsTest {
     private static final List<String> FILES = List.of(
@@ -18,6 +18,8 @@ class CompressedScriptsTest {
             "counters",
             "newer-strings",
             "lcs",
+            "hashes",
+            "expiring-fields",
             "keys",
             "bitmaps",
             "dump",
@@ -28,7 +30,7 @@ class CompressedScriptsTest {
             "scripts");
 
     @Test
-    void compressedStringsGetTheSameRepliesAsInRedis() throws IOException {
+    void compressedValuesGetTheSameRepliesAsInRedis() throws IOException {
         ProcessServer server = ProcessServer.torc("--compression", "forced");
         try (Duel duel = new Duel(Oracle.REDIS.start(), server, Differences.documented())) {
             List<String> failures =

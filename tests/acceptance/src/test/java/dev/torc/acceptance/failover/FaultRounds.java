@@ -41,6 +41,7 @@ final class FaultRounds implements AutoCloseable {
         System.out.println(
                 "Faults with -Dtorc.seed=" + seed + (isStrict ? ", replicas acknowledge" : ", asynchronous"));
         List<String> settings = new ArrayList<>(List.of(LargeWrites.SMALL_BACKLOG));
+        settings.addAll(List.of("--compression", isStrict ? "forced" : "yes"));
         if (isStrict) {
             settings.addAll(List.of("--min-replicas-to-ack", "1", "--appendfsync", "always"));
         }

@@ -128,9 +128,11 @@ final class FormatDescription {
     private void base(Path folder) throws IOException, ReflectiveOperationException {
         section("base", new String(read(folder, "base-*"), 0, 9, StandardCharsets.US_ASCII));
         String ofVersion2 = "SIGNATURE_2|DICTIONARIES|COMPRESSED|DICTIONARY";
-        constants("snapshot.EntryFile", "(?!(" + ofVersion2 + ")$).*");
+        constants("snapshot.EntryFile", "(?!(SIGNATURE_3|" + ofVersion2 + ")$).*");
         section("base", field("snapshot.EntryFile", "SIGNATURE_2"));
         constants("snapshot.EntryFile", ofVersion2);
+        section("base", field("snapshot.EntryFile", "SIGNATURE_3"));
+        constants("store.compression.StoredForm", "TRAILER_BYTES|MAX_LENGTH|STRONG");
         section("dump", field("snapshot.rdb.Rdb", "VERSION"));
         constants("snapshot.rdb.Rdb", "(?!.*_(MAX|BYTES)$).*");
     }

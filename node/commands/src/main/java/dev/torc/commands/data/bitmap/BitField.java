@@ -54,13 +54,14 @@ final class BitField {
         boolean writes = operations.stream().anyMatch(each -> each.action != Action.GET);
         Key key = call.key(1);
         if (!writes) {
+            call.values().expectPartialRead();
             long view = Call.requireString(call.findView(key));
             long string = call.values().address(view);
             call.reply().array(operations.size());
             operations.forEach(each -> call.reply().integer(read(string, Record.stringLength(view), each)));
             return;
         }
-        long record = Call.requireString(call.findToModify(key));
+        long record = call.findStringToModify(key);
         // With a single operation, writing extends the string.
         if (operations.size() > 1 || operations.getFirst().overflow == Overflow.FAIL) {
             record = extend(call, key, record, operations);

@@ -21,6 +21,9 @@ final class BitRanges {
         long start = hasRange ? call.requireInteger(2) : 0;
         long end = hasRange ? call.requireInteger(3) : -1;
         int unit = unit(call, 4);
+        if (hasRange) {
+            call.values().expectPartialRead();
+        }
         long record = Call.requireString(call.findView(call.key()));
         if (record == 0 || start < 0 && start > end) {
             call.reply().integer(0);
@@ -80,6 +83,7 @@ final class BitRanges {
         long start = call.count() > 3 ? call.requireInteger(3) : 0;
         int unit = unit(call, 5);
         long end = call.count() > 4 ? call.requireInteger(4) : -1;
+        call.values().expectPartialRead();
         long record = Call.requireString(call.findView(call.key()));
         if (record == 0) {
             call.reply().integer(wanted == 0 ? 0 : -1);

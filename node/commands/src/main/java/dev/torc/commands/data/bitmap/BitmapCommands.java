@@ -50,7 +50,7 @@ public final class BitmapCommands {
             throw new CommandException(BitmapErrors.BAD_BIT);
         }
         Key key = call.key();
-        long record = Call.requireString(call.findToModify(key));
+        long record = call.findStringToModify(key);
         int before = byteAt(call, record, offset >>> 3);
         int mask = 0x80 >>> (offset & 7);
         int after = call.integer(3) == 0 ? before & ~mask : before | mask;
@@ -63,6 +63,7 @@ public final class BitmapCommands {
 
     private static void get(Call call) {
         long offset = offset(call, 2);
+        call.values().expectPartialRead();
         long record = Call.requireString(call.findView(call.key()));
         call.reply().integer(byteAt(call, record, offset >>> 3) >>> (7 - (offset & 7)) & 1);
     }

@@ -97,6 +97,7 @@ public final class HashCommands {
     }
 
     private static void get(Call call) {
+        call.values().expectPartialRead();
         Collection hash = read(call);
         replyValue(call, hash, 2);
     }
@@ -120,6 +121,7 @@ public final class HashCommands {
     }
 
     private static void valueLength(Call call) {
+        call.values().expectPartialRead();
         Collection hash = read(call);
         long entry = hash.find(call.address(2), call.length(2));
         call.reply().integer(entry == 0 ? 0 : hash.valueLength(entry));

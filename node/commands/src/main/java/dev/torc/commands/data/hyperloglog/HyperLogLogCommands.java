@@ -22,7 +22,7 @@ public final class HyperLogLogCommands {
 
     /** Finds a HyperLogLog to modify. Returns 0 for a missing key. */
     static long findToModify(Call call, Key key) {
-        long record = call.findToModify(key);
+        long record = call.findToModify(key, Record.STRING);
         if (record != 0) {
             open(call, record);
         }
@@ -137,7 +137,7 @@ public final class HyperLogLogCommands {
         long registers = call.scratch();
         boolean isDense = union(call);
         Key key = call.key(1);
-        long record = call.findToModify(key);
+        long record = call.findToModify(key, Record.STRING);
         Draft draft = new Draft(call, record);
         if (isDense) {
             draft.makeDense();

@@ -79,8 +79,9 @@ final class Documents {
         return stored.open(value);
     }
 
-    /** Finds the command's key to read it. */
+    /** Finds the command's key to read a part. */
     @Nullable Document read() {
+        call.values().expectPartialRead();
         return open(call.findView(call.key()));
     }
 
@@ -89,7 +90,7 @@ final class Documents {
      * of date: they may lack the change.
      */
     @Nullable Document findToChange() {
-        Document document = open(call.findToModify(call.key()));
+        Document document = open(call.findToModify(call.key(), Record.JSON));
         if (document == null) {
             call.partition(call.key()).outdate(call.db(), call.key());
         }

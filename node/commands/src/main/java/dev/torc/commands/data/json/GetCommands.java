@@ -29,6 +29,9 @@ final class GetCommands {
     static void get(Call call, Documents documents) {
         if (call.count() == 2 || call.count() == 3 && !call.is(2, "noescape") && !takesValue(call, 2)) {
             JsonPath path = documents.path(2);
+            if (!path.isRoot()) {
+                call.values().expectPartialRead();
+            }
             Document document = read(call, documents);
             if (document != null) {
                 replyText(call, documents, document, path, Layout.COMPACT);

@@ -66,7 +66,7 @@ final class SeveralDocuments {
     /** @param triples the arguments with which the triples of one key begin */
     private void prepare(List<Integer> triples) {
         int keyAt = triples.getFirst();
-        long record = call.findToModify(call.key(keyAt));
+        long record = call.findToModify(call.key(keyAt), JsonType.TYPE.number());
         OpaqueBytes value = Documents.exists(record) ? documents.values.select(record) : null;
         documents.work.select(keyAt);
         Draft copy = documents.spare;

@@ -60,7 +60,7 @@ final class EntryChanges {
                 replaces = true;
             }
         }
-        long record = replaces ? call.findMetadata(key, Access.WRITE) : call.findToModify(key);
+        long record = replaces ? call.findMetadata(key, Access.WRITE) : call.findView(key, Access.WRITE);
         long rest = address + length - from;
         StreamEditCheck edits = replaces || !isStream(record) ? null : editsOf(open(record), effects.of(from, rest));
         boolean isEdited = false;
@@ -95,7 +95,7 @@ final class EntryChanges {
 
     /** Checks an opaque value once it is whole. A later patch is not checked: that would cost the value's length. */
     private void requireSound(long record) {
-        OpaqueBytes value = new OpaqueView().open(record);
+        OpaqueBytes value = new OpaqueView().open(partition, record);
         String problem = value.isIncomplete() ? "" : OpaqueTypes.problem(value);
         if (!problem.isEmpty()) {
             throw new DivergedValueException(problem);

@@ -3,6 +3,7 @@ package dev.torc.commands.data.key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.CommandException;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.store.EntryMoves;
 import dev.torc.store.Partition.Access;
 import dev.torc.store.hashing.Key;
 
@@ -31,7 +32,7 @@ final class Moves {
                 return;
             }
             // As in Redis, eviction does not remember how the old key was used.
-            call.partition(from).move(call.db(), from, record, call.db(), to, call.nowMs());
+            EntryMoves.move(call.partition(from), call.db(), from, record, call.db(), to, call.nowMs());
         }
         if (onlyIfNew) {
             call.reply().integer(same ? 0 : 1);
@@ -57,7 +58,7 @@ final class Moves {
             call.reply().integer(0);
             return;
         }
-        call.partition(key).move(call.db(), key, record, target, key, call.nowMs());
+        EntryMoves.move(call.partition(key), call.db(), key, record, target, key, call.nowMs());
         call.reply().integer(1);
     }
 
@@ -107,7 +108,7 @@ final class Moves {
             call.reply().integer(0);
             return;
         }
-        call.partition(to).copy(call.partition(from), record, target, to, call.nowMs());
+        EntryMoves.copy(call.partition(from), record, target, to, call.nowMs());
         call.reply().integer(1);
     }
 }

@@ -46,6 +46,9 @@ final class Sort {
 
         boolean isView;
 
+        /** Where the text begins in the bytes of its view. */
+        int offset;
+
         /** The start of a compressed text, which decides most comparisons without decompressing it again. */
         byte @Nullable [] prefix;
 
@@ -235,6 +238,7 @@ final class Sort {
         } else if (look(by, element)) {
             element.isView = foundView != 0;
             element.text = element.isView ? foundView : found;
+            element.offset = foundOffset;
             element.textLength = foundLength;
             boolean isCompressed = element.isView && !ValueLookup.isInPlace(foundView);
             if (alpha && isCompressed && SharedHeap.PROCESS.hasRoom(PREFIX_BYTES, SharedHeap.SMALL_BYTES)) {
@@ -264,9 +268,9 @@ final class Sort {
             order = a.textLength < 0 || b.textLength < 0
                     ? Boolean.compare(a.textLength >= 0, b.textLength >= 0)
                     : Bytes.compare(
-                            a.isView ? call.values().address(a.text) : a.text,
+                            a.isView ? call.values().address(a.text) + a.offset : a.text,
                             a.textLength,
-                            b.isView ? call.values().secondAddress(b.text) : b.text,
+                            b.isView ? call.values().secondAddress(b.text) + b.offset : b.text,
                             b.textLength);
         } else {
             order = a.weight < b.weight ? -1 : a.weight > b.weight ? 1 : 0;
@@ -280,9 +284,13 @@ final class Sort {
     private final CollectionView view = new CollectionView();
     private final Key other = new Key();
 
-    /** The view of the string that was found, or 0. Unlike {@link #found}, it outlasts the next lookup. */
+    /**
+     * The view of the string or compressed hash that was found, or 0. Unlike {@link #found}, it outlasts the next
+     * lookup.
+     */
     private long foundView;
 
+    private int foundOffset;
     private long found;
     private int foundLength;
 
@@ -322,18 +330,22 @@ final class Sort {
         if (record == 0 || Record.plainType(record) != (field == 0 ? Record.STRING : Record.HASH)) {
             return false;
         }
-        foundView = field == 0 ? record : 0;
+        foundView = field == 0 || !ValueLookup.isInPlace(record) ? record : 0;
+        foundOffset = 0;
         if (field == 0) {
             found = call.values().address(record);
             foundLength = Record.stringLength(record);
         } else {
-            Collection hash = view.open(call.partition(key), record);
+            Collection hash = foundView == 0
+                    ? view.open(call.partition(key), record)
+                    : call.values().hash(record);
             hash.hideExpired(call.nowMs());
             long entry = hash.find(field, fieldLength);
             if (entry == 0) {
                 return false;
             }
             found = hash.value(entry);
+            foundOffset = foundView == 0 ? 0 : (int) (found - hash.space().base());
             foundLength = hash.valueLength(entry);
         }
         return true;

@@ -57,8 +57,8 @@ public final class SetCommands {
 
     private static void move(Call call) {
         boolean same = call.areEqual(1, 2);
-        long source = call.findToModify(call.key(1));
-        long target = same ? source : call.findToModify(call.key(2));
+        long source = call.findToModify(call.key(1), Record.SET);
+        long target = same ? source : call.findToModify(call.key(2), Record.SET);
         if (source == 0) {
             call.reply().integer(0);
             return;

@@ -25,7 +25,7 @@ final class BoundedCounter {
     static void increment(Call call) {
         CounterOptions options = new CounterOptions();
         options.parse(call);
-        long record = Call.requireString(call.findToModify(call.key()));
+        long record = call.findStringToModify(call.key());
         if (options.isFloat) {
             addFloat(call, options, record);
         } else {

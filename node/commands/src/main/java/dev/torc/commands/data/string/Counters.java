@@ -29,7 +29,7 @@ final class Counters {
 
     static void add(Call call, long by) {
         Key key = call.key();
-        long record = Call.requireString(call.findToModify(key));
+        long record = call.findStringToModify(key);
         long before = integer(record);
         long after = before + by;
         if (((before ^ after) & (by ^ after)) < 0) {
@@ -50,7 +50,7 @@ final class Counters {
 
     static void incrByFloat(Call call) {
         Key key = call.key();
-        long record = Call.requireString(call.findToModify(key));
+        long record = call.findStringToModify(key);
         LongDouble after = number(record).plus(number(call.address(2), call.length(2)));
         if (!after.isFinite()) {
             throw new CommandException(Errors.NAN_OR_INFINITY);

@@ -9,11 +9,14 @@ import dev.torc.store.hashing.Key;
 
 /** APPEND, SETRANGE, GETRANGE and its old name SUBSTR. Strings that they change have the encoding "raw" afterwards. */
 final class Ranges {
+    /** A client that reads a longer prefix is after the whole value, or samples it. */
+    private static final int SHORT_PREFIX = 8 << 10;
+
     private Ranges() {}
 
     static void append(Call call) {
         Key key = call.key();
-        long record = Call.requireString(call.findToModify(key));
+        long record = call.findStringToModify(key);
         if (record == 0) {
             StringCommands.store(call, key, 2, Record.NEVER);
             call.reply().integer(call.length(2));
@@ -31,7 +34,7 @@ final class Ranges {
             throw new CommandException(StringErrors.OFFSET_OUT_OF_RANGE);
         }
         Key key = call.key();
-        long record = Call.requireString(call.findToModify(key));
+        long record = call.findStringToModify(key);
         int before = Record.stringLength(record);
         int length = call.length(3);
         if (length == 0) {
@@ -74,6 +77,9 @@ final class Ranges {
     static void getRange(Call call) {
         long start = call.requireInteger(2);
         long end = call.requireInteger(3);
+        if (start != 0 || end >= 0 && end < SHORT_PREFIX) {
+            call.values().expectPartialRead();
+        }
         long record = Call.requireString(call.findView(call.key()));
         int length = Record.stringLength(record);
         // Both before the first byte: Redis answers with the first byte unless they are the wrong way round.

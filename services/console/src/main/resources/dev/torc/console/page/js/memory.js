@@ -87,7 +87,7 @@ function causes(curve) {
 /** The estimate reads values, so it runs only on request. */
 function compression() {
   const result = h('div', {'aria-live': 'polite'},
-      h('p', {class: 'muted'}, 'Torc can compress cold strings. The estimate reads a sample of up to 10,000 keys.'));
+      h('p', {class: 'muted'}, 'Torc can compress cold strings, hashes and JSON documents. The estimate reads a sample of up to 10,000 keys.'));
   const row = kind => [
     kind.pattern, kind.keys.toLocaleString('en-US'), bytes(kind.plain_bytes), bytes(kind.compressed_bytes),
     kind.ratio.toFixed(1),

@@ -15,7 +15,7 @@ final class CompressionSection {
         }
         Compression.Stats stats = compression.stats();
         out.section("Compression");
-        out.field("compression_enabled", compression.mode() == Compression.Mode.NO ? 0 : 1)
+        out.field("compression_enabled", compression.isOn() ? 1 : 0)
                 .field("compression_in_progress", compression.hasBacklog() ? 1 : 0)
                 .field("compressed_keys", stats.keys())
                 .bytes("compression_plain_bytes", stats.plainBytes())

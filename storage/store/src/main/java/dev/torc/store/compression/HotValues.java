@@ -3,13 +3,13 @@ package dev.torc.store.compression;
 import java.util.function.LongConsumer;
 
 /**
- * Finds the strings of a partition that are used so often that they should stay plain. Not thread-safe.
+ * Finds the values of a partition that are used so often that they should stay plain. Not thread-safe.
  *
  * <p>It counts every fourth use in a four-way set-associative table. A key without a cell decrements the smallest count
  * of its set, as in the Misra-Gries algorithm, so a scan makes nothing hot. The eviction state cannot serve instead,
  * because most policies do not count uses.
  */
-public final class HotStrings {
+public final class HotValues {
     private static final int WAYS = 4;
     private static final int HOT_COUNT = 4;
     private static final int MAX_COUNT = 15;
@@ -29,12 +29,12 @@ public final class HotStrings {
      * @param cells a power of two
      * @param onCooled receives the hash of each key that is no longer hot
      */
-    public HotStrings(int cells, LongConsumer onCooled) {
+    public HotValues(int cells, LongConsumer onCooled) {
         this.table = new long[2 * cells];
         this.onCooled = onCooled;
     }
 
-    /** Limits the total length of hot strings. */
+    /** Limits the total length of hot values. */
     public void limit(long bytes) {
         maxBytes = bytes;
     }
@@ -79,6 +79,13 @@ public final class HotStrings {
         isCrowded = false;
         for (int cell = 0; cell < table.length; cell += 2) {
             set(cell, countAt(cell) / 2, countAt(cell) > 2 ? bytesAt(cell) : 0);
+        }
+    }
+
+    /** Makes all values cold. */
+    public void clear() {
+        for (int cell = 0; cell < table.length; cell += 2) {
+            set(cell, 0, 0);
         }
     }
 
