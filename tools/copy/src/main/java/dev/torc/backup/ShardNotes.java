@@ -41,6 +41,7 @@ final class ShardNotes implements RdbWalk.Visitor {
     private final Predicate<DatabaseKey> isOwn;
     private int lastDatabase;
     private long dumpedKeys;
+    private long plainBytes;
     private long indexesOfRedis;
 
     /** @param isOwn tells the keys of the file's slots. A dump also has those that are moving */
@@ -49,6 +50,7 @@ final class ShardNotes implements RdbWalk.Visitor {
     }
 
     void add(Change effect) {
+        plainBytes += (long) effect.keyLength() + effect.valueLength();
         switch (effect.effect()) {
             case NOTE -> add(effect.db(), latin1(effect.valueToArray()), effect.number());
             case SET -> lastDatabase = Math.max(lastDatabase, effect.db());
@@ -75,6 +77,7 @@ final class ShardNotes implements RdbWalk.Visitor {
     public void entry(RdbReader reader) {
         if (isOwn.test(DatabaseKey.of(reader.db(), reader.key().toArray()))) {
             dumpedKeys++;
+            plainBytes += (long) reader.key().length() + reader.value().length();
         }
         lastDatabase = Math.max(lastDatabase, reader.db());
     }
@@ -179,6 +182,15 @@ final class ShardNotes implements RdbWalk.Visitor {
                 .filter(user -> user.matches("(?s)[^ ]+ (?!deleted$).*"))
                 .forEach(user -> lines.put(user.split(" ", 2)[0], Notes.USER + user));
         return lines;
+    }
+
+    boolean wasCompressed() {
+        return notes.contains(new Notes.Note(0, Notes.COMPRESSION, 1));
+    }
+
+    /** Returns the approximate length of the file's keys and values. */
+    long plainBytes() {
+        return plainBytes;
     }
 
     /** Returns the number of a dump's own keys, or 0 for a file of entries. */

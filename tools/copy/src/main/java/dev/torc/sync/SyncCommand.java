@@ -5,6 +5,7 @@ import dev.torc.copy.CopyAgainException;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
 import dev.torc.copy.StateFile;
+import dev.torc.copy.TargetCompression;
 import dev.torc.copy.TargetMonitor;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
@@ -186,6 +187,7 @@ public final class SyncCommand extends TerminalCommand {
     }
 
     private int follow(Job job, StateFile positions, Preflight found) throws IOException {
+        TargetCompression.follow(job.from(), job.to(), this::tell);
         Progress progress =
                 new Progress(job.from().map().primaries().size(), keys.pattern().isEmpty() ? found.sourceKeys() : 0);
         ProgressLine line = terminal.progress();

@@ -6,6 +6,7 @@ import dev.torc.copy.DatabaseKey;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
 import dev.torc.copy.StateFile;
+import dev.torc.copy.TargetCompression;
 import dev.torc.copy.TargetMonitor;
 import dev.torc.copy.scan.Filter;
 import dev.torc.copy.scan.FilterOptions;
@@ -125,6 +126,7 @@ public final class WarmCommand extends TerminalCommand {
                 if (!problem.isEmpty()) {
                     throw new IOException(problem);
                 }
+                TargetCompression.follow(source, target, terminal::println);
                 Losses losses = new Losses();
                 try (Copier copier = new Copier(target, replaces, losses);
                         Audit audit = new Audit(source, target, replaces, addsUsers, losses)) {

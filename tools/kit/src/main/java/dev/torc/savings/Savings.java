@@ -11,12 +11,16 @@ import java.util.Locale;
  *
  * @param usedBytes their memory without compression
  * @param unreadableKeys sampled keys that the user may not read, which count as saving nothing
- * @param kinds the strings, with the largest saving first
+ * @param kinds the strings, hashes and JSON documents, with the largest saving first
  */
 public record Savings(
         long keys, long sampledKeys, long unreadableKeys, long usedBytes, boolean isOn, List<Kind> kinds) {
-    /** The strings whose keys share a prefix. The figures are extrapolated from the sample. */
-    public record Kind(String pattern, double keys, double plainBytes, double storedBytes) {
+    /**
+     * The values whose keys share a prefix. The figures are extrapolated from the sample.
+     *
+     * @param precompressedBytes the part of {@code plainBytes} that clients have compressed themselves
+     */
+    public record Kind(String pattern, double keys, double plainBytes, double storedBytes, double precompressedBytes) {
         public double savedBytes() {
             return plainBytes - storedBytes;
         }
@@ -26,11 +30,16 @@ public record Savings(
         }
 
         Kind plus(Kind other) {
-            return new Kind(pattern, keys + other.keys, plainBytes + other.plainBytes, storedBytes + other.storedBytes);
+            return new Kind(
+                    pattern,
+                    keys + other.keys,
+                    plainBytes + other.plainBytes,
+                    storedBytes + other.storedBytes,
+                    precompressedBytes + other.precompressedBytes);
         }
 
         static Kind sum(String name, List<Kind> kinds) {
-            return kinds.stream().reduce(new Kind(name, 0, 0, 0), Kind::plus);
+            return kinds.stream().reduce(new Kind(name, 0, 0, 0, 0), Kind::plus);
         }
 
         Json json() {
@@ -39,15 +48,27 @@ public record Savings(
                     .put("keys", Math.round(keys))
                     .put("plain_bytes", Math.round(plainBytes))
                     .put("compressed_bytes", Math.round(storedBytes))
+                    .put("client_compressed_bytes", Math.round(precompressedBytes))
                     .put("ratio", Math.round(100 * ratio()) / 100.0);
         }
     }
 
     public Kind total() {
-        return Kind.sum("all strings", kinds);
+        return Kind.sum("all values", kinds);
     }
 
     public String summary() {
+        double precompressed = total().precompressedBytes() / Math.max(1, total().plainBytes());
+        return precompressed < 0.1
+                ? saving()
+                : saving()
+                        + String.format(
+                                Locale.ROOT,
+                                " Clients already compress %.0f%% of the data. Turning that off may save more, because Torc shares a dictionary between values.",
+                                100 * precompressed);
+    }
+
+    private String saving() {
         if (keys == 0) {
             return "There are no keys to sample.";
         }
@@ -55,7 +76,7 @@ public record Savings(
         if (saved <= usedBytes / 50.0) {
             return 2 * unreadableKeys > sampledKeys
                     ? "This user may not read enough keys for an estimate."
-                    : "Compression would save almost nothing. It applies to compressible strings of 128 bytes to 256 KB.";
+                    : "Compression would save almost nothing. It applies to compressible strings, hashes and JSON documents of 128 bytes to 1 MB.";
         }
         return String.format(
                 Locale.ROOT,

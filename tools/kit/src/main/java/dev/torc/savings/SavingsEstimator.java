@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public final class SavingsEstimator {
     public static final int DEFAULT_SAMPLES = 10_000;
 
-    private static final int KEYS_PER_ROUND = 100;
+    static final int KEYS_PER_ROUND = 100;
 
     /** Sends a pipeline to a database of a node, and returns all replies, including errors. */
     @FunctionalInterface
@@ -87,14 +87,14 @@ public final class SavingsEstimator {
 
     private Savings sample(int samples, IntConsumer progress) throws IOException {
         Random random = new Random();
-        try (SampledStrings strings = new SampledStrings()) {
-            for (long left = Math.min(samples, 10 * keys); left > 0 && !strings.isFull(); left -= KEYS_PER_ROUND) {
+        try (SampledValues values = new SampledValues()) {
+            for (long left = Math.min(samples, 10 * keys); left > 0 && !values.isFull(); left -= KEYS_PER_ROUND) {
                 Map<Database, Long> draws = random.longs(Math.min(left, KEYS_PER_ROUND), 0, keys)
                         .mapToObj(at ->
                                 Objects.requireNonNull(byEnd.higherEntry(at)).getValue())
                         .collect(Collectors.groupingBy(each -> each, Collectors.counting()));
                 for (Map.Entry<Database, Long> draw : draws.entrySet()) {
-                    read(draw.getKey(), draw.getValue().intValue(), strings);
+                    read(draw.getKey(), draw.getValue().intValue(), values);
                 }
                 progress.accept(seen.size());
             }
@@ -104,11 +104,11 @@ public final class SavingsEstimator {
                     unreadableKeys,
                     usedBytes,
                     isOn,
-                    strings.compress((double) keys / Math.max(1, seen.size())));
+                    values.compress((double) keys / Math.max(1, seen.size())));
         }
     }
 
-    private void read(Database from, int count, SampledStrings into) throws IOException {
+    private void read(Database from, int count, SampledValues into) throws IOException {
         List<byte[][]> reads = new ArrayList<>();
         for (RespValue drawn :
                 servers.ask(from.node, from.number, Collections.nCopies(count, NodeClient.words("RANDOMKEY")))) {
@@ -117,18 +117,23 @@ public final class SavingsEstimator {
                 reads.add(NodeClient.words("GETRANGE", key, 0, Samples.MAX_LENGTH - 1));
             }
         }
+        List<byte[]> others = new ArrayList<>();
         List<RespValue> replies = servers.ask(from.node, from.number, reads);
-        for (int i = 0; i < reads.size() && !into.isFull(); i += 2) {
+        for (int i = 0; i < reads.size(); i += 2) {
             byte[] key = reads.get(i)[1];
             RespValue last = replies.get(i).isError() ? replies.get(i) : replies.get(i + 1);
             if (!seen.add(List.of(from, ByteBuffer.wrap(key)))) {
                 continue;
             }
-            if (last.isError()) {
-                unreadableKeys += last.text().startsWith("WRONGTYPE") ? 0 : 1;
+            if (last.isError() && last.text().startsWith("WRONGTYPE")) {
+                others.add(key);
+            } else if (last.isError()) {
+                unreadableKeys++;
             } else if (last.bytes() instanceof byte[] start) {
                 into.add(key, replies.get(i).integer(), start);
             }
         }
+        unreadableKeys +=
+                new StructuredValues(commands -> servers.ask(from.node, from.number, commands)).read(others, into);
     }
 }

@@ -17,21 +17,31 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Compresses a sample of strings as a server would. Half of them train a dictionary and the other half measure it, and
+ * Compresses a sample of values as a server would. Half of them train a dictionary and the other half measure it, and
  * then the reverse, because a dictionary flatters the values that it was trained on.
  */
-final class SampledStrings implements AutoCloseable {
+final class SampledValues implements AutoCloseable {
     private static final int MAX_KINDS = 20;
     private static final int HALF_BYTES = Dictionary.MAX_BYTES * Samples.BYTES_PER_DICTIONARY_BYTE;
+
+    /** Room for the rest of the round in which the sample fills up. */
+    private static final int SPARE_BYTES = SavingsEstimator.KEYS_PER_ROUND / 2 * Samples.MAX_LENGTH;
 
     /** Up to three leading words, each with its separator. Versions such as "v2" count as words, but IDs do not. */
     private static final Pattern PREFIX =
             Pattern.compile("^(:\\d:)?(\\{?(?![a-f]{8})([A-Za-z]{1,32}|v\\d{1,2})}?[:/._|#-]{1,2}){1,3}");
 
-    /** @param sample its number in its half, or -1 if a server would not compress it */
-    private record Entry(String pattern, long length, int half, int sample) {}
+    /** The start of gzip, zlib, zstd or LZ4 data. Frameworks put a short header before it. */
+    private static final Pattern MAGIC =
+            Pattern.compile("\\x1f\\x8b\\x08|\\x78[\\x01\\x5e\\x9c\\xda]|\\x28\\xb5\\x2f\\xfd|\\x04\\x22\\x4d\\x18");
 
-    private final List<Samples> halves = List.of(new Samples(HALF_BYTES), new Samples(HALF_BYTES));
+    private static final int MAX_HEADER_BYTES = 256;
+
+    /** @param sample its number in its half, or -1 if a server would not compress it */
+    private record Entry(String pattern, long length, int half, int sample, boolean hasMagic) {}
+
+    private final List<Samples> halves =
+            List.of(new Samples(HALF_BYTES + SPARE_BYTES), new Samples(HALF_BYTES + SPARE_BYTES));
     private final List<Entry> entries = new ArrayList<>();
 
     private static boolean isCandidate(long length) {
@@ -44,7 +54,7 @@ final class SampledStrings implements AutoCloseable {
     }
 
     boolean isFull() {
-        return halves.stream().anyMatch(Samples::isFull);
+        return halves.stream().anyMatch(half -> half.bytes() >= HALF_BYTES);
     }
 
     /** @param start the value's first bytes */
@@ -54,7 +64,13 @@ final class SampledStrings implements AutoCloseable {
             boolean isKept =
                     isCandidate(length) && start.length > 0 && halves.get(half).add(value.address(), start.length);
             entries.add(new Entry(
-                    patternOf(key), length, half, isKept ? halves.get(half).count() - 1 : -1));
+                    patternOf(key),
+                    length,
+                    half,
+                    isKept ? halves.get(half).count() - 1 : -1,
+                    MAGIC.matcher(new String(
+                                    start, 0, Math.min(start.length, MAX_HEADER_BYTES), StandardCharsets.ISO_8859_1))
+                            .find()));
         }
     }
 
@@ -74,7 +90,12 @@ final class SampledStrings implements AutoCloseable {
                                 / half.length(entry.sample);
                 byPattern.merge(
                         entry.pattern,
-                        new Savings.Kind(entry.pattern, weight, weight * entry.length, weight * entry.length * share),
+                        new Savings.Kind(
+                                entry.pattern,
+                                weight,
+                                weight * entry.length,
+                                weight * entry.length * share,
+                                entry.hasMagic && share >= 1 ? weight * entry.length : 0),
                         Savings.Kind::plus);
             }
         }
