@@ -248,7 +248,7 @@ final class Machine {
             for (roll = watch.greetAll(); keepsRunning(roll, generation); roll = watch.greetAll()) {
                 running.step(roll);
                 checkFiles(self);
-                if (!goesOnAfter(running.isReady() ? RUNNING_MS : WAITING_MS)) {
+                if (!goesOnAfter(running.isSettled() ? RUNNING_MS : WAITING_MS)) {
                     notices.log("Stopping.");
                     running.handOver();
                     return;

@@ -20,6 +20,7 @@ final class PeerWatch {
     private final GreetingPort port;
     private final Membership membership;
     private final Notices notices;
+    private volatile List<Answer> lastAnswers = List.of();
     private long quorumAtNs = System.nanoTime();
 
     PeerWatch(GreetingPort port, Membership membership, Notices notices) {
@@ -43,6 +44,7 @@ final class PeerWatch {
                 notices.log("Reached " + answer.peer() + ".");
             }
         }
+        lastAnswers = roll.own().generation().soleManager() == null ? roll.answers() : List.of();
         if (roll.hasQuorum()) {
             quorumAtNs = System.nanoTime();
         }
@@ -64,9 +66,9 @@ final class PeerWatch {
         return roll.isOwn(answer);
     }
 
-    /** Reports the internal ports that a firewall blocks on peers that answer. */
-    void probePorts(List<Answer> answers) {
-        for (Answer answer : answers) {
+    /** Reports the internal ports that a firewall blocks on peers that answer. Any thread may call this. */
+    void probePorts() {
+        for (Answer answer : lastAnswers) {
             Peer peer = answer.peer();
             List<Integer> blocked = answer.greeting() == null
                     ? List.of()

@@ -10,8 +10,8 @@ import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 
 /** {@code torc cluster recover}. */
@@ -30,21 +30,19 @@ public final class RecoverCommand extends MachineCommand {
     /** How long other survivors get to report their data, which may be newer. */
     private static final long REPORTING_NS = TimeUnit.SECONDS.toNanos(10);
 
+    private interface Condition {
+        boolean test(ClusterReport report) throws IOException;
+    }
+
     @Override
     void run(UpDirectory directory) throws IOException {
         confirm(
                 "Make sure that the missing machines are off, and not just unreachable. Writes that only they have will be lost.");
         terminal.println(Order.RECOVER.give(directory));
         try (ClusterObserver observer = observe(directory)) {
-            ClusterReport report = awaitSurvivors(observer);
-            for (Shard shard : report.topology().shards()) {
-                if (!report.state(shard).hasPrimary()
-                        && report.lostBytes(shard) >= 0
-                        && !report.requests().containsKey(shard.id())) {
-                    observer.request(shard.id(), new Request(Request.Kind.CONTINUE, ""));
-                }
-            }
-            if (!await(observer, ClusterReport::isServed, 3 * REPORTING_NS).isServed()) {
+            awaitSurvivors(observer);
+            if (!await(observer, report -> continueShards(observer, report), TimeUnit.SECONDS.toNanos(PATIENCE_S))
+                    .isServed()) {
                 throw new IOException("the managers are back, but not every shard is. See torc cluster status");
             }
         }
@@ -69,11 +67,24 @@ public final class RecoverCommand extends MachineCommand {
                 null);
     }
 
-    private ClusterReport awaitSurvivors(ClusterObserver observer) throws IOException {
+    /** Lets each waiting shard continue with its running nodes. Returns whether no such shard is left. */
+    private static boolean continueShards(ClusterObserver observer, ClusterReport report) throws IOException {
+        List<Shard> waiting = report.topology().shards().stream()
+                .filter(shard -> !report.state(shard).hasPrimary() && report.lostBytes(shard) >= 0)
+                .toList();
+        for (Shard shard : waiting) {
+            if (shard.state() == Shard.State.REVIEW && !report.requests().containsKey(shard.id())) {
+                observer.request(shard.id(), new Request(Request.Kind.CONTINUE, ""));
+            }
+        }
+        return waiting.isEmpty() && !report.pulses().isEmpty();
+    }
+
+    private void awaitSurvivors(ClusterObserver observer) throws IOException {
         await(observer, report -> report.topology().isFormed(), TimeUnit.SECONDS.toNanos(PATIENCE_S));
         terminal.println("Waiting for the surviving nodes to load and report their data.");
         await(observer, ClusterReport::isServed, REPORTING_NS);
-        return await(
+        await(
                 observer,
                 report -> report.pulses().values().stream()
                         .noneMatch(pulse -> pulse.health().isLoading()),
@@ -81,17 +92,17 @@ public final class RecoverCommand extends MachineCommand {
     }
 
     /** Returns the last report, whether or not it meets the condition. The manager restarts when other peers join. */
-    private static ClusterReport await(ClusterObserver observer, Predicate<ClusterReport> condition, long withinNs)
+    private static ClusterReport await(ClusterObserver observer, Condition condition, long withinNs)
             throws IOException {
         long startNs = System.nanoTime();
         long answeredNs = startNs;
         while (true) {
             try {
                 ClusterReport report = observer.look();
-                answeredNs = System.nanoTime();
-                if (condition.test(report) || answeredNs - startNs > withinNs) {
+                if (condition.test(report) || System.nanoTime() - startNs > withinNs) {
                     return report;
                 }
+                answeredNs = System.nanoTime();
             } catch (IOException e) {
                 if (System.nanoTime() - answeredNs > TimeUnit.SECONDS.toNanos(PATIENCE_S)) {
                     throw new IOException("the manager does not answer; see the log of 'torc up'", e);

@@ -5,14 +5,10 @@ import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A machine while its processes run in one {@link Generation}: what is checked after each round of greetings. */
 final class RunningMachine implements AutoCloseable {
-    /** A usual start takes less, so until then there is nothing to diagnose. */
-    private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(15);
-
     private final Configuration configuration;
     private final @Nullable TlsFiles tls;
     private final Membership membership;
@@ -22,16 +18,13 @@ final class RunningMachine implements AutoCloseable {
     private final Services services;
     private PeerList peers;
     private Generation generation;
-    private LocalView view;
-    private long diagnoseAtNs = System.nanoTime() + QUIET_NS;
-    private boolean hasProbed;
+    private Arrival arrival;
     private boolean isReady;
-    private boolean isPlaced;
 
     /** Whether the configuration files lack a change. */
     private boolean isOutdated;
 
-    /** Whether the node and the proxy may not have the last change yet. */
+    /** Whether the proxy may lack the last change, which it accepts only while the managers answer. */
     private boolean isReaddressing;
 
     RunningMachine(
@@ -51,7 +44,11 @@ final class RunningMachine implements AutoCloseable {
         this.notices = notices;
         peers = membership.peers();
         services = new Services(configuration, notices);
-        view = new LocalView(configuration, tls, generation.voters(peers));
+        arrival = new Arrival(view(), false, watch::probePorts, notices);
+    }
+
+    private LocalView view() {
+        return new LocalView(configuration, tls, generation.voters(peers));
     }
 
     /**
@@ -66,8 +63,9 @@ final class RunningMachine implements AutoCloseable {
         }
     }
 
-    boolean isReady() {
-        return isReady;
+    /** Whether nothing is expected to change soon. */
+    boolean isSettled() {
+        return isReady && generation.equals(membership.generation());
     }
 
     /** @throws IOException if a process cannot start */
@@ -79,10 +77,10 @@ final class RunningMachine implements AutoCloseable {
         } catch (IOException e) {
             notices.problem("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
         }
-        if (!services.runs(Part.NODE) && view.managedCluster().hasData()) {
+        if (!services.runs(Part.NODE) && arrival.isFormed()) {
             services.startNodeAndProxy();
         }
-        if (!isReady && view.isServing()) {
+        if (!isReady && arrival.isServing()) {
             isReady = true;
             health.admitClients(true);
             notices.print("Ready at " + (tls == null ? "redis://" : "rediss://") + configuration.self()
@@ -91,38 +89,25 @@ final class RunningMachine implements AutoCloseable {
         if (isReady) {
             services.persist();
         }
-        if (isReady && !isPlaced && view.succeedDeadNode()) {
-            isPlaced = true;
-            view.close();
-        }
-        if ((!isReady || !hasProbed) && System.nanoTime() - diagnoseAtNs > 0) {
-            watch.probePorts(roll.answers());
-            if (!isReady) {
-                notices.waitFor("cluster", view.diagnose());
-            }
-            hasProbed = true;
-            diagnoseAtNs = System.nanoTime() + QUIET_NS;
-        }
     }
 
     private void follow(RollCall roll) throws IOException {
         isOutdated |= configuration.credentials().refresh(roll, notices);
         Generation next = Collections.max(List.of(generation, roll.own().generation()));
-        if (configuration.self().equals(next.soleManager())
-                && roll.hasFollowers()
-                && view.managedCluster().hasData()) {
+        if (configuration.self().equals(next.soleManager()) && roll.hasFollowers() && arrival.isFormed()) {
             next = next.withAllManagers();
         }
         if (!roll.own().peers().equals(peers) || !next.equals(generation)) {
             peers = roll.own().peers();
             generation = next;
             isOutdated = true;
-            notices.log("The peers are now " + peers + ".");
+            notices.log(
+                    "The peers are now " + peers + (generation.soleManager() == null ? ", each with a manager." : "."));
         }
         if (isOutdated) {
             services.configure(peers, generation);
-            view.close();
-            view = new LocalView(configuration, tls, generation.voters(peers));
+            arrival.close();
+            arrival = new Arrival(view(), true, watch::probePorts, notices);
             isOutdated = false;
             isReaddressing = true;
         }
@@ -132,10 +117,8 @@ final class RunningMachine implements AutoCloseable {
                         configuration.self(), configuration.self().electionPort())) {
             membership.advanceTo(generation);
         }
-        if (isReaddressing && view.isServing() && view.managedCluster().hasData()) {
-            services.configure(peers, generation); // a proxy keeps its old list unless the managers answer
-            view.readdressNode();
-            view.close();
+        if (isReaddressing && arrival.isFormed()) {
+            services.reload();
             isReaddressing = false;
         }
         notices.problem(
@@ -150,7 +133,9 @@ final class RunningMachine implements AutoCloseable {
     void handOver() {
         health.admitClients(false);
         if (services.runs(Part.NODE)) {
-            view.handOver(notices::log);
+            try (LocalView view = view()) {
+                view.handOver(notices::log);
+            }
         }
     }
 
@@ -158,7 +143,7 @@ final class RunningMachine implements AutoCloseable {
     public void close() {
         health.admitClients(false);
         notices.problem("sole", null);
-        view.close();
+        arrival.close();
         services.close();
     }
 }

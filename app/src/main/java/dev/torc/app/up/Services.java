@@ -41,7 +41,9 @@ final class Services implements AutoCloseable {
         new NodeFile(configuration.options(), directory).write(configuration.node(voters));
         UpDirectory.write(directory.proxyOptions(), configuration.proxy(voters));
         directory.store(peers, generation);
-        running.values().forEach(child -> child.supervisor.reload());
+        if (id == 0 || runs(Part.MANAGER)) {
+            reload();
+        }
         if (id != 0) {
             List<String> owners =
                     configuration.credentials().ownerMarks(peers.idOf(configuration.self()), generation.number());
@@ -52,6 +54,10 @@ final class Services implements AutoCloseable {
             managerArguments = wanted;
             start(Part.MANAGER, wanted);
         }
+    }
+
+    void reload() {
+        running.values().forEach(child -> child.supervisor.reload());
     }
 
     void startNodeAndProxy() throws IOException {
