@@ -1,0 +1,66 @@
+package dev.torc.app.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.torc.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoredDataTest {
+    private final Path root;
+    private final StoredData data;
+
+    StoredDataTest(@TempDir Path root) {
+        this.root = root;
+        data = new StoredData(new UpDirectory(root), new Settings("."));
+    }
+
+    private void leave(String name, long second) throws IOException {
+        Path file = root.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.setLastModifiedTime(Files.writeString(file, name), FileTime.fromMillis(1000 * second));
+    }
+
+    @Test
+    void aJournalIsPreferredToAnOlderDump() throws IOException {
+        assertThat(data.identity().hasData()).isFalse();
+        leave("dump.rdb", 1);
+        leave("appendonlydir/0.journal", 2);
+
+        data.adopt();
+
+        assertThat(root.resolve("node/appendonlydir/0.journal")).exists();
+        assertThat(root).isDirectoryRecursivelyContaining("glob:**/set-aside-*/dump.rdb");
+        assertThat(data.isStandalone()).isFalse();
+        assertThat(data.identity().hasData()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"appendonly.aof", "appendonlydir/appendonly.aof.1.incr.aof"})
+    void aRedisAofNeedsANewerDump(String aof) throws IOException {
+        leave("dump.rdb", 1);
+        leave(aof, 2);
+        assertThatThrownBy(data::adopt).hasMessageContaining("SHUTDOWN SAVE");
+        assertThat(root.resolve(aof)).exists();
+
+        leave("dump.rdb", 2);
+        data.adopt();
+        assertThat(root.resolve("node/dump.rdb")).exists();
+    }
+
+    @Test
+    void rejoiningDeletesNoData() throws IOException {
+        leave("dump.rdb", 1);
+        data.adopt();
+
+        assertThat(data.setAsideAll().resolve("node/dump.rdb")).hasContent("dump.rdb");
+        assertThat(data.identity().hasData()).isFalse();
+    }
+}
