@@ -12,12 +12,15 @@ import dev.torc.nodes.NodeAccess;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.UsageException;
+import dev.torc.text.TextFile;
 import dev.torc.topology.SharedSettings;
 import dev.torc.topology.manager.Plan;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -109,7 +112,7 @@ final class ManagerCommand extends TerminalCommand {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "file with the password that protects the cluster's state in ZooKeeper")
+            description = "file with the password that protects the cluster's state in ZooKeeper; reread on SIGHUP")
     private @Nullable Path passwordFile;
 
     @Option(
@@ -117,6 +120,12 @@ final class ManagerCommand extends TerminalCommand {
             description =
                     "reject every connection without that password, including those between managers. Set it on all managers or none")
     private boolean requiresPassword;
+
+    @Option(
+            names = "--extra-passwords-file",
+            paramLabel = "FILE",
+            description = "further passwords that --require-password accepts during a rotation, one per line")
+    private @Nullable Path extraPasswordsFile;
 
     @Option(names = "--node-password-file", paramLabel = "FILE", description = "file with the nodes' requirepass")
     private @Nullable Path nodePasswordFile;
@@ -130,6 +139,8 @@ final class ManagerCommand extends TerminalCommand {
     @Mixin
     private ManagerMetrics metrics = new ManagerMetrics();
 
+    private volatile @Nullable String password;
+
     @Override
     protected int work() throws IOException, InterruptedException {
         CountDownLatch stopped = Signals.latch("TERM", "INT");
@@ -137,10 +148,8 @@ final class ManagerCommand extends TerminalCommand {
         Priorities.favourDeciding();
         try (ManagerProcess manager = ManagerProcess.start(UsageException.checking("", this::settings));
                 AdminServer _ = metrics.serve(manager, LOG)) {
-            if (managersFile != null) {
-                Signals.on("HUP", () -> readdress(manager));
-                readdress(manager);
-            }
+            Signals.on("HUP", () -> reload(manager));
+            reload(manager); // a signal during the start was ignored
             LOG.info(
                     "Manager {} of cluster {} runs, pid {}",
                     id,
@@ -156,22 +165,42 @@ final class ManagerCommand extends TerminalCommand {
         return Managers.parse(Objects.requireNonNullElse(NodeAccess.firstLine(managersFile), managers));
     }
 
-    private void readdress(ManagerProcess manager) {
+    private synchronized void reload(ManagerProcess manager) {
         try {
-            manager.readdress(managers());
+            if (passwordFile != null && Files.isRegularFile(passwordFile)) { // a pipe can be read only once
+                readPasswords();
+            }
+            if (managersFile != null) {
+                manager.readdress(managers());
+            }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.error("Keeping the previous list of managers: {}", e.getMessage());
+            LOG.error("Keeping the previous configuration: {}", e.getMessage());
         }
+    }
+
+    private void readPasswords() throws IOException {
+        String own = NodeAccess.firstLine(passwordFile);
+        if (password != null && "".equals(own) && !password.isEmpty()) {
+            throw new IOException("no password in " + passwordFile);
+        }
+        if (requiresPassword) {
+            if (own == null) {
+                throw new IllegalArgumentException("--require-password needs --password-file");
+            }
+            List<String> accepted = new ArrayList<>(List.of(own));
+            if (extraPasswordsFile != null) {
+                accepted.addAll(TextFile.passwords(extraPasswordsFile));
+            }
+            ZooKeeperLogin.require(accepted);
+        }
+        password = own;
     }
 
     private ManagerSettings settings() throws IOException {
         requireAtLeast("--shards", shards, 1);
         requireAtLeast("--replicas", replicas, 0);
         TlsFiles tls = TlsFiles.ofOptions("--", tlsKeys, tlsTrusted);
-        if (requiresPassword) {
-            ZooKeeperLogin.require(Optional.ofNullable(NodeAccess.firstLine(passwordFile))
-                    .orElseThrow(() -> new IllegalArgumentException("--require-password needs --password-file")));
-        }
+        readPasswords();
         Managers all = managers();
         all.get(id);
         CoordinationSettings.open(zookeeper == null ? all.connectString() : zookeeper, cluster); // refuses wrong ones
@@ -181,11 +210,11 @@ final class ManagerCommand extends TerminalCommand {
                 directory == null ? Path.of("manager-" + id) : directory,
                 zookeeper,
                 cluster,
-                NodeAccess.firstLine(passwordFile),
                 NodeAccess.firstLine(nodePasswordFile),
                 tls,
                 new Plan(shards, replicas, nobodyLeft(), !distrustsRefusals),
-                new SharedSettings(nodeTimeout).timing());
+                new SharedSettings(nodeTimeout).timing(),
+                () -> password);
     }
 
     private Plan.NobodyLeft nobodyLeft() {

@@ -127,4 +127,13 @@ public final class TextFile {
             throw new IOException("cannot read the password file " + file, e);
         }
     }
+
+    /** Returns the nonblank lines of a file with one password per line. */
+    public static List<String> passwords(Path file) throws IOException {
+        try {
+            return read(file).utf8().lines().filter(line -> !line.isBlank()).toList();
+        } catch (FileSystemException e) {
+            throw new IOException("cannot read the password file " + file, e);
+        }
+    }
 }

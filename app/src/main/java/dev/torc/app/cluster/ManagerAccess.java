@@ -81,7 +81,8 @@ final class ManagerAccess {
     NodeAccess nodes() throws IOException {
         String password = NodeAccess.firstLine(nodePasswordFile);
         TlsFiles files = tls();
-        return new NodeAccess(password, files == null ? null : files.context().getSocketFactory(), nodeUser);
+        return new NodeAccess(password, files == null ? null : files.context().getSocketFactory(), nodeUser)
+                .asMemberOf(cluster, NodeAccess.firstLine(passwordFile));
     }
 
     String cluster() {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "1. torc cluster password --password-file OLD --next NEW     both passwords work now",
-            "2. Restart managers and nodes with the new one, one at a time.",
+            "2. Give the new one to managers, nodes and proxies; see docs/security.md.",
             "3. torc cluster password --password-file NEW                only the new one works"
         })
 final class PasswordCommand extends TerminalCommand {

@@ -14,6 +14,7 @@ import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -95,6 +96,9 @@ public final class ProxyCommand extends TerminalCommand {
             throw terminal.wrongOption("--config " + config + " and " + file + " (expected: one file)");
         }
         Path config = file == null ? this.config : file;
+        // A signal during the start must not be lost, because the files may have changed after they were read.
+        CompletableFuture<ProxyServer> started = new CompletableFuture<>();
+        Signals.on("HUP", () -> reload(started.join(), config));
         options = UsageException.checking("", () -> ProxyFile.read(config, arguments()));
         ProxySettings settings = UsageException.checking("", options::settings);
         requirePort("--port", settings.port());
@@ -104,7 +108,7 @@ public final class ProxyCommand extends TerminalCommand {
                 UsageException.checking("", () -> options.source(settings));
         backends = UsageException.checking("", options::backends);
         try (ProxyServer proxy = new ProxyServer(Version.current(), settings, source)) {
-            Signals.on("HUP", () -> reload(proxy, config));
+            started.complete(proxy);
             LOG.info(
                     "The proxy accepts connections on port {}, pid {}",
                     IntStream.of(proxy.port(), proxy.tlsPort(), proxy.memcachedPort())

@@ -1,6 +1,7 @@
 package dev.torc.app.proxy;
 
 import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.coordination.ClusterSecret;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.nodes.ServerAddress;
@@ -194,6 +195,17 @@ final class ProxyOptions {
     private @Nullable Path passwordFile;
 
     @Option(
+            names = "--extra-passwords-file",
+            paramLabel = "FILE",
+            description = "further passwords that clients may send during a rotation, one per line")
+    private @Nullable Path extraPasswordsFile;
+
+    @Option(
+            names = "--follow-default-user",
+            description = "when the password of the nodes' default user is replaced, require the new one from clients")
+    private boolean followsDefaultUser;
+
+    @Option(
             names = "--tenant",
             converter = ListText.class,
             paramLabel = "NAME,...",
@@ -256,6 +268,13 @@ final class ProxyOptions {
             paramLabel = "MS",
             description = "reply timeout for nodes (default: ${DEFAULT-VALUE})")
     private long nodeTimeoutMs = 5_000;
+
+    @Option(
+            names = "--isolation-timeout",
+            paramLabel = "MS",
+            description =
+                    "disconnect clients and fail health checks after so long without a working primary; 0 never does (default: four times the cluster's node timeout, at least 12000)")
+    private long isolationTimeoutMs = -1;
 
     @Option(
             names = "--slow",
@@ -346,6 +365,8 @@ final class ProxyOptions {
     @Option(names = "--node-tls", description = "use TLS to the nodes, verified with --tls-ca-cert-file")
     private boolean nodeTls;
 
+    private @Nullable String clusterPassword;
+
     /**
      * Converts the options to the proxy's settings.
      *
@@ -367,9 +388,10 @@ final class ProxyOptions {
             throw new IllegalArgumentException(
                     "--redis-version, " + redisVersion + " (expected: three numbers up to 99, such as 7.2.4)");
         }
-        LinkSettings links = links();
+        List<Tenant.Settings> all = tenants();
+        LinkSettings links = links(all.stream().anyMatch(tenant -> tenant.password() == null));
         ClientSettings clients = new ClientSettings(
-                new Tenants(tenants()),
+                new Tenants(all),
                 clientsMax,
                 requestsMax,
                 patienceMs,
@@ -390,18 +412,30 @@ final class ProxyOptions {
                 tlsPort == 0 ? null : clientTls(),
                 isEncrypted() ? tlsToNodes() : null,
                 clients,
-                adminBind);
+                adminBind,
+                isolationTimeoutMs);
     }
 
     /** Options win over the login in the address. */
-    private LinkSettings links() throws IOException {
+    private LinkSettings links(boolean hasAnonymousClients) throws IOException {
         ServerAddress named = nodes == null ? null : address("--server", nodes);
         return new LinkSettings(
                 nodeUser != null || named == null ? nodeUser : named.user(),
                 nodePasswordFile != null || named == null ? firstLine(nodePasswordFile) : named.password(),
                 isEncrypted(),
                 1_000,
-                nodeTimeoutMs);
+                nodeTimeoutMs,
+                // A pool's servers must not learn the secret.
+                pools.isEmpty() ? ClusterSecret.of(clusterPassword(), cluster) : null,
+                hasAnonymousClients);
+    }
+
+    /** Reads the file only once, because it may be a pipe. */
+    private @Nullable String clusterPassword() throws IOException {
+        if (clusterPassword == null) {
+            clusterPassword = firstLine(clusterPasswordFile);
+        }
+        return clusterPassword;
     }
 
     private boolean isEncrypted() {
@@ -432,7 +466,7 @@ final class ProxyOptions {
         List<String> names =
                 new ArrayList<>(all.stream().map(Tenant.Settings::name).toList());
         if (!names.contains(Tenant.DEFAULT) && (passwordFile != null || all.isEmpty())) {
-            all.add(new Tenant.Settings(Tenant.DEFAULT, firstLine(passwordFile), 0, 0));
+            all.add(tenant(Tenant.DEFAULT));
         }
         checkOnce("--tenant", names);
         return all;
@@ -462,7 +496,10 @@ final class ProxyOptions {
                 default -> throw wrongTenant(text);
             }
         }
-        return new Tenant.Settings(parts[0], password, clients, requests);
+        List<String> extra = parts[0].equals(Tenant.DEFAULT) && extraPasswordsFile != null
+                ? TextFile.passwords(extraPasswordsFile)
+                : List.of();
+        return new Tenant.Settings(parts[0], password, clients, requests, extra, followsDefaultUser);
     }
 
     private static int limit(String value, String text) {
@@ -524,12 +561,11 @@ final class ProxyOptions {
                 .toList());
         all.addAll(List.of(pools, routes, failovers, warmUps, nextRegions, regionTimeoutMs, allowsMultiSlot));
         if (nodes != null || !nextRegions.isEmpty()) {
-            LinkSettings links = links();
-            all.add(Arrays.asList(links.user(), links.password(), isEncrypted() ? tlsToNodes() : null));
+            LinkSettings links = links(false);
+            all.add(Arrays.asList(links.user(), links.password(), links.secret(), isEncrypted() ? tlsToNodes() : null));
         }
         if (managers != null) {
-            all.add(Arrays.asList(
-                    firstLine(clusterPasswordFile), clusterTlsKeys, clusterTlsTrusted, tlsPolicy(), isEncrypted()));
+            all.add(Arrays.asList(clusterPassword(), clusterTlsKeys, clusterTlsTrusted, tlsPolicy(), isEncrypted()));
         }
         return all;
     }
@@ -638,7 +674,7 @@ final class ProxyOptions {
         CoordinationSettings settings = new CoordinationSettings(
                 String.valueOf(managers),
                 cluster,
-                firstLine(clusterPasswordFile),
+                clusterPassword(),
                 TlsFiles.ofOptions("--cluster-", clusterTlsKeys, clusterTlsTrusted, tlsPolicy()),
                 CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
         return listener -> new WatchedManagers(settings, isEncrypted(), zone, allowsMultiSlot, listener);
@@ -658,7 +694,8 @@ final class ProxyOptions {
         }
         TlsConfig tls = settings.nodeTls();
         LinkSettings links = settings.clients().nodes();
-        NodeLogin login = new NodeLogin(links.user(), links.password(), tls == null ? null : TlsClient.sockets(tls));
+        NodeLogin login = new NodeLogin(
+                links.user(), links.password(), tls == null ? null : TlsClient.sockets(tls), links.secret());
         List<Function<Consumer<Placement>, TopologySource>> regions = new ArrayList<>();
         regions.add(nodes == null ? managersSource() : nodesSource(address("--server", nodes), login));
         for (String region : nextRegions) {

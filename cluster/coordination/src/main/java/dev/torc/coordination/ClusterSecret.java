@@ -21,11 +21,15 @@ public final class ClusterSecret {
 
     /** Returns the secret, or null if the coordination tree has no password. Then the cluster shares nothing secret. */
     public static @Nullable String of(CoordinationSettings settings) {
-        String password = settings.password();
+        return of(settings.password(), settings.cluster());
+    }
+
+    /** Returns the secret for a cluster password, or null if that is null or empty. */
+    public static @Nullable String of(@Nullable String password, String cluster) {
         if (password == null || password.isEmpty()) {
             return null;
         }
-        return derive(password, "login at nodes of " + settings.cluster());
+        return derive(password, "login at nodes of " + cluster);
     }
 
     /** Returns the HMAC of a text, in hexadecimal. */

@@ -1,6 +1,7 @@
 package dev.torc.coordination;
 
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -10,18 +11,18 @@ import org.jspecify.annotations.Nullable;
  * @param servers ZooKeeper's servers, like {@code host1:2181,host2:2181}; a path such as {@code /apps} may follow,
  *     under which everything is stored then
  * @param cluster name of the cluster; its tree is at {@code /torc/NAME}
- * @param password password that the whole cluster shares; null lets anyone who reaches ZooKeeper read and change the
- *     tree
  * @param tls null for unencrypted connections
  * @param timeoutMillis a server that is silent for two thirds of this time is replaced by another; ZooKeeper's servers
  *     raise it to at least two of their ticks, so {@link EmbeddedZooKeeper} has short ones
+ * @param currentPassword returns the cluster password for each new connection; a null password lets anyone who reaches
+ *     ZooKeeper read and change the tree
  */
 public record CoordinationSettings(
         String servers,
         String cluster,
-        @Nullable String password,
         @Nullable TlsFiles tls,
-        int timeoutMillis) {
+        int timeoutMillis,
+        Supplier<@Nullable String> currentPassword) {
     /**
      * The default session timeout. Two thirds of it and the time for a new connection are less than a lease of 3 s that
      * is renewed each second.
@@ -40,6 +41,16 @@ public record CoordinationSettings(
             throw new IllegalArgumentException("timeout " + timeoutMillis + " ms (expected: more than 0)");
         }
         ServerList.parse(servers.split("/", 2)[0]);
+    }
+
+    /** Creates settings whose password never changes. */
+    public CoordinationSettings(
+            String servers, String cluster, @Nullable String password, @Nullable TlsFiles tls, int timeoutMillis) {
+        this(servers, cluster, tls, timeoutMillis, () -> password);
+    }
+
+    public @Nullable String password() {
+        return currentPassword.get();
     }
 
     /** Returns settings without a password and TLS, for tests on one machine. */

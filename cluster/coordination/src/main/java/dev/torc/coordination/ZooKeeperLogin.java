@@ -3,16 +3,10 @@ package dev.torc.coordination;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
-import javax.security.auth.login.AppConfigurationEntry;
-import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
-import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import org.apache.zookeeper.server.auth.DigestLoginModule;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a manager's ZooKeeper require the cluster password on all of its ports. Otherwise the password protects only
@@ -21,30 +15,21 @@ import org.jspecify.annotations.Nullable;
  * <p>ZooKeeper creates this class by name and reads system properties, so the setting applies to the whole process.
  */
 public final class ZooKeeperLogin extends DigestAuthenticationProvider {
-    private static final String PEER = "manager";
+    private static volatile List<String> accepted = List.of();
 
-    private static volatile @Nullable String required;
-
-    /** Must precede the start of the server. */
-    public static void require(String password) {
-        required = password;
-        Map<String, String> options = Map.of("username", PEER, "password", password, "user_" + PEER, password);
-        Configuration.setConfiguration(new Configuration() {
-            @Override
-            public AppConfigurationEntry @Nullable [] getAppConfigurationEntry(String section) {
-                return section.startsWith("Quorum")
-                        ? new AppConfigurationEntry[] {
-                            new AppConfigurationEntry(
-                                    DigestLoginModule.class.getName(), LoginModuleControlFlag.REQUIRED, options)
-                        }
-                        : null;
-            }
-        });
+    /**
+     * Sets the passwords for new connections. The first call must precede the start of the server.
+     *
+     * @param passwords all that are accepted; the first is presented to the other managers
+     */
+    public static void require(List<String> passwords) {
+        accepted = passwords.stream().distinct().toList();
+        QuorumLogin.use(accepted);
     }
 
     /** @param hasTls whether managers already know each other by their certificates */
     static void configure(Properties zooCfg, boolean hasTls) {
-        if (required == null) {
+        if (accepted.isEmpty()) {
             return;
         }
         zooCfg.put("authProvider.digest", ZooKeeperLogin.class.getName());
@@ -60,13 +45,19 @@ public final class ZooKeeperLogin extends DigestAuthenticationProvider {
 
     @Override
     public KeeperException.Code handleAuthentication(ServerCnxn connection, byte[] given) {
-        String password = required;
-        if (password == null
-                || !MessageDigest.isEqual((ZooKeeperSession.USER + password).getBytes(StandardCharsets.UTF_8), given)) {
-            return KeeperException.Code.AUTHFAILED;
+        for (String password : accepted) {
+            if (MessageDigest.isEqual((ZooKeeperSession.USER + password).getBytes(StandardCharsets.UTF_8), given)) {
+                connection.addAuthInfo(
+                        TreePassword.accessBy(List.of(password)).getFirst().getId());
+                return KeeperException.Code.OK;
+            }
         }
-        connection.addAuthInfo(
-                TreePassword.accessBy(List.of(password)).getFirst().getId());
-        return KeeperException.Code.OK;
+        return KeeperException.Code.AUTHFAILED;
+    }
+
+    /** Every session has proved a current password, so it may also use what was stored under an earlier one. */
+    @Override
+    public boolean matches(String id, String storedId) {
+        return true;
     }
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,7 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to one server, with one session of ZooKeeper. The session is not resumed after the connection is lost.
@@ -34,6 +36,8 @@ import org.apache.zookeeper.data.ACL;
 final class ZooKeeperSession implements Watcher {
     /** The user name that ZooKeeper expects before the password. */
     static final String USER = "torc:";
+
+    private static final long PASSWORD_CHECK_MILLIS = 1_000;
 
     /**
      * The access to folders that several clusters share: their passwords may differ. (ZooKeeper asks this list for
@@ -47,17 +51,24 @@ final class ZooKeeperSession implements Watcher {
     private final Consumer<String> changes;
     private final OneServer server;
     private final ZooKeeper client;
+    private final CoordinationSettings settings;
     private volatile List<ACL> access;
+    private @Nullable String password;
 
     /** @param changes gets the path of each watched node that has changed */
     ZooKeeperSession(CoordinationSettings settings, InetSocketAddress address, Consumer<String> changes)
             throws IOException {
         this.changes = changes;
         server = new OneServer(address, this::end);
-        String password = settings.password();
+        this.settings = settings;
+        password = settings.password();
         access = password == null ? Ids.OPEN_ACL_UNSAFE : TreePassword.accessBy(List.of(password));
         client = new ZooKeeper(
                 settings.addresses(), settings.timeoutMillis(), this, false, server, configuration(settings));
+        logIn();
+    }
+
+    private void logIn() {
         if (password != null) {
             client.addAuthInfo("digest", (USER + password).getBytes(StandardCharsets.UTF_8));
         }
@@ -90,8 +101,12 @@ final class ZooKeeperSession implements Watcher {
 
     /** Waits until the session is connected. Returns false after a time-out. */
     boolean awaitOpen(long millis) {
+        return await(opened, millis);
+    }
+
+    private static boolean await(CompletableFuture<Boolean> event, long millis) {
         try {
-            return opened.get(millis, TimeUnit.MILLISECONDS);
+            return event.get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | InterruptedException | ExecutionException e) {
             return false;
         }
@@ -167,8 +182,18 @@ final class ZooKeeperSession implements Watcher {
         server.close(); // otherwise the client would keep requests for a connection that never comes
     }
 
+    /**
+     * Waits for the session's end, and logs in again whenever the password changes, because the old one may be revoked.
+     */
     void awaitEnd() {
-        ended.join();
+        while (!await(ended, PASSWORD_CHECK_MILLIS)) {
+            String current = settings.password();
+            if (!Objects.equals(current, password)) {
+                password = current;
+                logIn();
+                client.getACL(settings.root(), null, (_, _, _, list, _) -> access = list == null ? access : list, null);
+            }
+        }
     }
 
     /** Ends the session and ZooKeeper's threads for it. Blocks until the server has confirmed that, or a time-out. */

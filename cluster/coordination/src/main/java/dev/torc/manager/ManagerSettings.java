@@ -5,6 +5,7 @@ import dev.torc.coordination.TlsFiles;
 import dev.torc.topology.Timing;
 import dev.torc.topology.manager.Plan;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param directory directory for the data of its coordination server
  * @param zookeeper servers to use instead of those inside the managers, or null
  * @param cluster name of the cluster
- * @param password password of the coordination tree, or null
  * @param nodePassword password of the nodes' default user, or null
  * @param tls certificates for the coordination service, or null for unencrypted connections
+ * @param currentPassword returns the password of the coordination tree, or null
  */
 public record ManagerSettings(
         int id,
@@ -25,8 +26,28 @@ public record ManagerSettings(
         Path directory,
         @Nullable String zookeeper,
         String cluster,
-        @Nullable String password,
+
         @Nullable String nodePassword,
         @Nullable TlsFiles tls,
         Plan plan,
-        Timing timing) {}
+        Timing timing,
+        Supplier<@Nullable String> currentPassword) {
+    /** Creates settings whose password never changes. */
+    public ManagerSettings(
+            int id,
+            Managers managers,
+            Path directory,
+            @Nullable String zookeeper,
+            String cluster,
+            @Nullable String password,
+            @Nullable String nodePassword,
+            @Nullable TlsFiles tls,
+            Plan plan,
+            Timing timing) {
+        this(id, managers, directory, zookeeper, cluster, nodePassword, tls, plan, timing, () -> password);
+    }
+
+    public @Nullable String password() {
+        return currentPassword.get();
+    }
+}

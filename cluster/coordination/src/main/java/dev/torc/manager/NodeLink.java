@@ -42,7 +42,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     private void logIn(NodeAccess access) throws IOException {
-        if (access.secret() != null && refusal(ClusterSecret.USER, access.secret()) == null) {
+        if (access.currentSecret().get() instanceof String secret && refusal(ClusterSecret.USER, secret) == null) {
             return;
         }
         String refusal = refusal(null, access.password());

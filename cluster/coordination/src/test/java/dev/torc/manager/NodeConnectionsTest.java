@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 @Large
 class NodeConnectionsTest {
-    private static final NodeAccess NO_PASSWORDS = new NodeAccess(null, null, null);
+    private static final NodeAccess NO_PASSWORDS = new NodeAccess(null, null, () -> null);
 
     private static final Question QUESTION = new Question.HandOver(3, "b.7");
     private static final Pulse PULSE =
@@ -44,7 +44,7 @@ class NodeConnectionsTest {
 
     @Test
     void asksANodeAndNoticesItsEnd() throws IOException {
-        try (NodeConnections nodes = new NodeConnections(new NodeAccess("known", "secret", null), Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(new NodeAccess("secret", null, () -> "known"), Runnable::run);
                 FakeNode fake = new FakeNode(NodeConnectionsTest::reply)) {
             Node node = node(1, fake.port());
             nodes.ask(node, QUESTION, answer);
@@ -59,7 +59,7 @@ class NodeConnectionsTest {
     /** Somebody may have changed the password with CONFIG SET. The node must not look dead then. */
     @Test
     void aNodeWithAnotherPasswordStillAnswers() throws IOException {
-        try (NodeConnections nodes = new NodeConnections(new NodeAccess(null, "old", null), Runnable::run);
+        try (NodeConnections nodes = new NodeConnections(new NodeAccess("old", null, () -> null), Runnable::run);
                 FakeNode fake = new FakeNode(NodeConnectionsTest::reply)) {
             nodes.ask(node(1, fake.port()), QUESTION, answer);
             awaitHeard(PULSE.toString());
@@ -127,7 +127,8 @@ class NodeConnectionsTest {
         String loading = "-LOADING this node does not know the users of its cluster yet\r\n";
         String noAuth = "-NOAUTH Authentication required.\r\n";
         try (NodeConnections open = new NodeConnections(NO_PASSWORDS, Runnable::run);
-                NodeConnections guarded = new NodeConnections(new NodeAccess(null, "secret", null), Runnable::run);
+                NodeConnections guarded =
+                        new NodeConnections(new NodeAccess("secret", null, () -> null), Runnable::run);
                 FakeNode spare = new FakeNode(words -> loading);
                 FakeNode guardedSpare = new FakeNode(words -> words.contains("AUTH") ? loading : noAuth);
                 FakeNode other = new FakeNode(words -> words.contains("AUTH") ? "-WRONGPASS\r\n" : noAuth)) {

@@ -81,8 +81,6 @@ public final class ClusterMember implements ServerCluster {
     private volatile @Nullable LocalNode node;
     private @Nullable ShardReplication shard;
 
-    private volatile @Nullable String secret;
-
     private volatile @Nullable NodeFolder folder;
 
     private volatile @Nullable StoredTopology stored;
@@ -131,7 +129,6 @@ public final class ClusterMember implements ServerCluster {
         AnnouncedAddress.checkManagers(settings.managers.value());
         settings.managers.onChange(this::readdressManagers);
         CoordinationSettings service = ManagerAccess.of(settings, server.settings().tls);
-        secret = ClusterSecret.of(service);
         definitions.start(directory);
         slots.awaitView();
         join(id, server.wallMs(), service);
@@ -455,7 +452,14 @@ public final class ClusterMember implements ServerCluster {
 
     @Override
     public @Nullable String secret() {
-        return secret;
+        ClusterSettings settings = server.settings().cluster;
+        return ClusterSecret.of(settings.password.value(), settings.name.value());
+    }
+
+    @Override
+    public @Nullable String extraSecret() {
+        ClusterSettings settings = server.settings().cluster;
+        return ClusterSecret.of(settings.extraPassword.value(), settings.name.value());
     }
 
     @Override

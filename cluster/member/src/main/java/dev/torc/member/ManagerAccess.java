@@ -16,16 +16,15 @@ final class ManagerAccess {
 
     /** @throws IOException if a setting is wrong; the message names it */
     static CoordinationSettings of(ClusterSettings settings, TlsSettings tls) throws IOException {
-        String password = settings.password.value();
         try {
             return new CoordinationSettings(
                     settings.managers.value(),
                     settings.name.value(),
-                    password.isEmpty() ? null : password,
                     tls(
                             settings,
                             () -> new TlsPolicy(tls.protocols.value(), tls.ciphers.value(), tls.cipherSuites.value())),
-                    CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
+                    CoordinationSettings.DEFAULT_TIMEOUT_MILLIS,
+                    () -> settings.password.isSet() ? settings.password.value() : null);
         } catch (IllegalArgumentException e) {
             throw new IOException("cluster-managers, cluster-name: " + e.getMessage(), e);
         }

@@ -10,6 +10,7 @@ public final class ClusterSettings extends SettingGroup {
     public final TextSetting managers;
     public final TextSetting name;
     public final TextSetting password;
+    public final TextSetting extraPassword;
     public final TextSetting tlsKeys;
     public final TextSetting tlsTrusted;
     public final TextSetting zone;
@@ -35,9 +36,10 @@ public final class ClusterSettings extends SettingGroup {
                 "Managers of the cluster to join: host1:2181,host2:2181; empty: standalone. CONFIG SET"
                         + " can update their addresses"));
         name = text(own("cluster-name", "Cluster name").asImmutable(), "torc", TextSetting.Rule.ANY);
-        password = text(own("cluster-password", "Password for the managers")
-                .asImmutable()
-                .asSensitive());
+        password = text(own("cluster-password", "Password for the managers").asSensitive());
+        extraPassword =
+                text(own("cluster-extra-password", "Second cluster password that this node accepts during a rotation")
+                        .asSensitive());
         tlsKeys = text(
                 own("cluster-tls-keys", "PEM file with the client certificate and key for the managers; empty: no TLS")
                         .asImmutable());

@@ -1,6 +1,7 @@
 package dev.torc.settings;
 
 import static dev.torc.settings.Spec.notYet;
+import static dev.torc.settings.Spec.own;
 import static dev.torc.settings.Spec.used;
 
 public final class SecuritySettings extends SettingGroup {
@@ -8,6 +9,9 @@ public final class SecuritySettings extends SettingGroup {
 
     public final TextSetting requirePass = text(
             used("requirepass", "Password of the default user; empty: none").asSensitive());
+    public final TextSetting extraPassword =
+            text(own("extra-password", "Second password that is accepted besides requirepass during a rotation")
+                    .asSensitive());
     public final ChoiceSetting enableProtectedConfigs = choice(
             used(
                             "enable-protected-configs",

@@ -7,6 +7,7 @@ import dev.torc.proxy.client.ProxyState;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.link.LoopMemory;
 import dev.torc.proxy.topology.AskedUsers;
+import dev.torc.proxy.topology.IsolationWatch;
 import dev.torc.proxy.topology.NodeLogin;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
@@ -14,6 +15,7 @@ import dev.torc.server.KeylessProcess;
 import dev.torc.server.Serving;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.server.session.NetworkMemory;
+import dev.torc.topology.SharedSettings;
 import dev.torc.transport.AddressUnavailableException;
 import dev.torc.transport.BindAddress;
 import dev.torc.transport.Connection;
@@ -47,6 +49,9 @@ public final class ProxyServer implements AutoCloseable {
     private static final int BACKLOG = 511;
     private static final int KEEP_ALIVE_SECONDS = 300;
 
+    /** In node timeouts. A failover takes about two if it must also replace the active manager. */
+    private static final int ISOLATION_TIMEOUTS = 4;
+
     private final PageHeap pages = new PageHeap(PageHeap.RANGE);
     private final NetworkMemory.Budget budget;
     private final Map<EventLoop, ClientLoop> loops = new ConcurrentHashMap<>();
@@ -57,7 +62,8 @@ public final class ProxyServer implements AutoCloseable {
     private volatile @Nullable Listener memcached;
     private final @Nullable AdminServer admin;
     private final AskedUsers users;
-    private ProxySettings settings;
+    private final IsolationWatch isolation;
+    private volatile ProxySettings settings;
     private volatile TopologySource topology;
     private volatile boolean draining;
 
@@ -99,12 +105,22 @@ public final class ProxyServer implements AutoCloseable {
                         new ProxyMetrics(state, loops.values(), budget::used)::text,
                         this::isReady,
                         LOG);
+        isolation = new IsolationWatch(users::login, state::placement, this::isolationTimeoutMs, state::isolated);
+        isolation.start();
+    }
+
+    private long isolationTimeoutMs() {
+        long chosenMs = settings.isolationTimeoutMs();
+        return chosenMs >= 0
+                ? chosenMs
+                : ISOLATION_TIMEOUTS * Math.max(topology.nodeTimeoutMs(), SharedSettings.DEFAULT_TIMEOUT_MILLIS);
     }
 
     private static NodeLogin login(ProxySettings settings) throws IOException {
         LinkSettings nodes = settings.clients().nodes();
         TlsConfig tls = settings.nodeTls();
-        return new NodeLogin(nodes.user(), nodes.password(), tls == null ? null : TlsClient.sockets(tls));
+        return new NodeLogin(
+                nodes.user(), nodes.password(), tls == null ? null : TlsClient.sockets(tls), nodes.secret());
     }
 
     private void useCertificates() throws IOException {
@@ -168,7 +184,7 @@ public final class ProxyServer implements AutoCloseable {
 
     /** Whether clients can be served. Load balancers ask for it at {@code /health}. */
     private boolean isReady() {
-        return !draining && !state.placement().shards().isEmpty();
+        return !draining && !state.isIsolated() && !state.placement().shards().isEmpty();
     }
 
     /**
@@ -275,6 +291,7 @@ public final class ProxyServer implements AutoCloseable {
         if (admin != null) {
             admin.close();
         }
+        isolation.close();
         topology.close();
         users.close();
         transport.close();

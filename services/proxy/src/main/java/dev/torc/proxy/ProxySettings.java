@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param tls the certificate that clients see; null for none
  * @param nodeTls TLS settings for connections to nodes; null if those are plain
  * @param adminBind the admin port's address; null for the first in {@code bind}
+ * @param isolationTimeoutMs how long the proxy serves without a working primary; 0 for no limit, and negative to derive
+ *     it from the node timeout
  */
 public record ProxySettings(
         String bind,
@@ -30,7 +32,8 @@ public record ProxySettings(
         @Nullable TlsConfig tls,
         @Nullable TlsConfig nodeTls,
         ClientSettings clients,
-        @Nullable String adminBind) {
+        @Nullable String adminBind,
+        long isolationTimeoutMs) {
     public ProxySettings(
             String bind,
             int port,
@@ -42,7 +45,7 @@ public record ProxySettings(
             @Nullable TlsConfig tls,
             @Nullable TlsConfig nodeTls,
             ClientSettings clients) {
-        this(bind, port, tlsPort, memcachedPort, adminPort, loops, memoryBytes, tls, nodeTls, clients, null);
+        this(bind, port, tlsPort, memcachedPort, adminPort, loops, memoryBytes, tls, nodeTls, clients, null, 0);
     }
 
     boolean hasTls() {

@@ -1,5 +1,6 @@
 package dev.torc.nodes;
 
+import dev.torc.coordination.ClusterSecret;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.text.TextFile;
 import dev.torc.topology.MalformedException;
@@ -21,12 +22,22 @@ import org.jspecify.annotations.Nullable;
  * @param tls null to use only ports without TLS
  * @param user null for the default user
  * @param isPasswordOptional whether a server that has no password is accepted too
+ * @param secret the {@link ClusterSecret}, which is tried before the user and password; null for none
  */
 public record NodeAccess(
         @Nullable String password,
         @Nullable SSLSocketFactory tls,
         @Nullable String user,
-        boolean isPasswordOptional) {
+        boolean isPasswordOptional,
+        @Nullable String secret) {
+    public NodeAccess(
+            @Nullable String password,
+            @Nullable SSLSocketFactory tls,
+            @Nullable String user,
+            boolean isPasswordOptional) {
+        this(password, tls, user, isPasswordOptional, null);
+    }
+
     public NodeAccess(@Nullable String password, @Nullable SSLSocketFactory tls, @Nullable String user) {
         this(password, tls, user, false);
     }
@@ -96,6 +107,17 @@ public record NodeAccess(
      */
     public @Nullable String passwordToSend() {
         return password == null && user != null && !user.equals("default") ? "" : password;
+    }
+
+    /**
+     * Returns an access that does not depend on the default user. One that names a user is returned as it is.
+     *
+     * @param clusterPassword null if it is unknown
+     */
+    public NodeAccess asMemberOf(String cluster, @Nullable String clusterPassword) {
+        return user != null
+                ? this
+                : new NodeAccess(password, tls, null, isPasswordOptional, ClusterSecret.of(clusterPassword, cluster));
     }
 
     /** Leaves the password out. */

@@ -1,5 +1,6 @@
 package dev.torc.nodes;
 
+import dev.torc.coordination.ClusterSecret;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.ReplyMemory;
@@ -75,6 +76,10 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private void logIn(NodeAccess login) throws IOException {
+        if (login.secret() instanceof String secret
+                && !attempt("AUTH", ClusterSecret.USER, secret).isError()) {
+            return;
+        }
         if (login.tls() != null && "default".equals(login.user()) && login.password() == null) {
             attempt("RESET"); // the server may have logged in the user that our certificate names
             return;

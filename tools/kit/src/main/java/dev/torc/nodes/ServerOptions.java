@@ -27,6 +27,9 @@ public final class ServerOptions {
     private static final String LOCAL = "127.0.0.1";
     private static final String PASSWORD_VARIABLE = "REDISCLI_AUTH";
 
+    /** Passed by {@code torc up} and the chart, whose clusters have the default name. */
+    private static final String CLUSTER_PASSWORD = "cluster-password-file";
+
     private final String name;
     private final String prefix;
     private final String whose;
@@ -112,6 +115,7 @@ public final class ServerOptions {
                 "FILE",
                 "use TLS; PEM file with the certificates to trust (default for rediss://: the JVM's authorities)");
         add(option("tls-keys", Path.class), "FILE", "PEM file with a client certificate and key for " + whose);
+        add(option(CLUSTER_PASSWORD, Path.class).hidden(true), "FILE", "log in as a member of the cluster");
     }
 
     private static OptionSpec.Builder addresses(String option) {
@@ -140,7 +144,7 @@ public final class ServerOptions {
 
     /** Returns the arguments with which another command logs in like this one. They name files, and hold no secret. */
     public String[] loginArguments() {
-        return Stream.of("user", "password-file", "tls-trusted", "tls-keys")
+        return Stream.of("user", "password-file", CLUSTER_PASSWORD, "tls-trusted", "tls-keys")
                 .map(prefix::concat)
                 .filter(option -> value(option) != null)
                 .flatMap(option -> Stream.of(option, String.valueOf(this.<Object>value(option))))
@@ -206,10 +210,11 @@ public final class ServerOptions {
         String user = value(prefix + "user");
         // The variable may be set for another server, so this one need not have a password.
         return new NodeAccess(
-                named != null || isSide() ? named : System.getenv(PASSWORD_VARIABLE),
-                tls == null ? null : tls.getSocketFactory(),
-                user != null ? user : address.user(),
-                named == null);
+                        named != null || isSide() ? named : System.getenv(PASSWORD_VARIABLE),
+                        tls == null ? null : tls.getSocketFactory(),
+                        user != null ? user : address.user(),
+                        named == null)
+                .asMemberOf("torc", NodeAccess.firstLine(value(prefix + CLUSTER_PASSWORD)));
     }
 
     /** Returns the TLS of {@link #access}, or null for none. It serves a command whose sockets do not block. */

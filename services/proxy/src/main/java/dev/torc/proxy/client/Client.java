@@ -369,7 +369,7 @@ class Client implements ConnectionHandler {
         boolean taken = loop.dispatcher().dispatch(this, command, input);
         if (taken) {
             state.replies = state.replies.next();
-            knowsUsers = false;
+            forgetUsers();
         }
         queue.mute(false);
         return taken;
@@ -429,6 +429,11 @@ class Client implements ConnectionHandler {
                     nodeIsReady();
                 }));
         return false;
+    }
+
+    /** Makes {@link #knowsUsers} ask again for the next command. */
+    void forgetUsers() {
+        knowsUsers = false;
     }
 
     /** Repeats the command that was just refused after {@link #nodeIsReady}. */

@@ -44,6 +44,9 @@ final class Dispatcher {
             "slave-read-only",
             "timeout");
 
+    /** What an operator needs to inspect an isolated proxy. */
+    private static final Set<String> SERVED_IN_ISOLATION = Set.of("auth", "hello", "info", "client", "slowlog", "quit");
+
     /** Most unread replies in bytes with which a client still gets the values of {@link HotKeys}. */
     private static final int HOT_UNREAD_MAX = 64 << 10;
 
@@ -87,6 +90,10 @@ final class Dispatcher {
             // guards against cross-protocol scripting, as Redis does
             client.breakOff("a web page made a browser talk to this port");
             return true;
+        }
+        if (loop.proxy().isIsolated() && SERVED_IN_ISOLATION.stream().noneMatch(name -> words.is(0, name))) {
+            client.closeAfterReplies();
+            return client.refuse("CLUSTERDOWN " + ProxyState.ISOLATED);
         }
         String refusal = refusal(client, spec);
         if (refusal == null && spec != null && loop.placement().isMemcached() && !isServedBeforeMemcached(spec)) {

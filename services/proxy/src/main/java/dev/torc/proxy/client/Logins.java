@@ -1,8 +1,11 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.users.User;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.tenant.NodeUsers;
 import dev.torc.proxy.tenant.Tenant;
 import org.jspecify.annotations.Nullable;
 
@@ -18,27 +21,55 @@ final class Logins {
      * another user go on other connections, or until the users of the nodes are known.
      */
     static boolean isReady(Client client, CommandWords words) {
-        String user = words.is(0, "auth") ? words.count() == 3 ? words.text(1) : Tenant.DEFAULT : userOfHello(words);
-        if (user == null) {
+        int at = words.is(0, "auth") ? words.count() - 1 : passwordOfHello(words);
+        if (at == 0) {
             return true;
         }
         if (client.mustWaitForAll()) {
             return false;
         }
-        boolean isOwn = user.equals(Tenant.DEFAULT)
-                || client.loop().settings().tenants().get(user) != null;
-        return isOwn || client.knowsUsers();
+        String user = at == 1 ? Tenant.DEFAULT : words.text(at - 1);
+        Tenant own = client.loop().settings().tenants().get(user);
+        return own != null ? isReady(client, own, words.text(at)) : user.equals(Tenant.DEFAULT) || client.knowsUsers();
     }
 
-    /** Returns the user of the last AUTH option, which is the one that counts. */
-    private static @Nullable String userOfHello(CommandWords words) {
-        String user = null;
+    /** Whether a tenant's password can be checked now. Successful logins ask the nodes at most once per second. */
+    static boolean isReady(Client client, Tenant tenant, String password) {
+        ClientLoop loop = client.loop();
+        return !actsAsDefaultUser(loop, tenant)
+                || loop.proxy().users().areRecent() && admits(loop, tenant, password)
+                || client.knowsUsers();
+    }
+
+    /** The nodes do not check this tenant's connections against their default user's password, so the proxy does. */
+    private static boolean actsAsDefaultUser(ClientLoop loop, Tenant tenant) {
+        LinkSettings nodes = loop.settings().nodes();
+        return nodes.servesTenantsBySecret()
+                && tenant.name().equals(Tenant.DEFAULT)
+                && (nodes.user() == null || User.DEFAULT.equals(nodes.user()));
+    }
+
+    static boolean admits(ClientLoop loop, Tenant tenant, String password) {
+        if (!actsAsDefaultUser(loop, tenant)) {
+            return tenant.isRight(password);
+        }
+        NodeUsers users = loop.proxy().users();
+        return users.hasAnswer()
+                && (users.defaultUser() instanceof User user
+                                && loop.settings().nodes().password() instanceof String configured
+                        ? tenant.isRight(password, user, configured)
+                        : tenant.isRight(password));
+    }
+
+    /** Returns the password's index in the last AUTH option, which is the one that counts, or 0 if there is none. */
+    private static int passwordOfHello(CommandWords words) {
+        int at = 0;
         for (int i = 2; i + 2 < words.count(); i += words.is(i, "auth") ? 3 : 2) {
             if (words.is(i, "auth")) {
-                user = words.text(i + 1);
+                at = i + 2;
             }
         }
-        return user;
+        return at;
     }
 
     static byte[] auth(Client client, CommandWords words) {
@@ -59,7 +90,10 @@ final class Logins {
         ClientLoop loop = client.loop();
         Tenant own = loop.settings().tenants().get(user);
         Tenant tenant = own == null ? loop.proxy().users().find(user) : own;
-        if (tenant == null || !tenant.isRight(password)) {
+        if (own != null && actsAsDefaultUser(loop, own) && !loop.proxy().users().hasAnswer()) {
+            return "LOADING the proxy has not reached a node yet, so it cannot check passwords";
+        }
+        if (tenant == null || !admits(loop, tenant, password)) {
             boolean isOther =
                     !user.equals(Tenant.DEFAULT) && !loop.proxy().users().areKnown();
             return Errors.WRONG_PASSWORD.text() + (isOther ? NOT_OF_THE_NODES : "");

@@ -43,9 +43,13 @@ final class MemcachedDispatcher {
             client.waitForAll();
             return false;
         }
-        if (!client.state().isAuthenticated()) {
-            authenticate(client, outcome);
+        if (loop.proxy().isIsolated()) {
+            say(client, "SERVER_ERROR " + ProxyState.ISOLATED);
+            client.closeAfterReplies();
             return true;
+        }
+        if (!client.state().isAuthenticated()) {
+            return authenticate(client, outcome);
         }
         String error = request.error();
         if (outcome == Outcome.BAD_DATA) {
@@ -137,22 +141,27 @@ final class MemcachedDispatcher {
     }
 
     /** Logs a client in as memcached does: the value of the first "set" has user and password. */
-    private void authenticate(MemcachedClient client, Outcome outcome) {
+    private boolean authenticate(MemcachedClient client, Outcome outcome) {
         if (request.verb() == Verb.QUIT) {
             client.closeAfterReplies();
-            return;
+            return true;
         }
         if (outcome != Outcome.REQUEST || request.verb() != Verb.SET || request.error() != null) {
             say(client, "CLIENT_ERROR unauthenticated");
-            return;
+            return true;
         }
         String[] given =
                 Memory.toLatin1(request.dataAddress(), request.dataLength()).split(" ", 2);
         Tenant tenant = loop.settings().tenants().get(given[0]);
+        if (given.length == 2 && tenant != null && !Logins.isReady(client, tenant, given[1])) {
+            return false;
+        }
+        client.forgetUsers();
         boolean right = given.length == 2
                 && tenant != null
-                && tenant.isRight(given[1])
+                && Logins.admits(loop, tenant, given[1])
                 && client.state().enter(tenant);
         say(client, right ? "STORED" : "CLIENT_ERROR authentication failure");
+        return true;
     }
 }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** State that all event loops of a proxy share. Any thread may use it. */
 public final class ProxyState {
+    static final String ISOLATED = "this proxy reaches no working primary; connect to another";
+
     private final Runnable topologyHint;
     private final long startedNs = System.nanoTime();
     private final AtomicLong ids = new AtomicLong();
@@ -47,6 +49,7 @@ public final class ProxyState {
     private volatile WholeDatabases whole = WholeDatabases.NONE;
     private volatile ClientSettings settings;
     private volatile Placement placement;
+    private volatile boolean isIsolated;
 
     /** @param topologyHint runs when a node behaves as if the topology had changed */
     public ProxyState(ClientSettings settings, Runnable topologyHint) {
@@ -173,6 +176,18 @@ public final class ProxyState {
 
     public void placement(Placement now) {
         placement = now;
+    }
+
+    public boolean isIsolated() {
+        return isIsolated;
+    }
+
+    /** Sets whether the proxy is cut off from its cluster. If so, its clients are disconnected, so that they move. */
+    public void isolated(boolean now) {
+        isIsolated = now;
+        if (now) {
+            byId.values().forEach(client -> client.connection().loop().execute(() -> client.breakOff(ISOLATED)));
+        }
     }
 
     void suspectTopology() {

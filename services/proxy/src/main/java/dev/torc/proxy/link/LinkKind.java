@@ -81,15 +81,20 @@ public final class LinkKind {
      * @param as the user that the connection is for; null for the one that the settings name
      * @param mayBlock whether requests may block, so that CLIENT UNBLOCK needs the connection's id
      */
-    static List<byte[]> greeting(int kind, LinkSettings settings, @Nullable String as, boolean mayBlock) {
+    static List<byte[]> greeting(
+            int kind, LinkSettings settings, MemberLogin member, @Nullable String as, boolean mayBlock) {
         String password = settings.password();
         String user = settings.user() == null ? "default" : settings.user();
         if (isMemcached(kind)) {
             String line = password == null ? "version" : authentication(user + " " + password);
             return List.of((line + "\r\n").getBytes(StandardCharsets.UTF_8));
         }
-        List<byte[]> greeting = new ArrayList<>();
-        if ((kind & RESP3) != 0) {
+        List<byte[]> greeting = new ArrayList<>(member.commands());
+        if (!greeting.isEmpty()) {
+            if ((kind & RESP3) != 0) {
+                greeting.add(command("HELLO", "3"));
+            }
+        } else if ((kind & RESP3) != 0) {
             if (password == null) {
                 greeting.add(command("HELLO", "3"));
             } else {
@@ -139,7 +144,7 @@ public final class LinkKind {
         return commands;
     }
 
-    private static byte[] command(String... words) {
+    static byte[] command(String... words) {
         return encode(List.of(words), StandardCharsets.UTF_8);
     }
 

@@ -61,6 +61,7 @@ public final class NodeLink implements ConnectionHandler {
     private State state = State.OPENING;
     private @Nullable Connection connection;
     private @Nullable Listener listener;
+    private @Nullable MemberLogin login;
     private boolean onlyMessages;
     private boolean watchful;
     private boolean reusable = true;
@@ -114,7 +115,8 @@ public final class NodeLink implements ConnectionHandler {
 
     /** Sends the greeting. Returns false if there is no memory for it. */
     boolean greet(LinkSettings settings, @Nullable String as, boolean mayBlock) {
-        List<byte[]> greeting = LinkKind.greeting(kind, settings, as, mayBlock);
+        login = new MemberLogin(settings, as == null);
+        List<byte[]> greeting = LinkKind.greeting(kind, settings, login, as, mayBlock);
         greetingLeft = greeting.stream().mapToInt(command -> command.length).sum();
         return setUp(greeting, () -> {});
     }
@@ -168,7 +170,9 @@ public final class NodeLink implements ConnectionHandler {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
             }
-            String refusal = LinkKind.tellsReads(command) ? null : LinkKind.refusal(kind, reply);
+            String refusal = login != null && login.awaitsReply()
+                    ? login.refusal(reply)
+                    : LinkKind.tellsReads(command) ? null : LinkKind.refusal(kind, reply);
             if (refusal != null && !Arrays.equals(command, LinkKind.CLIENT_CAPA)) {
                 close("it refuses the proxy: " + refusal);
             } else if (refusal != null) {

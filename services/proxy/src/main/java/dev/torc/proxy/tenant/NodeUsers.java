@@ -24,10 +24,15 @@ import org.slf4j.LoggerFactory;
 public final class NodeUsers {
     private static final Logger LOG = LoggerFactory.getLogger(NodeUsers.class);
 
+    private static final long RECENT_NS = 1_000_000_000;
+
     private final CommandTable<?> commands;
     private volatile Consumer<Runnable> source = Runnable::run;
     private volatile Map<String, Tenant> byName = Map.of();
     private volatile List<String> seen = List.of();
+    private volatile @Nullable User defaultUser;
+    private volatile boolean hasAnswer;
+    private volatile long askedNs = System.nanoTime() - RECENT_NS;
 
     /** The users of the lines that were seen last, so that only changed lines are read. */
     private Map<String, User> byLine = Map.of();
@@ -46,7 +51,25 @@ public final class NodeUsers {
 
     /** Asks the nodes, and runs {@code then} when everything that had changed before is known here. */
     public void ask(Runnable then) {
-        source.accept(then);
+        source.accept(() -> {
+            askedNs = System.nanoTime();
+            then.run();
+        });
+    }
+
+    /** Whether the nodes were asked within the last second. */
+    public boolean areRecent() {
+        return System.nanoTime() - askedNs < RECENT_NS;
+    }
+
+    /** Whether a node has ever answered, even if it has refused to list its users. */
+    public boolean hasAnswer() {
+        return hasAnswer;
+    }
+
+    /** Returns the nodes' default user as it was last listed, or null if it never was. */
+    public @Nullable User defaultUser() {
+        return defaultUser;
     }
 
     /**
@@ -71,6 +94,7 @@ public final class NodeUsers {
     public Set<Tenant> take(List<String> lines) {
         deleted.removeIf(user -> user.clients() == 0);
         if (lines.equals(seen)) {
+            hasAnswer = true;
             return Set.copyOf(deleted);
         }
         seen = lines;
@@ -88,7 +112,10 @@ public final class NodeUsers {
             }
         }
         byLine = read;
-        next.remove(User.DEFAULT);
+        if (next.remove(User.DEFAULT) instanceof Tenant byDefault) {
+            defaultUser = byDefault.user();
+        }
+        hasAnswer = true;
         byName.forEach((name, user) -> {
             if (!next.containsKey(name)) {
                 deleted.add(user);

@@ -4,6 +4,7 @@ import dev.torc.commands.feature.users.User;
 import dev.torc.nodes.RateLimit;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,20 @@ public final class Tenant {
      * @param password null if clients need none
      * @param clientsMax most connections at a time; 0 for no limit of the tenant's own
      * @param requestsMax most requests of all its clients together in a second; 0 for no limit
+     * @param extraPasswords further passwords that are accepted during a rotation
+     * @param followsDefaultUser whether replacing the password of the nodes' default user replaces these passwords too
      */
-    public record Settings(String name, @Nullable String password, int clientsMax, int requestsMax) {}
+    public record Settings(
+            String name,
+            @Nullable String password,
+            int clientsMax,
+            int requestsMax,
+            List<String> extraPasswords,
+            boolean followsDefaultUser) {
+        public Settings(String name, @Nullable String password, int clientsMax, int requestsMax) {
+            this(name, password, clientsMax, requestsMax, List.of(), false);
+        }
+    }
 
     private final AtomicInteger clients = new AtomicInteger();
     private final RateLimit rate = new RateLimit(0);
@@ -94,10 +107,32 @@ public final class Tenant {
         if (ofNodes != null) {
             return ofNodes.accepts(password.getBytes(StandardCharsets.ISO_8859_1));
         }
-        String wanted = settings.password();
-        return wanted == null
-                || MessageDigest.isEqual(
-                        wanted.getBytes(StandardCharsets.UTF_8), password.getBytes(StandardCharsets.ISO_8859_1));
+        Settings now = settings;
+        return now.password() == null
+                || matches(now.password(), password)
+                || now.extraPasswords().stream().anyMatch(extra -> matches(extra, password));
+    }
+
+    /**
+     * Whether a password is right for this tenant, whose clients act as the nodes' default user.
+     *
+     * @param nodePassword that user's password according to the proxy's configuration
+     */
+    public boolean isRight(String password, User defaultUser, String nodePassword) {
+        if (!defaultUser.isEnabled()) {
+            return false;
+        }
+        boolean isShared = nodePassword.equals(settings.password());
+        boolean opensNodes =
+                !defaultUser.needsNoPassword() && defaultUser.accepts(password.getBytes(StandardCharsets.ISO_8859_1));
+        boolean isReplaced = (isShared || settings.followsDefaultUser())
+                && !defaultUser.accepts(nodePassword.getBytes(StandardCharsets.UTF_8));
+        return isReplaced ? opensNodes : isRight(password) || isShared && opensNodes;
+    }
+
+    private static boolean matches(String wanted, String given) {
+        return MessageDigest.isEqual(
+                wanted.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Counts a new client. Returns false if there are too many. */

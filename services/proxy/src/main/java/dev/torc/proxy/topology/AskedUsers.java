@@ -3,6 +3,7 @@ package dev.torc.proxy.topology;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.transport.ClientSockets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,6 +57,10 @@ public final class AskedUsers implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("users").start(this::run);
     }
 
+    public NodeLogin login() {
+        return login;
+    }
+
     public void login(NodeLogin now) {
         login = now;
     }
@@ -105,7 +110,7 @@ public final class AskedUsers implements AutoCloseable {
         for (NodeAddress node : primaries.subList(0, Math.min(primaries.size(), TRIED_MAX))) {
             try {
                 List<String> lines = new ArrayList<>();
-                for (RespValue line : connect(node).call("ACL", "LIST").items()) {
+                for (RespValue line : list(node).items()) {
                     byte[] bytes = line.bytes();
                     lines.add(bytes == null ? "" : new String(bytes, StandardCharsets.ISO_8859_1));
                 }
@@ -130,6 +135,19 @@ public final class AskedUsers implements AutoCloseable {
         return null;
     }
 
+    private RespValue list(NodeAddress node) throws IOException {
+        boolean isReused = open != null;
+        try {
+            return connect(node).call("ACL", "LIST");
+        } catch (IOException e) {
+            if (!isReused || !ClientSockets.isClosedByPeer(e)) {
+                throw e;
+            }
+            disconnect(); // the node may have closed it long ago, and outdated users would admit a revoked password
+            return list(node);
+        }
+    }
+
     private void tell(String problem) {
         if (!problem.equals(lastProblem)) {
             lastProblem = problem;
@@ -144,9 +162,8 @@ public final class AskedUsers implements AutoCloseable {
             return known.client;
         }
         disconnect();
-        RespClient client = as.connect(node);
+        RespClient client = as.connect(node, true);
         open = new Open(node, as, client);
-        client.call("TORC", "AS", as.user() == null ? "default" : as.user()); // connections for users will need it
         return client;
     }
 

@@ -1,5 +1,6 @@
 package dev.torc.proxy.topology;
 
+import dev.torc.coordination.ClusterSecret;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.ErrorReplyException;
 import dev.torc.protocol.client.RespClient;
@@ -15,15 +16,21 @@ import org.jspecify.annotations.Nullable;
  * @param user null for the default user
  * @param password null if none is needed
  * @param tls null if the nodes' port is not encrypted
+ * @param secret the cluster secret, which is tried first; null for none
  */
 public record NodeLogin(
         @Nullable String user,
         @Nullable String password,
-        @Nullable SSLSocketFactory tls) {
+        @Nullable SSLSocketFactory tls,
+        @Nullable String secret) {
     private static final int TIMEOUT_MS = 1_000;
 
     /** Longest reply in bytes. CLUSTER SLOTS is the largest, in a cluster with hundreds of nodes. */
     private static final long REPLY_MAX = 64 << 20;
+
+    public NodeLogin(@Nullable String user, @Nullable String password, @Nullable SSLSocketFactory tls) {
+        this(user, password, tls, null);
+    }
 
     /** Throws if a node refuses this login. A node that does not answer refuses nothing. */
     public void tryAt(NodeAddress node) throws IOException {
@@ -38,14 +45,33 @@ public record NodeLogin(
 
     /** Opens a blocking connection. Each reply may take a second. */
     RespClient connect(NodeAddress node) throws IOException {
+        return connect(node, false);
+    }
+
+    /** @param actsAsUsers whether to fail unless the login may act as other users */
+    RespClient connect(NodeAddress node, boolean actsAsUsers) throws IOException {
         Socket socket = ClientSockets.connect(node.host(), node.port(), tls, TIMEOUT_MS, TIMEOUT_MS);
         try {
             RespClient client = new RespClient(socket.getInputStream(), socket.getOutputStream(), socket, REPLY_MAX);
-            client.authenticate(user, password);
+            if (!logsInAsMember(client)) {
+                client.authenticate(user, password);
+                if (actsAsUsers) {
+                    client.call("TORC", "AS", user == null ? "default" : user);
+                }
+            }
             return client;
         } catch (IOException e) {
             socket.close();
             throw e;
+        }
+    }
+
+    private boolean logsInAsMember(RespClient client) throws IOException {
+        try {
+            client.authenticate(ClusterSecret.USER, secret);
+            return secret != null;
+        } catch (ErrorReplyException _) {
+            return false; // the cluster password may be rotating
         }
     }
 }

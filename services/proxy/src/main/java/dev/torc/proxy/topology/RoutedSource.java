@@ -63,6 +63,11 @@ public final class RoutedSource implements TopologySource {
     }
 
     @Override
+    public long nodeTimeoutMs() {
+        return cluster == null ? TopologySource.super.nodeTimeoutMs() : cluster.nodeTimeoutMs();
+    }
+
+    @Override
     public void close() {
         if (cluster != null) {
             cluster.close();

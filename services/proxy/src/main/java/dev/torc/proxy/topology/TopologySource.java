@@ -1,5 +1,7 @@
 package dev.torc.proxy.topology;
 
+import dev.torc.topology.SharedSettings;
+
 /** Follows a topology with threads of its own, and passes on each new {@link Placement}. */
 public interface TopologySource extends AutoCloseable {
     /** Reports a sign that the topology has changed. It is then asked for soon. Cheap; any thread may call it. */
@@ -10,6 +12,11 @@ public interface TopologySource extends AutoCloseable {
 
     /** Whether nodes or managers have told a topology yet. Until then, {@link #first} is empty or a guess. */
     boolean isKnown();
+
+    /** Returns the cluster's node timeout, or its default if this source cannot tell. */
+    default long nodeTimeoutMs() {
+        return SharedSettings.DEFAULT_TIMEOUT_MILLIS;
+    }
 
     @Override
     void close();

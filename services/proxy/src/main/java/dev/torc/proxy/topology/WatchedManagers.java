@@ -8,6 +8,7 @@ import dev.torc.topology.Coordination.Versioned;
 import dev.torc.topology.Node;
 import dev.torc.topology.PatchingCoordination;
 import dev.torc.topology.Paths;
+import dev.torc.topology.SharedSettings;
 import dev.torc.topology.Topology;
 import dev.torc.topology.Topology.SlotRange;
 import dev.torc.topology.TopologyFormat;
@@ -38,6 +39,7 @@ public final class WatchedManagers implements TopologySource {
     private final Consumer<Placement> listener;
     private final CountDownLatch found = new CountDownLatch(1);
     private volatile Placement placement = ClusterPlacement.of(List.of());
+    private volatile long nodeTimeoutMs = SharedSettings.DEFAULT_TIMEOUT_MILLIS;
 
     /**
      * Begins to connect in the background.
@@ -65,6 +67,18 @@ public final class WatchedManagers implements TopologySource {
         this.coordination = new ZooKeeperCoordination(managers, answers);
         this.tree = new PatchingCoordination(coordination);
         coordination.watch(Paths.TOPOLOGY, this::read);
+        coordination.watch(
+                Paths.SETTINGS,
+                () -> coordination.read(Paths.SETTINGS, (_, found) -> {
+                    if (found != null) {
+                        nodeTimeoutMs = SharedSettings.decode(found.value()).nodeTimeoutMillis();
+                    }
+                }));
+    }
+
+    @Override
+    public long nodeTimeoutMs() {
+        return nodeTimeoutMs;
     }
 
     private void read() {

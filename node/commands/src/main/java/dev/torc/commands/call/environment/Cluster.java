@@ -13,6 +13,11 @@ public interface Cluster {
         return null;
     }
 
+    /** Returns a second password of {@link #MEMBER} that is accepted during a rotation, or null. */
+    default @Nullable String extraSecret() {
+        return null;
+    }
+
     /** Returns the cluster's users and functions; null if each server keeps its own. Always the same object. */
     default @Nullable Definitions definitions() {
         return null;

@@ -8,6 +8,7 @@ import dev.torc.commands.feature.users.Users;
 import dev.torc.protocol.reply.Errors;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
 
 /** AUTH, and the login of HELLO. */
 final class Handshake {
@@ -61,9 +62,12 @@ final class Handshake {
 
     private static boolean isMemberOfCluster(Call call, String user, byte[] password) {
         Cluster cluster = call.server().cluster();
-        String secret = cluster == null ? null : cluster.secret();
-        return secret != null
+        return cluster != null
                 && user.equals(Cluster.MEMBER)
-                && MessageDigest.isEqual(secret.getBytes(StandardCharsets.ISO_8859_1), password);
+                && (matches(cluster.secret(), password) || matches(cluster.extraSecret(), password));
+    }
+
+    private static boolean matches(@Nullable String secret, byte[] password) {
+        return secret != null && MessageDigest.isEqual(secret.getBytes(StandardCharsets.ISO_8859_1), password);
     }
 }

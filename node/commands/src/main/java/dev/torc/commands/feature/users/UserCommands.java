@@ -59,6 +59,9 @@ public final class UserCommands {
     }
 
     private static void list(Call call) {
+        if (!Users.of(call.server()).gate().isOpen()) {
+            throw new CommandException(UserGate.UNKNOWN); // a proxy would take this node's own users for the cluster's
+        }
         call.reply().texts(Users.of(call.server()).list());
     }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * they get an error. Thread-safe.
  */
 public final class UserGate implements AdmissionCheck {
-    private static final String UNKNOWN = "LOADING this node does not know the users of its cluster yet (expected: a"
+    static final String UNKNOWN = "LOADING this node does not know the users of its cluster yet (expected: a"
             + " connection to the managers; during an upgrade, a place in a shard)";
 
     private enum State {

@@ -59,6 +59,7 @@ public final class Users {
         this.gate = new UserGate(server);
         setPassword();
         server.settings().security.requirePass.onChange(this::setPassword);
+        server.settings().security.extraPassword.onChange(this::setPassword);
     }
 
     public static Users of(ServerState server) {
@@ -92,6 +93,10 @@ public final class Users {
                 applyAll(user, List.of("on", "allkeys", "+@all"));
             }
             applyAll(user, password.isEmpty() ? List.of("nopass") : List.of("resetpass", ">" + password));
+            String extra = server.settings().security.extraPassword.value();
+            if (!password.isEmpty() && !extra.isEmpty()) {
+                user.apply(">" + extra, false);
+            }
         } catch (RuleException e) {
             throw new IllegalStateException(e);
         }
