@@ -135,6 +135,8 @@ tls:
   duration: ""
   # Whether clients must show a certificate of the same authority.
   authClients: false
+  # A secret with tls.crt and tls.key from any CA, which the proxies show to applications instead.
+  publicSecret: ""
 
 # The pods' service account: the name of an existing one, or {create, name, annotations}. With annotations, or with
 # create: true, the chart makes it.

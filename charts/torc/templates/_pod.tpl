@@ -134,6 +134,10 @@ volumes:
   - name: tls
     secret: {secretName: {{ include "torc.tlsSecret" $root | quote }}}
   {{- end }}
+  {{- if and ($root.Values.tls).publicSecret (eq $part "proxy") }}
+  - name: public-tls
+    secret: {secretName: {{ quote $root.Values.tls.publicSecret }}}
+  {{- end }}
   {{- with $users }}
   - name: users
     projected:
@@ -218,6 +222,9 @@ volumeMounts:
   {{- end }}
   {{- if ($root.Values.tls).enabled }}
   - {name: tls, mountPath: /etc/torc/tls, readOnly: true}
+  {{- end }}
+  {{- if and ($root.Values.tls).publicSecret (eq $part "proxy") }}
+  - {name: public-tls, mountPath: /etc/torc/public-tls, readOnly: true}
   {{- end }}
   {{- if and $root.Values.users (eq $part "nodes") }}
   - {name: prepared, mountPath: /etc/torc/prepared, readOnly: true}

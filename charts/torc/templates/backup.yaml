@@ -23,6 +23,7 @@ spec:
                 - {{ include "torc.name" . }}-nodes:6379
                 - --password-file
                 - /etc/torc/secret/password
+                - --cluster-password-file=/etc/torc/secret/cluster-password
                 - --to
                 - {{ .Values.backup.to | quote }}
                 - --keep

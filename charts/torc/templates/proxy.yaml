@@ -1,3 +1,6 @@
+{{- if and (.Values.tls).publicSecret (not (and .Values.tls.enabled (int .Values.proxy.count))) }}
+{{- fail "tls.publicSecret is for the proxies (expected: tls.enabled, and a proxy.count above 0)" }}
+{{- end }}
 {{- if int .Values.proxy.count }}
 {{- $name := printf "%s-proxy" (include "torc.name" .) }}
 {{- $selector := include "torc.selector" (list . "proxy") }}
@@ -46,8 +49,14 @@ spec:
             - "0"
             - --tls-port
             - "6379"
+            {{- if .Values.tls.publicSecret }}
+            - --tls-cert-file=/etc/torc/public-tls/tls.crt
+            - --tls-key-file=/etc/torc/public-tls/tls.key
+            - --node-tls-keys=/etc/torc/tls
+            {{- else }}
             - --tls-cert-file=/etc/torc/tls/tls.crt
             - --tls-key-file=/etc/torc/tls/tls.key
+            {{- end }}
             - --tls-ca-cert-file=/etc/torc/tls/ca.crt
             {{- if .Values.tls.authClients }}
             - --tls-auth-clients

@@ -54,6 +54,7 @@ class ChartFollowTest {
                         "--metrics=0.0.0.0:9121",
                         "--server=shop-torc-nodes:6379",
                         "--password-file=/etc/torc/secret/password",
+                        "--cluster-password-file=/etc/torc/secret/cluster-password",
                         "--tls-trusted=/etc/torc/tls/ca.crt",
                         "--tls-keys=/etc/torc/tls",
                         "--publication=cache",

@@ -38,6 +38,20 @@ class ChartTest {
     }
 
     @Test
+    void onlyTheProxiesClientsSeeThePublicCertificate() throws Exception {
+        Chart chart = render("tls.enabled=true,tls.secret=private,tls.publicSecret=from-acme");
+        String proxy = "Deployment shop-torc-proxy";
+
+        assertThat(chart.container(proxy).toString())
+                .contains(
+                        "--tls-cert-file=/etc/torc/public-tls/tls.crt",
+                        "--node-tls-keys=/etc/torc/tls",
+                        "mountPath=/etc/torc/public-tls");
+        assertThat(chart.pod(proxy).toString()).contains("secretName=from-acme");
+        assertThat(chart.pod(NODES).toString()).doesNotContain("public-tls");
+    }
+
+    @Test
     void podsHaveNoMoreRightsThanTheyNeed() throws Exception {
         Chart chart = render(ALL_PARTS);
         assertThat(chart.workloads()).hasSizeGreaterThan(5);
