@@ -8,12 +8,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the options of {@code torc up} into those of the manager, the node and the proxy. */
 record Configuration(UpOptions options, UpDirectory directory, Credentials credentials, Peer self, long generation) {
+    /** Finds a {@code --proxy} option that replaces the applications' password. */
+    private static final Pattern OWN_PASSWORD = Pattern.compile("^[\\s-]*(tenant[\\s=]+default\\s*,.*)?password-file");
+
     String managerPassword() {
         return credentials.secret().managerPassword(generation);
     }
@@ -27,6 +31,7 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                 "--shards=1",
                 "--replicas=" + Math.min(2, peers.current().size() - 1),
                 "--require-password",
+                "--extra-passwords-file=" + credentials.acceptedManagerPasswordsFile(),
                 "--password-file=" + directory.managerPassword()));
         if (options.hasTls()) {
             words.addAll(List.of("--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted()));
@@ -45,6 +50,10 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                 "--node-password-file=" + directory.adminPassword(),
                 "--memory=" + (new MemoryPlan(options).proxyBytes() >> 20),
                 "--multi-slot"));
+        if (options.proxyOptions.stream().noneMatch(OWN_PASSWORD.asPredicate())) {
+            words.addAll(
+                    List.of("--extra-passwords-file=" + credentials.acceptedPasswordsFile(), "--follow-default-user"));
+        }
         if (options.hasTls()) {
             words.addAll(List.of(
                     "--tls-port=" + self.port(),
@@ -77,6 +86,12 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                         managerPassword(),
                         peers.managers(),
                         self.host());
+        if (credentials.spareSecret().orElse(null) instanceof Secret spare) {
+            text += "cluster-extra-password " + spare.managerPassword(generation) + "\n";
+            if (options.nodeSettings.stream().noneMatch(line -> line.matches("(?is)\\s*requirepass\\s.*"))) {
+                text += "extra-password " + spare.adminPassword() + "\n";
+            }
+        }
         if (options.hasTls()) {
             text += """
                     tls-port %1$d

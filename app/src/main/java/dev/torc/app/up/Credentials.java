@@ -1,69 +1,235 @@
 package dev.torc.app.up;
 
-import dev.torc.nodes.NodeAccess;
+import dev.torc.terminal.Problem;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A machine's secret, and the passwords that its processes get. */
+/**
+ * A machine's secrets, and the passwords that its processes get. They follow the operator's files through a
+ * {@link Rotation}. The machine's thread changes this object, and any may read the current values.
+ */
 final class Credentials {
+    /** A machine outside the peer list is forgotten when it has not called for so long. */
+    private static final long CALLER_MS = 20_000;
+
+    private record Caller(String host, Greeting.Holdings holdings, long heardNs) {}
+
+    private final UpOptions options;
     private final UpDirectory directory;
-    private final Secret secret;
-    private final String password;
+    private final CredentialFiles files;
+    private final Map<String, Caller> callersByProcess = new ConcurrentHashMap<>();
+
+    /** The secrets that the processes may have, which includes removed ones until {@link #confirm}. */
+    private final Set<String> handedOut = new CopyOnWriteArraySet<>();
+
+    private volatile Keyring keyring;
 
     Credentials(UpOptions options, UpDirectory directory) throws IOException {
+        this.options = options;
         this.directory = directory;
-        secret = Secret.read(options.secretFile);
-        password = Objects.requireNonNullElse(NodeAccess.firstLine(options.passwordFile), secret.applicationPassword());
-        if (password.isBlank() || new Secret(password.strip()).adminPassword().equals(secret.adminPassword())) {
-            throw new IOException("the applications' password must be neither empty nor the secret");
-        }
+        files = new CredentialFiles(options, directory);
+        Keyring read = files.read();
+        files.remember(read);
+        // The processes start with these values, but the cluster's default user may need an update.
+        keyring = new Keyring(
+                read.secrets(),
+                read.passwords(),
+                !read.secrets().isUnderWay() && files.retired().isEmpty());
     }
 
+    /** Returns the secret in use. */
     Secret secret() {
-        return secret;
+        return new Secret(keyring.secrets().used());
+    }
+
+    /** Returns the other secret of a rotation. */
+    Optional<Secret> spareSecret() {
+        return keyring.secrets().spare().map(Secret::new);
+    }
+
+    /** Returns the accepted secrets, the one in use first. */
+    List<Secret> secrets() {
+        Rotation now = keyring.secrets();
+        return Stream.concat(Stream.of(now.used()), now.spare().stream())
+                .map(Secret::new)
+                .toList();
+    }
+
+    /** Returns {@link #secrets}, followed by those that the processes may still have. */
+    List<Secret> recentSecrets() {
+        return Stream.concat(
+                        secrets().stream(),
+                        handedOut.stream()
+                                .filter(key -> !keyring.secrets().accepted().contains(key))
+                                .map(Secret::new))
+                .toList();
+    }
+
+    /** Returns the SHA-256 digests of admin passwords that must stop working. */
+    Set<String> retiredAdminPasswords() {
+        return files.retired();
     }
 
     String applicationPassword() {
-        return password;
+        return keyring.passwords().used();
     }
 
     String passwordMark() {
-        return secret.sign("mark " + password);
+        return keyring.passwordMark();
     }
 
-    /** Returns one word that tells the peers which secrets this machine accepts. */
+    /** Returns one word that tells the peers which secrets and passwords this machine accepts and uses. */
     String secretMarks() {
-        return secret.sign("mark");
+        return keyring.encode();
     }
 
     boolean opensMetrics(String given) {
-        return secret.hasSigned(secret.metricsPassword(), secret.sign(given))
-                || secret.hasSigned(secret.adminPassword(), secret.sign(given));
+        return secrets().stream()
+                .anyMatch(secret -> secret.hasSigned(secret.metricsPassword(), secret.sign(given))
+                        || secret.hasSigned(secret.adminPassword(), secret.sign(given)));
     }
 
-    /** Compares the passwords with the peers'. Returns whether the processes must reload theirs. */
+    /** Notes a caller, because a rotation must also wait for machines that are not in the peer list. */
+    void hear(String host, Greeting caller) {
+        callersByProcess.put(caller.process(), new Caller(host, caller.holdings(), System.nanoTime()));
+    }
+
+    /**
+     * Reads the files, and compares them with the peers'. Returns whether the processes must reload their passwords.
+     */
     boolean refresh(RollCall roll, Notices notices) {
-        for (GreetingPort.Answer answer : roll.answers()) {
-            boolean differs = answer.greeting() instanceof Greeting other
-                    && !other.holdings().passwordMark().equals(passwordMark());
+        Keyring before = keyring;
+        Keyring read = reread(notices);
+        PeerKeyrings peers = peers(roll, read);
+        Keyring now = peers.advance(read);
+        files.remember(now);
+        keyring = now;
+
+        boolean hasChanged = !now.equals(before);
+        if (hasChanged || now.isLoaded()) {
             notices.problem(
-                    "password " + answer.peer(),
-                    differs ? "Warning: " + answer.peer() + " has a different application password." : null);
+                    "reload", hasChanged ? "This machine's processes have yet to load the changed passwords." : null);
         }
-        return false;
+        report("secret", now.secrets(), peers.obstacle(now, Keyring::secrets), notices);
+        if (options.passwordFile != null) {
+            report("application password", now.passwords(), peers.obstacle(now, Keyring::passwords), notices);
+        }
+        String strangers = peers.names(other -> Collections.disjoint(
+                other.passwords().accepted(), now.passwords().accepted()));
+        notices.problem(
+                "password",
+                strangers.isEmpty() ? null : "Warning: the application password is different on " + strangers + ".");
+        return hasChanged;
+    }
+
+    private Keyring reread(Notices notices) {
+        try {
+            Keyring read = files.read();
+            if (!handedOut.isEmpty()
+                    && Collections.disjoint(
+                            read.secrets().accepted(), keyring.secrets().accepted())) {
+                throw new IOException(
+                        options.secretFile
+                                + " no longer has the secret in use. Put that back beside the new one, or stop all machines and start them again");
+            }
+            files.logIgnored(read, notices);
+            notices.problem("credentials", null);
+            return keyring.with(read.secrets(), read.passwords());
+        } catch (IOException e) {
+            notices.problem("credentials", "Keeping the previous passwords: " + Problem.of(e) + ".");
+            return keyring;
+        }
+    }
+
+    private PeerKeyrings peers(RollCall roll, Keyring own) {
+        Map<String, Keyring> heard = new HashMap<>();
+        List<String> silent = new ArrayList<>();
+        Map<String, Caller> unlisted = new HashMap<>(callersByProcess);
+        unlisted.remove(roll.own().process());
+        for (GreetingPort.Answer answer : roll.answers()) {
+            if (!(answer.greeting() instanceof Greeting other)) {
+                silent.add(answer.peer().toString());
+            } else if (!roll.isOwn(answer)) {
+                unlisted.remove(other.process());
+                heard.put(answer.peer().toString(), own.decode(other.holdings()));
+            }
+        }
+        unlisted.values()
+                .forEach(caller ->
+                        heard.put(caller.host + " (" + caller.holdings.directory() + ")", own.decode(caller.holdings)));
+        callersByProcess
+                .values()
+                .removeIf(caller -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - caller.heardNs) > CALLER_MS);
+        return new PeerKeyrings(heard, silent, roll.answers().stream().anyMatch(roll::isOwn));
+    }
+
+    private static void report(String what, Rotation rotation, @Nullable String obstacle, Notices notices) {
+        String text = obstacle == null
+                ? null
+                : "The " + what + " is rotating, so keep its old line for now. " + obstacle + ".";
+        if (notices.problem("rotation of " + what, text) && text == null && rotation.isUnderWay()) {
+            notices.log("All machines use the new " + what
+                    + ". Update its other users, and then remove the old line everywhere.");
+        }
+    }
+
+    /** Whether the processes are known to have the current values. */
+    boolean isLoaded() {
+        return keyring.isLoaded();
+    }
+
+    /** Records that the processes have the current values. */
+    void confirm() throws IOException {
+        Keyring now = keyring;
+        files.forgetRetired();
+        files.remember(now);
+        files.store();
+        handedOut.retainAll(now.secrets().accepted());
+        keyring = new Keyring(now.secrets(), now.passwords(), true);
+    }
+
+    Path acceptedPasswordsFile() {
+        return directory.root().resolve("run/accepted-passwords");
+    }
+
+    Path acceptedManagerPasswordsFile() {
+        return directory.root().resolve("run/accepted-manager-passwords");
     }
 
     /** Writes the password files. */
     void store(long generation) throws IOException {
-        UpDirectory.write(directory.password(), password);
-        UpDirectory.write(directory.adminPassword(), secret.adminPassword());
-        UpDirectory.write(directory.metricsPassword(), secret.metricsPassword());
-        UpDirectory.write(directory.managerPassword(), secret.managerPassword(generation));
+        handedOut.addAll(keyring.secrets().accepted());
+        files.store();
+        UpDirectory.write(
+                acceptedPasswordsFile(), String.join("\n", keyring.passwords().accepted()));
+        UpDirectory.write(
+                acceptedManagerPasswordsFile(),
+                secrets().stream()
+                        .map(secret -> secret.managerPassword(generation))
+                        .collect(Collectors.joining("\n")));
+        UpDirectory.write(directory.password(), applicationPassword());
+        UpDirectory.write(directory.adminPassword(), secret().adminPassword());
+        UpDirectory.write(directory.metricsPassword(), secret().metricsPassword());
+        UpDirectory.write(directory.managerPassword(), secret().managerPassword(generation));
     }
 
     /** Returns the marks of manager state that this machine can open, the one for new state first. */
     List<String> ownerMarks(int seat, long generation) {
-        return List.of(secret.sign("manager " + seat + Secret.suffix(generation)));
+        return recentSecrets().stream()
+                .map(secret -> secret.sign("manager " + seat + Secret.suffix(generation)))
+                .toList();
     }
 }

@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Exchanges {@link Greeting}s with machines that know the secret. Both sides send a nonce, then the caller sends its
  * greeting, and the other side replies with its own. Each greeting is signed together with both nonces and its
- * direction. A caller with a wrong signature gets an empty reply.
+ * direction. A caller with a wrong signature gets an empty reply, and calls again if it has a second secret.
  */
 final class GreetingPort implements AutoCloseable {
     private static final String PROTOCOL = "torc-up 1 ";
@@ -33,6 +34,7 @@ final class GreetingPort implements AutoCloseable {
     /** The outcome of a call: a greeting, and this machine's address on that connection, or else a problem. */
     record Answer(Peer peer, @Nullable Greeting greeting, String localHost, String problem) {
         static final String UNKNOWN_NAME = "its name does not resolve";
+        static final String OTHER_SECRET = "it has a different secret";
 
         static Answer failed(Peer peer, String problem) {
             return new Answer(peer, null, "", problem);
@@ -84,12 +86,17 @@ final class GreetingPort implements AutoCloseable {
                 encrypted.setNeedClientAuth(true);
             }
             String nonces = readNonce(socket) + sendNonce(socket);
-            Greeting heard = readSigned(socket, "call " + nonces);
-            if (heard == null) {
-                send(socket, "", "");
-            } else {
-                sendSigned(socket, "reply " + nonces, replies.apply(heard));
+            String text = read(socket);
+            String signature = read(socket);
+            for (Secret secret : credentials.secrets()) {
+                if (secret.hasSigned("call " + nonces + text, signature)) {
+                    Greeting heard = Greeting.decode(text);
+                    credentials.hear(caller.getInetAddress().getHostAddress(), heard);
+                    sendSigned(socket, secret, "reply " + nonces, replies.apply(heard));
+                    return;
+                }
             }
+            send(socket, "", "");
         } catch (IOException | IllegalArgumentException _) {
             // A peer reports this on its side. Anyone else has no business here.
         } finally {
@@ -98,19 +105,24 @@ final class GreetingPort implements AutoCloseable {
     }
 
     Answer call(Peer peer, Greeting own) {
+        List<Secret> secrets = credentials.secrets();
+        Answer answer = call(peer, own, secrets.getFirst());
+        return secrets.size() > 1 && answer.problem().equals(Answer.OTHER_SECRET)
+                ? call(peer, own, secrets.getLast())
+                : answer;
+    }
+
+    private Answer call(Peer peer, Greeting own, Secret secret) {
         Socket plain = new Socket();
         try (plain) {
             plain.connect(new InetSocketAddress(peer.host(), peer.greetingPort()), CONNECT_MS);
             plain.setSoTimeout(EXCHANGE_MS);
             Socket socket = secure(plain, peer);
             String nonces = sendNonce(socket) + readNonce(socket);
-            sendSigned(socket, "call " + nonces, own);
-            Greeting heard = readSigned(socket, "reply " + nonces);
+            sendSigned(socket, secret, "call " + nonces, own);
+            Greeting heard = readSigned(socket, secret, "reply " + nonces);
             return new Answer(
-                    peer,
-                    heard,
-                    plain.getLocalAddress().getHostAddress(),
-                    heard == null ? "it has a different secret" : "");
+                    peer, heard, plain.getLocalAddress().getHostAddress(), heard == null ? Answer.OTHER_SECRET : "");
         } catch (UnknownHostException _) {
             return Answer.failed(peer, Answer.UNKNOWN_NAME);
         } catch (IOException | IllegalArgumentException e) {
@@ -156,13 +168,13 @@ final class GreetingPort implements AutoCloseable {
         return nonce;
     }
 
-    private void sendSigned(Socket socket, String context, Greeting greeting) throws IOException {
-        send(socket, greeting.encode(), credentials.secret().sign(context + greeting.encode()));
+    private static void sendSigned(Socket socket, Secret secret, String context, Greeting greeting) throws IOException {
+        send(socket, greeting.encode(), secret.sign(context + greeting.encode()));
     }
 
-    private @Nullable Greeting readSigned(Socket socket, String context) throws IOException {
+    private static @Nullable Greeting readSigned(Socket socket, Secret secret, String context) throws IOException {
         String text = read(socket);
-        return credentials.secret().hasSigned(context + text, read(socket)) ? Greeting.decode(text) : null;
+        return secret.hasSigned(context + text, read(socket)) ? Greeting.decode(text) : null;
     }
 
     private static String read(Socket socket) throws IOException {

@@ -8,7 +8,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.NodeClient;
-import dev.torc.protocol.client.RespValue;
+import dev.torc.nodes.RefusedException;
 import dev.torc.terminal.Problem;
 import dev.torc.topology.Node;
 import dev.torc.topology.operator.Draining;
@@ -16,7 +16,6 @@ import dev.torc.topology.operator.Resizing;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
@@ -30,6 +29,7 @@ final class LocalView implements AutoCloseable {
     private final Peer self;
     private final Credentials credentials;
     private final String managerPassword;
+    private final NodePasswords nodePasswords;
     private final @Nullable TlsFiles tls;
     private final @Nullable Path publicCertificate;
     private final PeerList peers;
@@ -39,6 +39,7 @@ final class LocalView implements AutoCloseable {
         this.self = configuration.self();
         this.credentials = configuration.credentials();
         this.managerPassword = configuration.managerPassword();
+        this.nodePasswords = new NodePasswords(credentials, configuration.generation());
         this.tls = tls;
         this.publicCertificate = configuration.options().publicCertificate;
         this.peers = peers;
@@ -61,9 +62,33 @@ final class LocalView implements AutoCloseable {
     /** Whether an application can use every shard through this machine's proxy. */
     boolean isServing() {
         try (NodeClient client = connect(self.port(), credentials.applicationPassword())) {
-            return client.attemptAll(List.of(NodeClient.words("DBSIZE"), NodeClient.words("EXISTS", ""))).stream()
-                    .noneMatch(RespValue::isError);
+            client.call("DBSIZE");
+            client.call("EXISTS", "");
+            return true;
+        } catch (RefusedException e) {
+            // An operator may have disabled or restricted the default user. The proxy has learned that from a primary.
+            return (e.isWrongLogin() || e.error().startsWith("NOPERM")) && isClusterServed();
         } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private boolean isClusterServed() {
+        try {
+            return observer().look().isServed();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Gives the node the current passwords. Returns false if that must be tried again. */
+    boolean updatePasswords(Consumer<String> waitingFor) {
+        try (NodeClient node = connect(self.nodePort(), null)) {
+            nodePasswords.logIn(node);
+            nodePasswords.update(node);
+            return true;
+        } catch (IOException e) {
+            waitingFor.accept("the node to load its passwords: " + Problem.of(e));
             return false;
         }
     }
@@ -124,14 +149,16 @@ final class LocalView implements AutoCloseable {
     }
 
     void readdressNode() throws IOException {
-        try (NodeClient node = connect(self.nodePort(), credentials.secret().adminPassword())) {
+        try (NodeClient node = connect(self.nodePort(), null)) {
+            nodePasswords.logIn(node);
             node.call("CONFIG", "SET", "cluster-managers", peers.managers());
         }
     }
 
     /** Has a replica take over if this machine's node is a primary. */
     void handOver(Consumer<String> log) {
-        try (NodeClient node = connect(self.nodePort(), credentials.secret().adminPassword())) {
+        try (NodeClient node = connect(self.nodePort(), null)) {
+            nodePasswords.logIn(node);
             if (node.info("replication").number("connected_slaves") == 0) {
                 return;
             }
@@ -153,7 +180,7 @@ final class LocalView implements AutoCloseable {
                 .findFirst();
     }
 
-    private NodeClient connect(int port, String password) throws IOException {
+    private NodeClient connect(int port, @Nullable String password) throws IOException {
         SSLContext context = tls == null ? null : tls.context();
         if (port == self.port() && publicCertificate != null) {
             context = TlsClient.trusting(publicCertificate);

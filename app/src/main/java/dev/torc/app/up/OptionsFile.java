@@ -166,7 +166,8 @@ public final class OptionsFile {
                                 "--ask")
                         : List.of(
                                 target + "=" + peers.join(peer -> peer.at(peer.nodePort())),
-                                "--password-file=" + directory.adminPassword()));
+                                "--password-file=" + directory.adminPassword(),
+                                "--cluster-password-file=" + directory.managerPassword()));
         if (Files.exists(directory.tlsKeys())) {
             words.addAll(List.of("--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted()));
         }

@@ -1,7 +1,6 @@
 package dev.torc.app.up;
 
 import dev.torc.coordination.ClusterSecret;
-import dev.torc.nodes.NodeAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,18 +18,23 @@ final class Secret {
     private final String key;
 
     Secret(String key) {
-        this.key = key;
+        this.key = key.strip();
     }
 
-    static Secret read(Path file) throws IOException {
+    static void requireFile(Path file) throws IOException {
         if (Files.notExists(file)) {
             throw new IOException("the secret file " + file + " does not exist. " + HOW_TO);
         }
-        String line = String.valueOf(NodeAccess.firstLine(file)).strip();
-        if (line.length() < MIN_LENGTH) {
+    }
+
+    static boolean isLongEnough(String key) {
+        return key.strip().length() >= MIN_LENGTH;
+    }
+
+    static void requireLength(String key, Path file) throws IOException {
+        if (!isLongEnough(key)) {
             throw new IOException("the secret in " + file + " has fewer than " + MIN_LENGTH + " characters. " + HOW_TO);
         }
-        return new Secret(line);
     }
 
     String sign(String text) {

@@ -1,0 +1,85 @@
+package dev.torc.acceptance.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.acceptance.UpProcess;
+import dev.torc.peers.Large;
+import dev.torc.peers.RespConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Large
+@Timeout(600)
+class UpPasswordsTest {
+    @TempDir
+    private Path home;
+
+    @Test
+    void passwordsRotateAndTheDefaultUserCanBeReplacedOrDisabled() throws Exception {
+        try (UpProcess up = new UpProcess(home);
+                RespConnection admin = connect(up.port + 1)) {
+            admin.expect("AUTH", adminPassword());
+            admin.expect("ACL", "SETUSER", "default", "-flushall");
+            rotate(up);
+
+            admin.expect("ACL", "SETUSER", "default", "resetpass", ">chosen");
+            assertThat(opens(up.port, "chosen")).isTrue();
+            assertThat(opens(up.port, "next")).isFalse();
+            try (RespConnection client = connect(up.port)) {
+                client.expect("HELLO", "3", "AUTH", "default", "chosen");
+                client.expect("SET", "a", "1");
+                assertThat(client.call("FLUSHALL").text()).contains("NOPERM");
+                assertThat(client.call("ACL", "LIST").text()).contains("not served by the proxy");
+            }
+
+            admin.expect("ACL", "SETUSER", "shop", "on", ">secret", "~*", "+@all");
+            admin.expect("ACL", "SETUSER", "default", "off");
+            TestCluster.await("the disabled password is refused").until(() -> !opens(up.port, "chosen"));
+            try (RespConnection client = connect(up.port)) {
+                client.expect("AUTH", "shop", "secret");
+                client.expect("SELECT", "1");
+                client.expect("SET", "a", "2");
+            }
+        }
+    }
+
+    private void rotate(UpProcess up) throws IOException {
+        String oldAdmin = adminPassword();
+        Files.writeString(home.resolve("secret"), "the-next-secret-of-the-machines", StandardOpenOption.APPEND);
+        Files.writeString(home.resolve("password"), "\nnext", StandardOpenOption.APPEND);
+        TestCluster.await("the old lines may go").until(() -> {
+            String log = Files.readString(home.resolve("up.log"));
+            return log.contains("use the new secret") && log.contains("use the new application password");
+        });
+        assertThat(List.of(oldAdmin, adminPassword())).doesNotHaveDuplicates();
+        assertThat(opens(up.port + 1, oldAdmin)).isTrue();
+        assertThat(opens(up.port, UpProcess.PASSWORD)).isTrue();
+
+        Files.writeString(home.resolve("secret"), "the-next-secret-of-the-machines");
+        Files.writeString(home.resolve("password"), "next");
+        TestCluster.await("the old passwords are refused")
+                .until(() -> !opens(up.port + 1, oldAdmin) && !opens(up.port, UpProcess.PASSWORD));
+        assertThat(opens(up.port + 1, adminPassword())).isTrue();
+        assertThat(opens(up.port, "next")).isTrue();
+    }
+
+    private String adminPassword() throws IOException {
+        return Files.readString(home.resolve("the data/admin-password")).strip();
+    }
+
+    private static boolean opens(int port, String password) throws IOException {
+        try (RespConnection client = connect(port)) {
+            return !client.call("AUTH", password).isError();
+        }
+    }
+
+    private static RespConnection connect(int port) throws IOException {
+        return new RespConnection(TestCluster.HOST, port, 60_000);
+    }
+}
