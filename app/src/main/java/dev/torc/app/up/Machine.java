@@ -221,6 +221,8 @@ final class Machine {
         String outcome;
         if (rejoins) {
             grows = false;
+            membership.leave();
+            Files.deleteIfExists(directory.peersFile());
             outcome = "This machine's data is now in " + data.setAsideAll() + ". Delete it when you no longer need it.";
         } else {
             refound(seat(roll).orElseThrow());

@@ -60,7 +60,9 @@ final class Membership {
             if (own.matches(other.cluster())) {
                 advanceTo(other.generation());
             }
-        } else if (!isConfirmed && other.peers().isDescribedBy(peers)) {
+        } else if (!isConfirmed
+                && other.peers().isDescribedBy(peers)
+                && (other.cluster().hasData() || !peers.hasReplacements())) {
             peers = other.peers();
         }
         return greeting();
@@ -80,6 +82,11 @@ final class Membership {
 
     synchronized void advanceTo(Generation next) {
         generation = Collections.max(List.of(generation, next));
+    }
+
+    /** Called when this machine has given up its data. It then takes the list of the cluster that it finds. */
+    synchronized void leave() {
+        isConfirmed = false;
     }
 
     /** Begins a generation in which this machine runs the only manager. */

@@ -70,6 +70,10 @@ record PeerList(List<List<Peer>> seats) {
         return founders().equals(other.founders());
     }
 
+    boolean hasReplacements() {
+        return !founders().equals(current());
+    }
+
     private List<Peer> founders() {
         return seats.stream().map(List::getFirst).toList();
     }

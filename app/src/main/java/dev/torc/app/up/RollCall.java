@@ -40,14 +40,14 @@ record RollCall(Greeting own, List<Answer> answers) {
         if (other == null || isOwn(answer)) {
             return answer.problem();
         }
+        if (hasSameMachines(other) && own.cluster().conflictsWith(other.cluster())) {
+            return "it has the data of another cluster";
+        }
         if (!own.peers().hasSameFounders(other.peers())) {
             return "it has a different peer list, " + other.peers()
                     + (other.peers().current().size() == 1
                             ? ". To grow its cluster, restart it with --peers " + own.peers()
                             : ". To take over from a dead machine, use that list and --replace");
-        }
-        if (own.cluster().conflictsWith(other.cluster())) {
-            return "it has the data of another cluster";
         }
         long skewMs = other.wallMs() - own.wallMs();
         return Math.abs(skewMs) <= MAX_CLOCK_SKEW_MS
@@ -106,6 +106,7 @@ record RollCall(Greeting own, List<Answer> answers) {
                 .filter(cluster ->
                         clusters.size() == 1 || cluster.size() >= own.peers().majority())
                 .flatMap(List::stream)
+                .filter(holder -> own.peers().hasSameFounders(holder.greeting.peers()))
                 .map(holder -> holder.greeting.generation())
                 .max(Comparator.naturalOrder());
     }
@@ -140,6 +141,11 @@ record RollCall(Greeting own, List<Answer> answers) {
                 + clusters().getFirst().getFirst().advice("recover");
     }
 
+    /** Wiped machines know no history of replacements, so they take the current peers for the founders. */
+    private boolean hasSameMachines(Greeting other) {
+        return own.peers().hasSameFounders(other.peers()) || own.peers().isDescribedBy(other.peers()) || other.peers().isDescribedBy(own.peers());
+    }
+
     private boolean isMajority(ClusterIdentity cluster) {
         return count(other -> other.cluster().matches(cluster)) >= own.peers().majority();
     }
@@ -155,7 +161,7 @@ record RollCall(Greeting own, List<Answer> answers) {
     private Stream<Holder> holders() {
         List<Holder> all = new ArrayList<>();
         for (Answer answer : answers) {
-            if (answer.greeting() instanceof Greeting other && own.peers().hasSameFounders(other.peers())) {
+            if (answer.greeting() instanceof Greeting other && hasSameMachines(other)) {
                 all.add(new Holder(answer.peer().toString(), isOwn(answer) ? own : other));
             }
         }

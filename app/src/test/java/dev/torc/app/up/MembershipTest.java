@@ -114,6 +114,14 @@ class MembershipTest {
     }
 
     @Test
+    void aClusterThatWasFoundedWithTheCurrentPeersIsARival() {
+        Membership d = machine("d", abc.replace(peer("c"), peer("d")), "old", 0);
+        Membership a = machine("a", list("a", "b", "d"), "new", 0);
+
+        assertThat(List.of(roll(a, d), roll(d, a))).allMatch(RollCall::isContested);
+    }
+
+    @Test
     void anEmptyMachineBreaksNoTie() {
         Membership a = machine("a", "");
         Membership b = machine("b", "new");
