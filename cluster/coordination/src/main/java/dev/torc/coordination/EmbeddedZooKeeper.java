@@ -1,5 +1,10 @@
 package dev.torc.coordination;
 
+import org.apache.zookeeper.server.quorum.QuorumCnxManager;
+import org.apache.zookeeper.server.DataNode;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.DirectoryStream;
+import java.util.concurrent.Executor;
 import dev.torc.filelock.LockedFile;
 import dev.torc.storage.WholeFile;
 import java.io.FileOutputStream;
@@ -18,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.common.X509Exception;
@@ -45,8 +49,9 @@ import org.slf4j.LoggerFactory;
  * that the others do not have. Whoever starts a server hands in what is done then. It must end the process, and
  * something else has to start it again.
  *
- * <p>A directory belongs to one id and may be used on other hosts and ports later. A new ensemble must not begin with
- * some directories empty and others not: the empty ones could outvote the others.
+ * <p>A directory belongs to one id and may be used on other hosts and ports later. If a majority of the directories is
+ * empty, those servers found a new ensemble. The others never vote with them ({@link VoteFilter}), but set their state
+ * aside and rejoin empty, which is safe because the nodes can restore it.
  */
 public final class EmbeddedZooKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedZooKeeper.class);
@@ -59,24 +64,29 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
      */
     private static final Set<EmbeddedZooKeeper> RUNNING = ConcurrentHashMap.newKeySet();
 
+    /** The first client creates this znode, so its creation time identifies the ensemble. */
+    private static final String FIRST_ZNODE = "/torc";
+
     private final int id;
     private final Path directory;
     private final LockedFile lock;
     private final Consumer<String> onFailure;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final @Nullable TlsFiles tls;
     private final OldSnapshots oldSnapshots;
-    private final CompletableFuture<QuorumPeer> started = new CompletableFuture<>();
-    private final Server server = new Server();
-    private final Thread thread;
+    private volatile Managers managers;
+    private volatile Server server;
 
     private EmbeddedZooKeeper(
-            int id, Path directory, QuorumPeerConfig configuration, LockedFile lock, Consumer<String> onFailure) {
+            int id, Managers managers, Path directory, @Nullable TlsFiles tls, LockedFile lock, Consumer<String> onFailure)
+            throws IOException {
         this.id = id;
+        this.managers = managers;
         this.directory = directory;
+        this.tls = tls;
         this.lock = lock;
         this.onFailure = onFailure;
-        oldSnapshots = new OldSnapshots(configuration.getDataDir());
-        thread = Thread.ofPlatform().name("zookeeper-" + id).daemon().unstarted(() -> run(configuration));
+        server = new Server();
+        oldSnapshots = new OldSnapshots(directory.toFile());
     }
 
     /**
@@ -98,17 +108,11 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         try {
             probeDisk(directory);
             ServiceUtils.setSystemExitProcedure(EmbeddedZooKeeper::failAll);
-            QuorumPeerConfig configuration = new QuorumPeerConfig();
-            configuration.parseProperties(ServerProperties.of(id, managers, directory, tls));
-            EmbeddedZooKeeper server = new EmbeddedZooKeeper(id, directory, configuration, lock, onFailure);
-            server.thread.start();
-            server.awaitStart();
-            server.oldSnapshots.deleteHourly();
-            RUNNING.add(server);
-            return server;
-        } catch (ConfigException e) {
-            lock.close();
-            throw new IOException("ZooKeeper refuses its settings: " + e.getMessage(), e);
+            EmbeddedZooKeeper embedded = new EmbeddedZooKeeper(id, managers, directory, tls, lock, onFailure);
+            embedded.server.start();
+            embedded.oldSnapshots.deleteHourly();
+            RUNNING.add(embedded);
+            return embedded;
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -176,30 +180,36 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         }
     }
 
-    private void run(QuorumPeerConfig configuration) {
+    private synchronized void rejoinEmpty(Server outvoted) {
+        if (outvoted.isStopped) {
+            return;
+        }
         try {
-            server.runFromConfig(configuration);
-        } catch (IOException | AdminServerException | RuntimeException e) {
-            started.completeExceptionally(e);
-        } finally {
-            boolean ran = !started.completeExceptionally(new IOException("it has ended"))
-                    && !started.isCompletedExceptionally();
-            if (ran && !closed.get()) {
-                onFailure.accept("ZooKeeper has stopped");
-            }
+            outvoted.stop();
+            LOG.warn(
+                    "Most managers belong to a separately founded ensemble, so manager {} rejoins them empty."
+                            + " Its previous state is in {}, and can be deleted",
+                    id,
+                    setStateAside());
+            server = new Server();
+            server.start();
+        } catch (IOException | RuntimeException e) {
+            onFailure.accept("Manager " + id + " cannot rejoin the others: " + e);
         }
     }
 
-    private void awaitStart() throws IOException {
-        try {
-            started.get();
-        } catch (ExecutionException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new IOException("ZooKeeper does not start: " + cause.getMessage(), cause);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while ZooKeeper starts");
+    /** Keeps only the latest state that was set aside. */
+    private Path setStateAside() throws IOException {
+        Path aside = directory.resolve("outvoted");
+        if (Files.exists(aside)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(aside)) {
+                for (Path file : files) {
+                    Files.delete(file);
+                }
+            }
         }
+        Path state = directory.resolve(FileTxnSnapLog.version + FileTxnSnapLog.VERSION);
+        return Files.move(state, aside, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /**
@@ -208,11 +218,12 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the number of managers differs
      */
-    public void readdress(Managers managers) {
-        Map<Long, QuorumPeer.QuorumServer> view = started.join().getView();
+    public synchronized void readdress(Managers managers) {
+        Map<Long, QuorumPeer.QuorumServer> view = server.started.join().getView();
         if (view.size() != managers.addresses().size()) {
             throw new IllegalArgumentException("changing the number of managers requires a restart");
         }
+        this.managers = managers;
         for (QuorumPeer.QuorumServer other : view.values()) {
             Managers.Address address = managers.get((int) other.id);
             if (other.id != id) {
@@ -226,37 +237,105 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
 
     /** Returns whether this server leads the ensemble. */
     public boolean isLeader() {
-        return started.join().getPeerState() == QuorumPeer.ServerState.LEADING;
+        return server.started.join().getPeerState() == QuorumPeer.ServerState.LEADING;
     }
 
     /** Stops the server. Returns when its ports and its directory are free. */
     @Override
-    public void close() {
-        closed.set(true);
+    public synchronized void close() {
         RUNNING.remove(this);
         oldSnapshots.close();
-        server.close();
         try {
-            thread.join();
+            server.stop();
             lock.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (IOException e) {
             LOG.warn("Cannot unlock the directory of manager {}: {}", id, e.getMessage());
         }
     }
 
+    /** One run of ZooKeeper on the directory. */
     private final class Server extends QuorumPeerMain {
+        private final QuorumPeerConfig configuration = new QuorumPeerConfig();
+        private final CompletableFuture<QuorumPeer> started = new CompletableFuture<>();
+        private final Thread thread = Thread.ofPlatform().name("zookeeper-" + id).daemon().unstarted(this::run);
+        private volatile boolean isStopped;
+
+        Server() throws IOException {
+            try {
+                configuration.parseProperties(ServerProperties.of(id, managers, directory, tls));
+            } catch (ConfigException e) {
+                throw new IOException("ZooKeeper refuses its settings: " + e.getMessage(), e);
+            }
+        }
+
+        void start() throws IOException {
+            thread.start();
+            try {
+                started.get();
+            } catch (ExecutionException e) {
+                Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+                throw new IOException("ZooKeeper does not start: " + cause.getMessage(), cause);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while ZooKeeper starts");
+            }
+        }
+
+        private void run() {
+            try {
+                runFromConfig(configuration);
+            } catch (IOException | AdminServerException | RuntimeException e) {
+                started.completeExceptionally(e);
+            } finally {
+                boolean ran = !started.completeExceptionally(new IOException("it has ended"))
+                        && !started.isCompletedExceptionally();
+                if (ran && !isStopped) {
+                    onFailure.accept("ZooKeeper has stopped");
+                }
+            }
+        }
+
+        void stop() throws InterruptedIOException {
+            isStopped = true;
+            close();
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while ZooKeeper stops");
+            }
+        }
+
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
-            return new Peer();
+            return new Peer(this);
         }
     }
 
     private final class Peer extends QuorumPeer {
         private final ElectionLinks election = new ElectionLinks(this);
+        private final Server owner;
+        private volatile long ensembleId = VoteFilter.EMPTY;
 
-        Peer() throws SaslException {}
+        Peer(Server owner) throws SaslException {
+            this.owner = owner;
+        }
+
+        @Override
+        public QuorumCnxManager createCnxnManager() {
+            Executor background = Thread.ofPlatform().name("rejoin").daemon()::start;
+            return new FilteredVotes(this, this::ensembleId, () -> {
+                var _ = owner.started.thenRunAsync(() -> rejoinEmpty(owner), background);
+            });
+        }
+
+        /** Remembers the ID, because the database is briefly empty while ZooKeeper reloads it. */
+        private long ensembleId() {
+            if (getZkDb().getNode(FIRST_ZNODE) instanceof DataNode first) {
+                ensembleId = first.stat.getCtime();
+            }
+            return ensembleId;
+        }
 
         // After a failed write, the next file must not follow a torn record, because the next start would not read
         // beyond it.
@@ -285,7 +364,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                         : e;
             }
             election.watch();
-            started.complete(this);
+            owner.started.complete(this);
         }
 
         @Override
@@ -296,7 +375,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                     case FOLLOWING, OBSERVING -> LOG.info("Manager {} is a ZooKeeper follower", id);
                     case LOOKING -> {
                         LOG.info("Manager {} is waiting for a quorum", id);
-                        if (!closed.get()) {
+                        if (!owner.isStopped) {
                             endIfDiskIsFull();
                         }
                     }

@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import java.util.List;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,6 +32,35 @@ class EmbeddedZooKeeperTest {
                 }
                 assertThat(Blocking.read(client, "/kept")).isEqualTo("value");
             }
+        }
+    }
+
+    @Test
+    void theSurvivorOfAnEarlierEnsembleRejoinsEmpty() throws IOException {
+        try (Ensemble ensemble = new Ensemble(3, directory, null)) {
+            CoordinationSettings third =
+                    Blocking.patient("127.0.0.1:" + ensemble.managers().get(3).clientPort(), "shop");
+            try (ZooKeeperCoordination client = Blocking.connect(third, Runnable::run)) {
+                assertThat(Blocking.commit(client, Blocking.create("/old", ""))).isEqualTo(Outcome.DONE);
+            }
+            List.of(1, 2, 3).forEach(ensemble::stop);
+            Path other = Files.createFile(directory.resolve("manager-3/owner"));
+            for (int wiped : List.of(1, 2)) {
+                Files.move(directory.resolve("manager-" + wiped), directory.resolve("lost-" + wiped));
+                ensemble.start(wiped);
+            }
+            try (ZooKeeperCoordination client = connect(ensemble)) {
+                assertThat(Blocking.commit(client, Blocking.create("/new", ""))).isEqualTo(Outcome.DONE);
+            }
+
+            ensemble.start(3);
+
+            try (ZooKeeperCoordination client = Blocking.connect(third, Runnable::run)) {
+                assertThat(Blocking.read(client, "/new")).isNotNull();
+                assertThat(Blocking.read(client, "/old")).isNull();
+            }
+            assertThat(directory.resolve("manager-3/outvoted")).isNotEmptyDirectory();
+            assertThat(other).exists();
         }
     }
 

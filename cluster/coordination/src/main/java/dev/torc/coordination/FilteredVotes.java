@@ -1,0 +1,93 @@
+package dev.torc.coordination;
+
+import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.apache.zookeeper.server.quorum.QuorumCnxManager;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.apache.zookeeper.server.quorum.auth.QuorumAuthLearner;
+import org.apache.zookeeper.server.quorum.auth.QuorumAuthServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** ZooKeeper's election connections, with a {@link VoteFilter} in both directions. */
+final class FilteredVotes extends QuorumCnxManager {
+    private static final Logger LOG = LoggerFactory.getLogger(FilteredVotes.class);
+
+    private final QuorumPeer peer;
+    private final VoteFilter filter;
+    private final LongSupplier ensembleId;
+    private final Runnable onOutvoted;
+    private final Set<Long> reported = ConcurrentHashMap.newKeySet();
+
+    /** @param onOutvoted must not block, and may be called repeatedly */
+    FilteredVotes(QuorumPeer peer, LongSupplier ensembleId, Runnable onOutvoted) {
+        super(
+                peer,
+                peer.getMyId(),
+                peer.getView(),
+                (QuorumAuthServer) field(QuorumPeer.class, "authServer", peer),
+                (QuorumAuthLearner) field(QuorumPeer.class, "authLearner", peer),
+                peer.getTickTime() * peer.getSyncLimit(),
+                peer.getQuorumListenOnAllIPs(),
+                (int) field(QuorumPeer.class, "quorumCnxnThreadsSize", peer),
+                (boolean) field(QuorumPeer.class, "quorumSaslEnableAuth", peer));
+        this.peer = peer;
+        this.ensembleId = ensembleId;
+        this.onOutvoted = onOutvoted;
+        filter = new VoteFilter((int) peer.getMyId(), peer.getView().size());
+    }
+
+    @Override
+    public void toSend(Long receiver, ByteBuffer vote) {
+        super.toSend(receiver, filter.label(vote, ensembleId.getAsLong()));
+    }
+
+    @Override
+    public void addToRecvQueue(Message message) {
+        long sender = (long) field(Message.class, "sid", message);
+        long own = ensembleId.getAsLong();
+        switch (filter.judge(sender, (ByteBuffer) field(Message.class, "buffer", message), own)) {
+            case DELIVER -> {
+                reported.remove(sender);
+                super.addToRecvQueue(message);
+            }
+            case DROP -> {}
+            case REFUSE -> refuse(sender, own);
+            case OUTVOTED -> {
+                if (!isServing()) {
+                    onOutvoted.run();
+                }
+            }
+        }
+    }
+
+    private void refuse(long sender, long own) {
+        if (isServing()) {
+            super.toSend(sender, VoteFilter.refusal(own));
+        } else if (reported.add(sender)) {
+            LOG.warn(
+                    "Managers {} and {} belong to separately founded ensembles, and do not vote together."
+                            + " Start the other managers, because the majority decides",
+                    peer.getMyId(),
+                    sender);
+        }
+    }
+
+    private boolean isServing() {
+        return peer.getZabState() == QuorumPeer.ZabState.BROADCAST;
+    }
+
+    /** ZooKeeper lets a subclass replace the connections, but has no accessors for what the subclass needs. */
+    private static <T> Object field(Class<T> type, String name, T owner) {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this version of ZooKeeper has no " + type.getSimpleName() + "." + name, e);
+        }
+    }
+}
