@@ -59,8 +59,8 @@ train_copy() {
 
 bundle_with_java() {
     copy_torc "$stage/bundle"
-    "$jdk/bin/jlink" --add-modules "$java_modules" --no-header-files --no-man-pages --compress zip-0 \
-        --output "$stage/bundle/runtime/java"
+    "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 --add-modules "$java_modules" --no-header-files \
+        --no-man-pages --compress zip-0 --output "$stage/bundle/runtime/java"
     unpack_native_libraries "$stage/bundle/runtime"
     train_copy "$stage/bundle" "$stage/bundle/runtime/java"
 }
@@ -174,7 +174,7 @@ write_image() {
     MAVEN_OPTS="${MAVEN_OPTS--XX:TieredStopAtLevel=1}" "$maven" -B -q -f scripts/image dependency:build-classpath \
         -Dmdep.outputFile="$stage/jib.classpath"
     cd "$caller" || return # a base in a file may have a relative path
-    exec "$jdk/bin/java" "@$flags/common.options" -cp "$(cat "$stage/jib.classpath")" \
+    exec "$jdk/bin/java" "@$flags/common.options" -XX:TieredStopAtLevel=1 -cp "$(cat "$stage/jib.classpath")" \
         "$home/scripts/image/WriteImage.java" "$stage" "$base" "${image_name:-torc:$torc_version}" "$torc_version" "$1"
 }
 

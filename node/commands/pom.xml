@@ -4,7 +4,11 @@
   <parent><groupId>dev.torc</groupId><artifactId>torc</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>torc-commands</artifactId>
   <name>Torc commands</name>
-  <properties><torc.test.jvms>2</torc.test.jvms><torc.test.compiler>4</torc.test.compiler></properties>
+  <properties>
+    <torc.test.jvms>2</torc.test.jvms>
+    <torc.test.compiler>4</torc.test.compiler>
+    <torc.test.unoptimized>GeneratedCommandsTest,GreedyClientsTest,ExhaustedMemoryTest,WorkTest,*RedisTest</torc.test.unoptimized>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-settings</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.torc</groupId><artifactId>torc-files</artifactId><version>${project.version}</version></dependency>

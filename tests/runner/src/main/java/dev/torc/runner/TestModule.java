@@ -47,9 +47,14 @@ record TestModule(String name, Path directory, Map<String, String> properties) {
 
     Lane laneOf(String className) {
         return new Lane(
-                this,
-                lists("torc.test.serial", className) ? 1 : number("torc.test.jvms"),
-                lists("torc.test.optimized", className) ? 4 : number("torc.test.compiler"));
+                this, lists("torc.test.serial", className) ? 1 : number("torc.test.jvms"), compilerOf(className));
+    }
+
+    private int compilerOf(String className) {
+        if (lists("torc.test.unoptimized", className)) {
+            return 1;
+        }
+        return lists("torc.test.optimized", className) ? 4 : number("torc.test.compiler");
     }
 
     private boolean lists(String property, String className) {

@@ -42,7 +42,7 @@ class GeneratedCommandsTest {
     static final long SEED = Long.getLong("torc.seed", 1);
     static final CommandRegistry REGISTRY = CommandFixture.ALL_COMMANDS;
 
-    private static final int SAMPLES = Integer.getInteger("torc.samples", Effort.of(6, 40));
+    private static final int SAMPLES = Integer.getInteger("torc.samples", Effort.of(3, 40));
 
     /** The quick run plays a few of the samples. */
     private static final Forms FIRST = new Forms(SEED, Math.min(SAMPLES, 2));

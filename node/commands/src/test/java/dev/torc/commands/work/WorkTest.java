@@ -83,7 +83,8 @@ class WorkTest {
         Path log = folder.resolve("log");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-XX:+UseSerialGC", "-Xmx512m"));
+        command.addAll(List.of(
+                "--enable-native-access=ALL-UNNAMED", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m"));
         command.addAll(CountingClasses.write(folder));
         command.addAll(List.of(WorkPlayer.class.getName(), file.toString(), String.valueOf(N), TITLES));
         ProcessBuilder builder =
