@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not responding"
 
+      - alert: TorcMachineUnhealthy
+        expr: torc_machine_ready == 0 or torc_machine_problems > 0 or torc_process_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has a problem: run torc cluster status there"
+
       - alert: TorcProxyDown
         expr: up{job=~".*torc.*-proxy"} == 0
         for: 1m

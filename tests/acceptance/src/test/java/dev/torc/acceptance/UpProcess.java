@@ -16,6 +16,7 @@ public final class UpProcess implements AutoCloseable {
     public static final String PASSWORD = "for-applications";
 
     public final int port = FreePort.find(1, 2, 3, 4, 5);
+    public final int adminPort = FreePort.find();
     private final Process process;
 
     public UpProcess(Path home) throws IOException {
@@ -25,6 +26,7 @@ public final class UpProcess implements AutoCloseable {
                 "up",
                 "--peers=127.0.0.1",
                 "--port=" + port,
+                "--admin-port=" + adminPort,
                 "--dir=" + home.resolve("the data"),
                 "--secret-file=" + Files.writeString(home.resolve("secret"), "\uFEFFa secret of the machines\r\n"),
                 "--password-file=" + Files.writeString(home.resolve("password"), PASSWORD),

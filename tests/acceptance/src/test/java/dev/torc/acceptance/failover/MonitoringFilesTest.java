@@ -3,6 +3,7 @@ package dev.torc.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.Project;
+import dev.torc.acceptance.UpProcess;
 import dev.torc.follow.apply.FollowStatus;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
@@ -76,7 +77,7 @@ class MonitoringFilesTest {
         return words;
     }
 
-    /** Returns the labels of each metric of a small cluster that is in use, and of its follower. */
+    /** Returns the labels of each metric of a small cluster that is in use, of its follower, and of a machine. */
     private static Map<String, Set<String>> metrics(Path home) throws IOException {
         Map<String, Set<String>> metrics = new HashMap<>();
         metrics.put("up", Set.of());
@@ -94,8 +95,9 @@ class MonitoringFilesTest {
         follower.backlog(1, 2);
         int managerPort = FreePort.find();
         List<String> manager = List.of("--admin-port", Integer.toString(managerPort));
-        try (TestCluster cluster =
-                new TestCluster(home, new TestCluster.Shape(1, 1, 1, false, false), manager, List.of(settings))) {
+        try (TestCluster cluster = new TestCluster(
+                        home, new TestCluster.Shape(1, 1, 1, false, false), manager, List.of(settings));
+                UpProcess up = new UpProcess(Files.createDirectory(home.resolve("up")))) {
             TestCluster.await("the manager says that it decides")
                     .ignoreExceptions()
                     .untilAsserted(() -> assertThat(TestCluster.metricsAt(managerPort))
@@ -111,7 +113,11 @@ class MonitoringFilesTest {
                 client.expect("REGION", "MARKS", follower.source(), "RAISE", token, "log 1 0:1:1");
             }
             for (String page : List.of(
-                    cluster.metrics(0), cluster.metrics(1), TestCluster.metricsAt(managerPort), follower.metrics())) {
+                    cluster.metrics(0),
+                    cluster.metrics(1),
+                    TestCluster.metricsAt(managerPort),
+                    follower.metrics(),
+                    TestCluster.metricsAt(up.adminPort))) {
                 Matcher samples = SAMPLE.matcher(page);
                 while (samples.find()) {
                     String labels = samples.group(2) == null ? "" : samples.group(2);
