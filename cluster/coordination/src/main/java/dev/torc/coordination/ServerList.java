@@ -15,9 +15,14 @@ import org.apache.zookeeper.client.ConnectStringParser;
 final class ServerList {
     private static final int PROBE_MILLIS = 1_000;
 
+    /** Long enough for the other servers to elect a leader. */
+    private static final long AVOID_NANOS = 2_000_000_000L;
+
     private final List<InetSocketAddress> servers;
     private final String text;
     private int next;
+    private int avoided = -1;
+    private long avoidedSinceNanos;
 
     /** @throws IllegalArgumentException if the text is not a list of servers */
     ServerList(String addresses) {
@@ -73,6 +78,18 @@ final class ServerList {
     InetSocketAddress next() {
         next = (next + 1) % servers.size();
         return servers.get(next);
+    }
+
+    /** Like {@link #next()}, but skips the server that has just been silent. */
+    InetSocketAddress next(long nowNanos) {
+        InetSocketAddress server = next();
+        return next == avoided && nowNanos - avoidedSinceNanos < AVOID_NANOS ? next() : server;
+    }
+
+    /** Notes that the server that was returned last did not answer in time. */
+    void avoidLast(long nowNanos) {
+        avoided = next;
+        avoidedSinceNanos = nowNanos;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -48,8 +49,8 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     private static final double GROWTH = 1.3;
 
     /**
-     * How long a server may take to answer before the next one is tried. The time grows with each attempt. A server
-     * that is not ready refuses at once.
+     * How long a server may take to answer before the next one is tried. The time grows only with timeouts, because the
+     * immediate refusals during an election say nothing about how slow the servers are.
      */
     private static final int FIRST_PATIENCE_MILLIS = 500;
 
@@ -68,6 +69,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     private final Executor owner;
     private final Semaphore kilobytesInFlight = new Semaphore(MAX_KILOBYTES_IN_FLIGHT);
     private final Map<String, List<Notice>> notices = new HashMap<>();
+    private final Map<String, EphemeralValue> published = new ConcurrentHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicLong connections = new AtomicLong();
     private final Thread keeper;
@@ -119,6 +121,17 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     /** Returns the names of other clusters if this one did not exist when the connection was made. */
     public List<String> others() {
         return others;
+    }
+
+    /** Keeps a value in the tree for as long as this process is connected. Null withdraws it. Does not block. */
+    public void publish(String path, byte @Nullable [] value) {
+        if (value == null && !published.containsKey(path)) {
+            return;
+        }
+        EphemeralValue znode = published.computeIfAbsent(path, _ -> new EphemeralValue(root, at(path)));
+        if (znode.set(value) && session instanceof ZooKeeperSession current) {
+            znode.writeTo(current.client());
+        }
     }
 
     @Override
@@ -355,13 +368,20 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     /** Opens one session after the other. The pauses grow while no attempt succeeds. Runs on the keeper's thread. */
     private void keepConnected() {
         int failures = 0;
+        long patienceMillis = FIRST_PATIENCE_MILLIS;
         long lostNanos = System.nanoTime();
         while (closed.getCount() > 0) {
             long triedNanos = System.nanoTime();
-            if (keepSession(servers.next(), failures)) {
+            ServerList list = servers;
+            if (keepSession(list.next(triedNanos), patienceMillis)) {
+                patienceMillis = FIRST_PATIENCE_MILLIS;
                 failures = 0;
                 lostNanos = System.nanoTime();
                 continue;
+            }
+            if (System.nanoTime() - triedNanos >= TimeUnit.MILLISECONDS.toNanos(patienceMillis)) {
+                list.avoidLast(System.nanoTime());
+                patienceMillis = Math.min(MAX_PATIENCE_MILLIS, patienceMillis + FIRST_PATIENCE_MILLIS);
             }
             if (problem == null && System.nanoTime() - lostNanos > START_NANOS) {
                 report("ZooKeeper does not answer at " + servers);
@@ -374,12 +394,11 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
     }
 
     /** Runs one session until it ends. Returns whether it was connected. */
-    private boolean keepSession(InetSocketAddress server, int failures) {
+    private boolean keepSession(InetSocketAddress server, long patienceMillis) {
         try {
             ZooKeeperSession next = new ZooKeeperSession(settings, server, this::tell);
             attempt = next;
             try {
-                long patienceMillis = Math.min(MAX_PATIENCE_MILLIS, FIRST_PATIENCE_MILLIS * (1L + failures));
                 if (closed.getCount() == 0 || !next.awaitOpen(patienceMillis)) {
                     return false;
                 }
@@ -421,6 +440,7 @@ public final class ZooKeeperCoordination implements Coordination, AutoCloseable 
             session = next;
             notices.keySet().forEach(node -> setWatch(next, node));
         }
+        published.values().forEach(znode -> znode.writeTo(next.client()));
         next.awaitEnd();
         session = null;
         if (closed.getCount() > 0) {

@@ -26,6 +26,7 @@ final class Election {
     private final Clocks clocks;
     private final Timing timing;
     private final byte[] self;
+    private final Coordination.Watch watch;
 
     private boolean busy;
     private boolean active;
@@ -41,6 +42,23 @@ final class Election {
         this.clocks = clocks;
         this.timing = timing;
         this.self = ("torc-manager 1 " + id).getBytes(StandardCharsets.US_ASCII);
+        this.watch = coordination.watch(Paths.MANAGER, this::changed);
+    }
+
+    /** Called after each renewal and each new connection, so that a takeover does not wait for the next poll. */
+    private void changed() {
+        if (active) {
+            return;
+        }
+        if (busy || version < 0) {
+            nextNanos = 0;
+        } else {
+            look(false);
+        }
+    }
+
+    void close() {
+        watch.close();
     }
 
     boolean isActive() {
@@ -96,6 +114,8 @@ final class Election {
         boolean isSelf = found != null && Arrays.equals(found.value(), self);
         if (found == null || isSelf || takesOver || now - seenNanos >= timing.leaseNanos()) {
             write(now);
+        } else {
+            nextNanos = Math.min(nextNanos, seenNanos + timing.leaseNanos());
         }
     }
 

@@ -49,6 +49,9 @@ public final class Manager {
     private ReplicaPlacement replicaPlacement;
     private MachineRepair repair;
 
+    /** A standby watches the leases too, so that it knows their age when it has to take over. */
+    private MirrorFolder<Lease> leases;
+
     /** What the active manager knows of the tree; null while another manager is active. */
     private @Nullable View view;
 
@@ -91,6 +94,13 @@ public final class Manager {
         this.probes = new Probes(peers, clocks, timing);
         this.replicaPlacement = new ReplicaPlacement(probes, clocks, timing);
         this.repair = new MachineRepair(timing);
+        this.leases = watchLeases();
+    }
+
+    /** A lease that has missed a renewal is read again soon, in case a notice was lost. */
+    private MirrorFolder<Lease> watchLeases() {
+        return new MirrorFolder<>(
+                coordination, clocks, Paths.LEASES, Lease::decode, timing.renewalNanos() * 3 / 2, log);
     }
 
     /** Adopts another node timeout. Everything that measured time by the old one begins anew. */
@@ -103,6 +113,9 @@ public final class Manager {
         closeReachabilityCheck();
         guards.clear();
         timing = next;
+        leases.close();
+        leases = watchLeases();
+        election.close();
         election = new Election(coordination, clocks, timing, id);
         probes = new Probes(peers, clocks, timing);
         replicaPlacement = new ReplicaPlacement(probes, clocks, timing);
@@ -119,6 +132,7 @@ public final class Manager {
         if (!settings.isLoaded()) {
             return;
         }
+        leases.tick(now);
         election.tick(now, reachesMore);
         if (election.hasSeenAnotherWork()) {
             rebuild.mayBeRestored(false);
@@ -133,7 +147,7 @@ public final class Manager {
             closeReachabilityCheck();
             census = new FormatCensus(peers);
             repair = new MachineRepair(timing);
-            view = new View(coordination, clocks, timing, log);
+            view = new View(coordination, clocks, timing, leases, log);
         }
         view.tick(now);
         if (!busy && view.isLoaded()) {
@@ -171,7 +185,7 @@ public final class Manager {
         }
         if (view == null) {
             if (reachability == null) {
-                reachability = new ReachabilityCheck(coordination, peers, clocks, timing, log);
+                reachability = new ReachabilityCheck(coordination, peers, clocks, timing, leases, log);
             }
             reachesMore = reachability.tick(now);
         }

@@ -43,17 +43,22 @@ final class ReachabilityCheck {
     private final Consumer<String> log;
     private final Probes probes;
     private final Mirror<FailedNodes> failed;
+    private final MirrorFolder<Lease> leases;
 
     /** Null while the active manager reaches all nodes. */
     private @Nullable Mirror<Topology> topology;
 
-    /** Null while this manager reaches no node that the active one misses. Leases change every second. */
-    private @Nullable MirrorFolder<Lease> leases;
-
     /** Time since which this manager has reached the cluster better, or 0 if it does not. */
     private long betterSinceNanos;
 
-    ReachabilityCheck(Coordination service, Peers peers, Clocks clocks, Timing timing, Consumer<String> log) {
+    ReachabilityCheck(
+            Coordination service,
+            Peers peers,
+            Clocks clocks,
+            Timing timing,
+            MirrorFolder<Lease> leases,
+            Consumer<String> log) {
+        this.leases = leases;
         this.coordination = new PatchingCoordination(service);
         this.clocks = clocks;
         this.timing = timing;
@@ -97,15 +102,10 @@ final class ReachabilityCheck {
                 .toList();
         if (doubtful.stream().noneMatch(node -> reaches(node.id(), now))) {
             probes.tick(doubtful, cluster.epoch(), now);
-            closeLeases();
             return false;
         }
         probes.tick(cluster.nodes(), cluster.epoch(), now);
-        if (leases == null) {
-            leases = new MirrorFolder<>(coordination, clocks, Paths.LEASES, Lease::decode, timing.leaseNanos(), log);
-        }
-        leases.tick(now);
-        List<Lease> stalled = stalled(leases, missedThere, now);
+        List<Lease> stalled = stalled(missedThere, now);
         List<List<String>> ranks = List.of(
                 stalled.stream()
                         .flatMap(lease -> lease.inSync().stream())
@@ -125,9 +125,9 @@ final class ReachabilityCheck {
     }
 
     /** Returns the leases that nobody renews, or whose primary neither manager reaches. */
-    private List<Lease> stalled(MirrorFolder<Lease> all, Set<String> missedThere, long now) {
+    private List<Lease> stalled(Set<String> missedThere, long now) {
         List<Lease> stalled = new ArrayList<>();
-        for (Mirror<Lease> mirror : all.all().values()) {
+        for (Mirror<Lease> mirror : leases.all().values()) {
             Lease lease = mirror.value();
             if (lease == null) {
                 continue;
@@ -147,15 +147,7 @@ final class ReachabilityCheck {
         return pulse != null && Node.idOf(pulse.process()).equals(node);
     }
 
-    private void closeLeases() {
-        if (leases != null) {
-            leases.close();
-            leases = null;
-        }
-    }
-
     private void closeTopology() {
-        closeLeases();
         if (topology != null) {
             topology.close();
             topology = null;

@@ -144,9 +144,26 @@ final class ShardGuard {
         if (lease.state() == Lease.State.RELEASED || hasEnded(lease, shard)) {
             return true;
         }
-        // Nobody can have renewed a revoked lease, so it runs from when the version before was seen.
-        long seen = lease.isHeld() ? Math.max(mirror.seenNanos(), steadySince) : mirror.seenBeforeNanos();
-        return now - seen >= timing.takeoverNanos();
+        if (!lease.isHeld()) {
+            // Nobody can have renewed a revoked lease, so it runs from when the version before was seen.
+            return now - mirror.seenBeforeNanos() >= timing.takeoverNanos();
+        }
+        // Only the expiry is needed for safety. The grace period spares a primary that had no chance to renew.
+        boolean hasExpired = now - mirror.seenNanos() >= timing.takeoverNanos();
+        boolean isGraceOver = now - steadySince >= timing.takeoverNanos();
+        return hasExpired && (isGraceOver || hasVanished(lease, shard, steadySince, now));
+    }
+
+    /**
+     * Returns whether the primary is silent to this manager and to its replicas, after an interruption as short as an
+     * election. Silence means little after a longer one, because all links may still be reconnecting.
+     */
+    private boolean hasVanished(Lease lease, Shard shard, long steadySince, long now) {
+        return steadySince - mirror.seenNanos() < 2 * timing.takeoverNanos()
+                && Math.min(probes.silentNanos(shard.primary()), now - steadySince) >= timing.probeNanos()
+                && lease.inSync().stream()
+                        .anyMatch(replica -> sees(replica, Upstream.SILENT) || sees(replica, Upstream.GONE))
+                && lease.inSync().stream().noneMatch(replica -> sees(replica, Upstream.HEARD));
     }
 
     private boolean hasEnded(Lease lease, Shard shard) {

@@ -32,7 +32,10 @@ final class View {
     final Mirror<Size> size;
     final MirrorFolder<Node> nodes;
     final MirrorFolder<Place> places;
+
+    /** Belongs to the manager, which also keeps it current as a standby. */
     final MirrorFolder<Lease> leases;
+
     final MirrorFolder<Request> requests;
     private final OldPatches oldPatches;
     private final List<Watched> all;
@@ -40,12 +43,10 @@ final class View {
     /** What a commit may change, and the next decision must know. */
     private final List<Watched> decided;
 
-    View(Coordination service, Clocks clocks, Timing timing, Consumer<String> log) {
+    View(Coordination service, Clocks clocks, Timing timing, MirrorFolder<Lease> leases, Consumer<String> log) {
         coordination = new PatchingCoordination(service);
         oldPatches = new OldPatches(service);
-        // Leases change with each renewal: one that did not is read again soon, in case a notice was lost. Others are,
-        // now and then.
-        long soon = timing.renewalNanos() * 3 / 2;
+        // Values are read again now and then, in case a notice was lost.
         long later = timing.renewalNanos() * 10;
         topology = new Mirror<>(coordination, clocks, Paths.TOPOLOGY, TopologyFormat::decode, later, log);
         lineage = new Mirror<>(coordination, clocks, Paths.LINEAGE, Lineage::decode, later, log);
@@ -55,9 +56,9 @@ final class View {
         nodes = new MirrorFolder<>(coordination, clocks, Paths.NODES, Node::decode, later, log);
         size = new Mirror<>(coordination, clocks, Paths.SIZE, Size::decode, later, log);
         places = new MirrorFolder<>(coordination, clocks, Paths.PLACES, Place::decode, Long.MAX_VALUE, log);
-        leases = new MirrorFolder<>(coordination, clocks, Paths.LEASES, Lease::decode, soon, log);
+        this.leases = leases;
         requests = new MirrorFolder<>(coordination, clocks, Paths.REQUESTS, Request::decode, later, log);
-        all = List.of(topology, lineage, offer, failed, formats, size, nodes, places, leases, requests);
+        all = List.of(topology, lineage, offer, failed, formats, size, nodes, places, requests);
         decided = List.of(topology, lineage, offer, failed, formats, size, requests);
     }
 
@@ -77,7 +78,9 @@ final class View {
     }
 
     boolean isLoaded() {
-        return decided.stream().allMatch(Watched::isFresh) && all.stream().allMatch(Watched::isLoaded);
+        return leases.isLoaded()
+                && decided.stream().allMatch(Watched::isFresh)
+                && all.stream().allMatch(Watched::isLoaded);
     }
 
     void close() {

@@ -622,6 +622,11 @@ class FailoverTest {
             world.run(SECOND);
             assertThat(world.invariants.lease(SHARD).inSync())
                     .noneMatch(process -> Node.idOf(process).equals("spare"));
+            world.await(
+                    "the spare has the last write",
+                    SECOND,
+                    () -> world.invariants.isComplete(
+                            SHARD, world.running("spare").replication.journal()));
             for (String node : List.of(replica, primary)) {
                 world.kill(node);
                 assertThat(world.loseDisk(node)).isTrue();
