@@ -27,6 +27,9 @@ public record Pulse(
         Progress leaving,
         Health health)
         implements Comparable<Pulse> {
+    /** The {@code dataOf} of a node that brings keys to a cluster that is not formed yet. No shard has this name. */
+    public static final String STANDALONE = "standalone";
+
     /** Orders nodes by how much of the journal they have. */
     @Override
     public int compareTo(Pulse other) {

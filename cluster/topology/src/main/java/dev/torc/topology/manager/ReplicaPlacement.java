@@ -113,23 +113,25 @@ final class ReplicaPlacement {
     }
 
     /**
-     * Forms the cluster when all nodes that the plan needs have loaded their files. After a while without another one
-     * it begins with fewer replicas.
+     * Forms the cluster when it has the nodes that the plan needs, and none is still loading its files. After a while
+     * without another one it begins with fewer replicas.
      */
     private void form(Roster roster, Draft draft) {
         long now = clocks.nanos();
         List<Node> running = roster.spares(draft.topology());
-        if (running.size() != lastCount || draft.topology().nodes().stream().anyMatch(roster::isLoading)) {
+        boolean isAnyLoading = draft.topology().nodes().stream().anyMatch(roster::isLoading);
+        if (running.size() != lastCount || isAnyLoading) {
             lastCount = running.size();
             lastJoinNanos = now;
         }
-        boolean isComplete = running.size() >= roster.shards() * (1 + roster.replicas());
+        boolean isComplete = !isAnyLoading && running.size() >= roster.shards() * (1 + roster.replicas());
         if (running.size() < roster.shards() || !isComplete && now - lastJoinNanos < 3 * timing.nodeTimeoutNanos()) {
             return;
         }
         List<Shard> shards = new ArrayList<>();
         List<Change> leases = new ArrayList<>();
-        for (List<Node> group : MemberPlacement.form(running, roster.shards(), roster.replicas(), roster)) {
+        Node first = roster.withStandaloneData(running).orElse(null);
+        for (List<Node> group : MemberPlacement.form(running, first, roster.shards(), roster.replicas(), roster)) {
             long journalEpoch = roster.journalEpoch(group);
             NewShard formed =
                     NewShard.of("shard-" + (shards.size() + 1), group, journalEpoch, Lease.State.HELD, timing);

@@ -11,8 +11,10 @@ import dev.torc.topology.Size;
 import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the active manager knows of the nodes in one turn: where they run, who is free, and who may leave its shard. */
@@ -80,6 +82,14 @@ record Roster(View view, Probes probes, Timing timing, Plan plan, long nowNanos)
 
     private @Nullable Pulse recentPulse(Node node) {
         return probes.pulseSince(node.id(), nowNanos - 2 * timing.renewalNanos());
+    }
+
+    /** Returns the node with the longest journal among those that bring keys to a new cluster. */
+    Optional<Node> withStandaloneData(Collection<Node> nodes) {
+        return nodes.stream()
+                .filter(node -> recentPulse(node) instanceof Pulse pulse
+                        && pulse.dataOf().equals(Pulse.STANDALONE))
+                .max(Comparator.comparing(node -> Objects.requireNonNull(recentPulse(node))));
     }
 
     /** Returns the highest epoch in the journals of some nodes. */

@@ -20,6 +20,7 @@ import dev.torc.topology.Timing;
 import dev.torc.topology.Topology;
 import dev.torc.topology.node.StandbyRole.Reason;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,7 @@ public final class LocalNode {
     private Topology stored = Topology.EMPTY;
     private Consumer<Relation> onRelation = _ -> {};
     private @Nullable Relation relation;
+    private BooleanSupplier hasLoadedKeys = () -> false;
     private Role role;
     private int acks;
 
@@ -132,6 +134,11 @@ public final class LocalNode {
         stored = topology;
         onRelation = listener;
         registration.succeed(topology);
+    }
+
+    /** Tells whether this node's files had keys, which a new cluster should keep. */
+    public void hasLoadedKeys(BooleanSupplier answer) {
+        hasLoadedKeys = answer;
     }
 
     /** Tells where this process runs. Must be called before {@link #start}. */
@@ -235,7 +242,7 @@ public final class LocalNode {
                 control.offset(),
                 relation == Relation.KNOWN && clocks.nanos() - answeredNanos < 2 * timing.renewalNanos(),
                 control.upstream(),
-                dataOf(),
+                !topology().isFormed() && hasLoadedKeys.getAsBoolean() ? Pulse.STANDALONE : dataOf(),
                 role instanceof PrimaryRole primary ? primary.leaving() : Progress.NONE,
                 control.health());
     }
@@ -426,6 +433,11 @@ public final class LocalNode {
         return role instanceof StandbyRole standby && standby.reason() == reason
                 ? role
                 : new StandbyRole(control, reason, epoch);
+    }
+
+    /** Whether the managers run another cluster. This node then keeps its data and role, but serves nothing. */
+    boolean isForeign() {
+        return relation == Relation.FOREIGN;
     }
 
     boolean isIn(Role asked) {

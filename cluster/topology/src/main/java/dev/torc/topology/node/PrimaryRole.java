@@ -324,12 +324,12 @@ final class PrimaryRole implements Role {
         }
         control.requireAcknowledgements(inSync.required());
         node.transfers().confirmWith(List.copyOf(inSync.counted()));
-        long repliesUntil = Math.min(leaseUntilNanos, inSync.deadlineNanos());
+        long repliesUntil = node.isForeign() ? 0 : Math.min(leaseUntilNanos, inSync.deadlineNanos());
         control.acknowledgeUntil(repliesUntil, Math.min(leaseUntilWallMillis, sleep.wallMillisAt(repliesUntil, now)));
         // A primary that leaves asks for no promises, because they would hold its successor up.
         // Any other asks only when its lease is about to end, so that the failover after a crash meets no promise.
         control.askForPromises(!over && handover == null && leaseUntilNanos - now < timing.renewalNanos());
-        long readsUntil = Math.max(leaseUntilNanos, over ? 0 : noRivalLeadsUntilNanos(now));
+        long readsUntil = node.isForeign() ? 0 : Math.max(leaseUntilNanos, over ? 0 : noRivalLeadsUntilNanos(now));
         control.serveReadsUntil(readsUntil, sleep.wallMillisAt(readsUntil, now));
     }
 

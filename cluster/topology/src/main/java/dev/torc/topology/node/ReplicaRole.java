@@ -13,7 +13,11 @@ record ReplicaRole(LocalNode node, String shard, Node primary, long epoch) imple
 
     @Override
     public void tick(long nowNanos) {
-        node.replicaReads().tick(node.timing(), node.topology(), shard, nowNanos);
+        if (node.isForeign()) {
+            node.control().serveReadsUntil(0, 0);
+        } else {
+            node.replicaReads().tick(node.timing(), node.topology(), shard, nowNanos);
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Puts nodes into shards so that no machine, and where possible no zone, has two copies of the same slots. */
 public final class MemberPlacement {
@@ -23,6 +24,12 @@ public final class MemberPlacement {
      * @return the nodes of each shard: one primary and up to {@code replicas} replicas, if there are enough nodes
      */
     public static List<List<Node>> form(Collection<Node> nodes, int shards, int replicas, Places places) {
+        return form(nodes, null, shards, replicas, places);
+    }
+
+    /** Divides the nodes so that {@code first}, unless it is null, becomes the first shard's primary. */
+    public static List<List<Node>> form(
+            Collection<Node> nodes, @Nullable Node first, int shards, int replicas, Places places) {
         if (nodes.size() < shards) {
             throw new IllegalArgumentException(Plural.of(nodes.size(), "node") + " (expected: one for each of "
                     + Plural.of(shards, "shard") + ")");
@@ -32,7 +39,9 @@ public final class MemberPlacement {
         List<Node> primaries = new ArrayList<>();
         List<List<Node>> groups = new ArrayList<>();
         for (int shard = 0; shard < shards; shard++) {
-            Node primary = best(primaries, free, places).orElseThrow();
+            Node primary = shard == 0 && first != null
+                    ? first
+                    : best(primaries, free, places).orElseThrow();
             free.remove(primary);
             primaries.add(primary);
             groups.add(new ArrayList<>(List.of(primary)));

@@ -81,4 +81,14 @@ class LoadingTest {
         assertThat(world.invariants.topology().shard(SHARD).replicas()).isEqualTo(replicas);
         world.awaitWhole();
     }
+
+    @Test
+    void theNodeThatBringsKeysLeadsANewCluster() {
+        for (String holder : List.of("n1", "n2", "n3")) {
+            World world = new World(1, 1, 2, 0, null);
+            world.running(holder).local.hasLoadedKeys(() -> true);
+            world.awaitWhole();
+            assertThat(world.primary("shard-1").id).isEqualTo(holder);
+        }
+    }
 }

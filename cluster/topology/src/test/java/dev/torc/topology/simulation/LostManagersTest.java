@@ -191,6 +191,25 @@ class LostManagersTest {
     }
 
     @Test
+    void theRunningNodesOfAReplacedClusterServeNothing() {
+        form(8, 1, 1);
+        List<SimulatedNode> members = topology().shard("shard-1").members().stream()
+                .map(world::running)
+                .toList();
+        World other = new World(8, 1, 0, 0, world.timing, null, number -> "other" + number);
+        other.awaitWhole();
+        world.managers().forEach(SimulatedProcess::kill);
+        world.coordination.replaceData(other.coordination.backUp());
+        world.run(5 * SECOND);
+        assertThat(members).allMatch(node -> node.read(0));
+
+        world.coordination.restoreMajority();
+        world.run(SECOND);
+
+        assertThat(members).noneMatch(node -> node.read(0));
+    }
+
+    @Test
     void anUnchangedClusterKeepsItsPrimaries() {
         form(6, 2, 0);
         world.run(20 * SECOND);
