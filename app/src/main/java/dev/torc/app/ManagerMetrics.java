@@ -24,9 +24,7 @@ final class ManagerMetrics {
 
     /** Opens the port. Returns null if none is wanted. */
     @Nullable AdminServer serve(ManagerProcess manager, Logger log) throws IOException {
-        return port == 0
-                ? null
-                : new AdminServer(bind, port, () -> text(manager), () -> manager.problem() == null, log);
+        return port == 0 ? null : new AdminServer(bind, port, () -> text(manager), manager::isReady, log);
     }
 
     private static String text(ManagerProcess manager) {
@@ -36,6 +34,14 @@ final class ManagerMetrics {
                         "torc_manager_cut_off",
                         "1 if ZooKeeper refuses this manager, or has not answered for seconds",
                         manager.problem() == null ? 0 : 1)
+                .gauge(
+                        "torc_manager_ready",
+                        "1 while this manager is in the quorum and reaches all running managers",
+                        manager.isReady() ? 1 : 0)
+                .gauge(
+                        "torc_manager_zookeeper_leader",
+                        "1 on the manager that leads the embedded ZooKeeper",
+                        manager.isZooKeeperLeader() ? 1 : 0)
                 .text();
     }
 }

@@ -34,6 +34,9 @@ final class RestartCommand extends ClusterCommand.Looking {
     private static final String SKIPPED = " was skipped (a spare of the new version takes no commands until it knows"
             + " the cluster's users; if it needs a restart, end its process), ";
 
+    /** Long enough for a restarted process to be seen again. */
+    private static final int SETTLING_SECONDS = 30;
+
     @Parameters(paramLabel = "NODE", arity = "0..*", description = "addresses or ids (default: all)")
     private List<String> chosen = List.of();
 
@@ -45,6 +48,9 @@ final class RestartCommand extends ClusterCommand.Looking {
 
     @Option(names = "--interrupt-service", description = "also restart primaries that have no replica to hand over to")
     private boolean interrupts;
+
+    @Option(names = "--ignore-risks", description = "continue although a manager is missing or a link is blocked")
+    private boolean ignoresRisks;
 
     @Override
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
@@ -92,7 +98,7 @@ final class RestartCommand extends ClusterCommand.Looking {
 
     /** Returns false if the node is a spare that cannot be told to end. */
     private boolean restart(ClusterObserver observer, Node node) throws IOException {
-        ClusterReport before = observer.look();
+        ClusterReport before = ignoresRisks ? observer.look() : awaitNoFaults(observer);
         Shard shard = before.topology().shardOf(node.id());
         if (shard != null && shard.primary().equals(node.id())) {
             handOver(observer, before, shard);
@@ -118,6 +124,20 @@ final class RestartCommand extends ClusterCommand.Looking {
                     + " s. Is there a supervisor that starts it again? See its log, and torc cluster status");
         }
         return true;
+    }
+
+    private ClusterReport awaitNoFaults(ClusterObserver observer) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Math.min(patience, SETTLING_SECONDS));
+        ClusterReport last = new Waiting(observer, terminal, "Only nodes that were restarted already are new.")
+                .until(
+                        report -> System.nanoTime() - deadline >= 0
+                                || new RiskText(report).faults().isEmpty(),
+                        _ -> "waiting for all managers and links");
+        List<String> faults = new RiskText(last).faults();
+        if (!faults.isEmpty()) {
+            throw new IOException("the cluster is at risk. " + faults.getFirst() + " Fix that, or add --ignore-risks");
+        }
+        return last;
     }
 
     private static boolean isBack(ClusterReport report, Node node, long lastStart) {

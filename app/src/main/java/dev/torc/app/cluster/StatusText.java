@@ -62,11 +62,7 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
             lines.add("");
             lines.addAll(advice);
         }
-        for (String manager : report.missingManagers()) {
-            lines.add("");
-            lines.add("Manager " + manager
-                    + " does not answer. Start it: without a majority of the managers nobody can write.");
-        }
+        new RiskText(report).all().forEach(paragraph -> lines.addAll(List.of("", paragraph)));
         int toMove = new SlotsToMove(report.topology()).count();
         if (toMove > 0) {
             lines.add("");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.manager.ClusterReport;
 import dev.torc.terminal.Json;
+import dev.torc.topology.Finding;
+import dev.torc.topology.Finding.Kind;
 import dev.torc.topology.Health;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Lineage;
@@ -54,6 +56,48 @@ class StatusTextTest {
                 .contains("All slots are served.")
                 .contains("16384")
                 .contains("1 of 1");
+    }
+
+    private static ClusterReport healthyBut(List<String> missingManagers, Finding... findings) {
+        ClusterReport well =
+                report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 5_100), "b", pulse("b.1", 0, 5_100)));
+        return new ClusterReport(
+                well.topology(),
+                well.leases(),
+                well.pulses(),
+                Map.of(),
+                missingManagers,
+                Places.NONE,
+                null,
+                Lineage.NONE,
+                Finding.decode(Finding.encode(List.of(findings))));
+    }
+
+    @Test
+    void aClusterThatMayNotSurviveAFailureIsNotOk() {
+        Map.of(
+                        "Manager m3:6382 does not answer",
+                        healthyBut(List.of("m3:6382")),
+                        "Manager m1:6382 cannot connect to port 6384 of m2:6382. Check the firewall",
+                        healthyBut(List.of(), new Finding(Kind.MANAGER_LINK, "m1:6382", "m2:6382", 6384)),
+                        "Replica 10.0.0.3:6379 cannot connect to port 6379",
+                        healthyBut(List.of(), new Finding(Kind.REPLICA_LINK, "10.0.0.3:6379", B.address(), 6379)),
+                        "another cluster, and serve nothing: 10.0.0.3:6379",
+                        healthyBut(List.of(), Finding.aboutSelf(Kind.FOREIGN_NODE, "10.0.0.3:6379")))
+                .forEach((advice, report) -> {
+                    assertThat(text(report)).contains("at risk", advice);
+                    assertThat(report.isComplete()).isFalse();
+                    assertThat(report.isServed()).isTrue();
+                });
+    }
+
+    @Test
+    void aClusterWithOneManagerIsCompleteButNotRedundant() {
+        ClusterReport single = healthyBut(List.of(), Finding.aboutSelf(Kind.FEW_MANAGERS, "m1:6382"));
+        assertThat(text(single)).contains("no redundancy");
+        assertThat(single.isComplete()).isTrue();
+        assertThat(single.isRedundant()).isFalse();
+        assertThat(healthyBut(List.of()).isRedundant()).isTrue();
     }
 
     @Test

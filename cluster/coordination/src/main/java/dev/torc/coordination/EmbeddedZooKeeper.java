@@ -1,10 +1,5 @@
 package dev.torc.coordination;
 
-import org.apache.zookeeper.server.quorum.QuorumCnxManager;
-import org.apache.zookeeper.server.DataNode;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.DirectoryStream;
-import java.util.concurrent.Executor;
 import dev.torc.filelock.LockedFile;
 import dev.torc.storage.WholeFile;
 import java.io.FileOutputStream;
@@ -14,23 +9,32 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.common.X509Exception;
+import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Follower;
 import org.apache.zookeeper.server.quorum.Leader;
+import org.apache.zookeeper.server.quorum.LearnerHandler;
 import org.apache.zookeeper.server.quorum.MultipleAddresses;
+import org.apache.zookeeper.server.quorum.QuorumCnxManager;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
@@ -77,7 +81,12 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private volatile Server server;
 
     private EmbeddedZooKeeper(
-            int id, Managers managers, Path directory, @Nullable TlsFiles tls, LockedFile lock, Consumer<String> onFailure)
+            int id,
+            Managers managers,
+            Path directory,
+            @Nullable TlsFiles tls,
+            LockedFile lock,
+            Consumer<String> onFailure)
             throws IOException {
         this.id = id;
         this.managers = managers;
@@ -240,6 +249,42 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         return server.started.join().getPeerState() == QuorumPeer.ServerState.LEADING;
     }
 
+    public Managers managers() {
+        return managers;
+    }
+
+    /** Returns whether another server is this one's leader, and therefore listens on its quorum port. */
+    public boolean follows(int other) {
+        return servingPeer() instanceof QuorumPeer peer && peer.getLeaderId() == other;
+    }
+
+    /** Returns the IDs of the servers that are known to be outside the quorum. Only the leader knows about others. */
+    public List<Integer> absentServers() {
+        QuorumPeer peer = servingPeer();
+        if (peer == null) {
+            return List.of(id);
+        }
+        if (!(peer.leader instanceof Leader leader)) {
+            return List.of();
+        }
+        List<LearnerHandler> followers = leader.getForwardingFollowers();
+        return IntStream.rangeClosed(1, managers.addresses().size())
+                .filter(other -> other != id
+                        && followers.stream()
+                                .noneMatch(each -> Long.valueOf(other)
+                                        .equals(each.getLearnerHandlerInfo().get("sid"))))
+                .boxed()
+                .toList();
+    }
+
+    private @Nullable QuorumPeer servingPeer() {
+        Future<QuorumPeer> started = server.started;
+        return started.state() == Future.State.SUCCESS
+                        && started.resultNow().getZabState() == QuorumPeer.ZabState.BROADCAST
+                ? started.resultNow()
+                : null;
+    }
+
     /** Stops the server. Returns when its ports and its directory are free. */
     @Override
     public synchronized void close() {
@@ -257,7 +302,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private final class Server extends QuorumPeerMain {
         private final QuorumPeerConfig configuration = new QuorumPeerConfig();
         private final CompletableFuture<QuorumPeer> started = new CompletableFuture<>();
-        private final Thread thread = Thread.ofPlatform().name("zookeeper-" + id).daemon().unstarted(this::run);
+        private final Thread thread =
+                Thread.ofPlatform().name("zookeeper-" + id).daemon().unstarted(this::run);
         private volatile boolean isStopped;
 
         Server() throws IOException {

@@ -33,6 +33,11 @@ public record Managers(List<Address> addresses) {
             }
         }
 
+        /** Returns {@code host:port}, by which people know this manager. */
+        public String forClients() {
+            return host + ":" + clientPort;
+        }
+
         /**
          * Returns whether only processes of the same machine can reach the address. A host's name does not tell,
          * because some machines resolve their own name to 127.0.1.1.
@@ -81,8 +86,6 @@ public record Managers(List<Address> addresses) {
 
     /** Returns the addresses for clients, as {@link CoordinationSettings#servers} expects them. */
     public String connectString() {
-        return addresses.stream()
-                .map(address -> address.host() + ":" + address.clientPort())
-                .collect(Collectors.joining(","));
+        return addresses.stream().map(Address::forClients).collect(Collectors.joining(","));
     }
 }

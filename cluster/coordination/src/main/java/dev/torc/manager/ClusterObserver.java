@@ -1,10 +1,12 @@
 package dev.torc.manager;
 
 import dev.torc.coordination.CoordinationSettings;
+import dev.torc.coordination.ServerCensus;
 import dev.torc.coordination.ZooKeeperCoordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Coordination.Versioned;
+import dev.torc.topology.Finding;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
@@ -31,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -39,6 +42,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +56,9 @@ public final class ClusterObserver implements AutoCloseable {
     private static final long RETRY_MS = 50;
     private static final int ATTEMPTS = 20;
 
+    /** Bounds the reads of one look while many nodes have findings. The managers' come first. */
+    private static final int MAX_REPORTERS = 100;
+
     /** Longest wait for a request, enough for any failover that goes well. */
     private static final long REQUEST_NS = TimeUnit.SECONDS.toNanos(20);
 
@@ -60,6 +68,7 @@ public final class ClusterObserver implements AutoCloseable {
     private final ZooKeeperCoordination coordination;
     private final PatchingCoordination tree;
     private final NodeConnections nodes;
+    private final ServerCensus census;
     private volatile boolean wasAnswered;
     private volatile long patienceNs = PATIENCE_NS;
 
@@ -83,6 +92,7 @@ public final class ClusterObserver implements AutoCloseable {
         this.settings = settings;
         nodes = new NodeConnections(NodeAccess.of(settings, nodePassword), answers);
         coordination = new ZooKeeperCoordination(settings, answers);
+        census = new ServerCensus(settings);
         tree = new PatchingCoordination(coordination);
     }
 
@@ -115,15 +125,51 @@ public final class ClusterObserver implements AutoCloseable {
         }
         Size size = read(Paths.SIZE, Size::decode);
         Lineage lineage = Objects.requireNonNullElse(read(Paths.LINEAGE, Lineage::decode), Lineage.NONE);
+        List<Finding> findings = findings();
         return new ClusterReport(
                 topology,
                 leases,
                 pulses(topology),
                 requests,
-                settings.missingServers(),
+                missingManagers(findings),
                 places(topology),
                 size,
-                lineage);
+                lineage,
+                findings);
+    }
+
+    private List<Finding> findings() throws IOException {
+        List<String> names = ask(reply -> tree.children("/", reply::accept));
+        List<String> paths = names.stream()
+                .map(name -> "/" + name)
+                .filter(path -> path.startsWith(Paths.FINDINGS))
+                .limit(MAX_REPORTERS)
+                .toList();
+        List<Finding> findings = new ArrayList<>();
+        for (String path : paths) {
+            findings.addAll(Objects.requireNonNullElse(read(path, Finding::decode), List.of()));
+        }
+        // Links to a manager that is simply down are no problem of their own.
+        return findings.stream()
+                .filter(each -> each.kind() != Finding.Kind.MANAGER_LINK || !isDown(each.target(), findings))
+                .toList();
+    }
+
+    private boolean isDown(String manager, List<Finding> findings) {
+        return missingManagers(findings).contains(manager)
+                && findings.stream().noneMatch(each -> each.source().equals(manager));
+    }
+
+    /** The managers' own findings matter if this observer was given only some of their addresses. */
+    private List<String> missingManagers(List<Finding> findings) {
+        List<String> silent = census.missing();
+        return !silent.isEmpty()
+                ? silent
+                : findings.stream()
+                        .filter(each -> each.kind() == Finding.Kind.ABSENT_MANAGER)
+                        .map(Finding::target)
+                        .distinct()
+                        .toList();
     }
 
     /** Returns a shard's lease. Unlike {@link #look}, it asks no node. */
@@ -341,12 +387,19 @@ public final class ClusterObserver implements AutoCloseable {
     }
 
     private @Nullable Versioned read(String path) throws IOException {
+        Optional<Versioned> value =
+                ask(reply -> tree.read(path, (outcome, found) -> reply.accept(outcome, Optional.ofNullable(found))));
+        return value.orElse(null);
+    }
+
+    /** Repeats a read until it is answered. */
+    private <T> T ask(Consumer<BiConsumer<Outcome, T>> request) throws IOException {
         long deadline = System.nanoTime() + patienceNs;
-        record Answer(Outcome outcome, @Nullable Versioned found) {}
+        record Answer<V>(Outcome outcome, V found) {}
         while (true) {
-            CompletableFuture<Answer> reply = new CompletableFuture<>();
-            tree.read(path, (outcome, found) -> reply.complete(new Answer(outcome, found)));
-            Answer answer = await(reply, deadline);
+            CompletableFuture<Answer<T>> reply = new CompletableFuture<>();
+            request.accept((outcome, found) -> reply.complete(new Answer<>(outcome, found)));
+            Answer<T> answer = await(reply, deadline);
             if (answer.outcome == Outcome.DONE) {
                 wasAnswered = true;
                 return answer.found;

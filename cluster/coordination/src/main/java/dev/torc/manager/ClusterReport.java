@@ -1,5 +1,6 @@
 package dev.torc.manager;
 
+import dev.torc.topology.Finding;
 import dev.torc.topology.Lease;
 import dev.torc.topology.Lineage;
 import dev.torc.topology.Node;
@@ -22,10 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param leases leases by shard
  * @param pulses answers by node; a missing node has not answered
  * @param requests operators' requests by shard that the managers still have to carry out
- * @param missingManagers addresses at which no manager listens
+ * @param missingManagers addresses of the managers that are stopped, frozen or outside the quorum
  * @param places where the nodes run
  * @param size the size that an operator has asked for last, or null if nobody has
  * @param lineage names the shards that wait because the managers had lost their state
+ * @param findings what managers and nodes report about themselves and their links
  */
 public record ClusterReport(
         Topology topology,
@@ -35,7 +37,21 @@ public record ClusterReport(
         List<String> missingManagers,
         Places places,
         @Nullable Size size,
-        Lineage lineage) {
+        Lineage lineage,
+        List<Finding> findings) {
+    /** Creates a report without findings. */
+    public ClusterReport(
+            Topology topology,
+            Map<String, Lease> leases,
+            Map<String, Pulse> pulses,
+            Map<String, Request> requests,
+            List<String> missingManagers,
+            Places places,
+            @Nullable Size size,
+            Lineage lineage) {
+        this(topology, leases, pulses, requests, missingManagers, places, size, lineage, List.of());
+    }
+
     /** The state of a node. Lists are in this order. */
     public enum NodeState {
         PRIMARY,
@@ -54,8 +70,9 @@ public record ClusterReport(
 
     /** The state of a shard. */
     public enum ShardState {
+        /** All of the configured redundancy is available. */
         OK,
-        /** The shard is served, but a replica is missing or not in sync. Losing the primary could lose data. */
+        /** The shard is served, but a replica, a manager or a link is missing, or a node has another cluster's data. */
         AT_RISK,
         /** The shard's primary refuses writes or cannot acknowledge them. */
         READ_ONLY,
@@ -92,6 +109,37 @@ public record ClusterReport(
     }
 
     public ShardState state(Shard shard) {
+        ShardState ofNodes = stateOfNodes(shard);
+        boolean isAtRisk = !missingManagers.isEmpty()
+                || !findings(Finding.Kind.MANAGER_LINK).isEmpty()
+                || !foreignNodes().isEmpty()
+                || brokenReplicaLinks(shard).findAny().isPresent();
+        return ofNodes == ShardState.OK && isAtRisk ? ShardState.AT_RISK : ofNodes;
+    }
+
+    public List<Finding> findings(Finding.Kind kind) {
+        return findings.stream().filter(each -> each.kind() == kind).toList();
+    }
+
+    /** Returns the addresses of the running nodes that have the data of another cluster. */
+    public List<String> foreignNodes() {
+        return findings(Finding.Kind.FOREIGN_NODE).stream()
+                .map(Finding::source)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the links that are broken although their target is in sync, and could be promoted. */
+    public List<Finding> brokenReplicaLinks() {
+        return topology.shards().stream().flatMap(this::brokenReplicaLinks).toList();
+    }
+
+    private Stream<Finding> brokenReplicaLinks(Shard shard) {
+        return findings(Finding.Kind.REPLICA_LINK).stream()
+                .filter(link -> inSync(shard).stream().map(Node::address).anyMatch(link.target()::equals));
+    }
+
+    private ShardState stateOfNodes(Shard shard) {
         if (shard.state() == Shard.State.REVIEW) {
             return ShardState.REVIEW;
         }
@@ -162,6 +210,21 @@ public record ClusterReport(
     }
 
     /** Returns whether every shard has all its replicas, and all are in sync. */
+    public boolean isReplicated() {
+        return topology.isFormed()
+                && topology.shards().stream().allMatch(shard -> stateOfNodes(shard) == ShardState.OK);
+    }
+
+    /** Returns whether the cluster is complete, has three managers or more, and has each shard on several machines. */
+    public boolean isRedundant() {
+        return isComplete()
+                && findings(Finding.Kind.FEW_MANAGERS).isEmpty()
+                && topology.shards().stream()
+                        .allMatch(shard -> inSync(shard).stream()
+                                .anyMatch(replica -> !places.shareMachine(replica, topology.primary(shard))));
+    }
+
+    /** Returns whether all configured replicas and managers work, as do the links that a failover would need. */
     public boolean isComplete() {
         return topology.isFormed() && topology.shards().stream().allMatch(shard -> state(shard) == ShardState.OK);
     }

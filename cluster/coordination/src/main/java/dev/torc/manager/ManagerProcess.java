@@ -27,6 +27,7 @@ public final class ManagerProcess implements AutoCloseable {
     private final ZooKeeperCoordination coordination;
     private final NodeConnections nodes;
     private final Manager manager;
+    private final @Nullable EnsembleCheck ensemble;
     private volatile boolean active;
 
     /** The directory, while it is a copy that the nodes have not confirmed. Only the deciding thread uses it. */
@@ -54,6 +55,7 @@ public final class ManagerProcess implements AutoCloseable {
                 settings.timing(),
                 settings.plan(),
                 LOG::info);
+        ensemble = server == null ? null : new EnsembleCheck(settings.id(), server, coordination);
     }
 
     /**
@@ -145,9 +147,22 @@ public final class ManagerProcess implements AutoCloseable {
         return coordination.problem();
     }
 
+    /** Returns whether this manager is in the quorum, and could form one with any other running manager. */
+    public boolean isReady() {
+        return problem() == null && coordination.connection() > 0 && (ensemble == null || ensemble.isReady());
+    }
+
+    /** Returns whether this manager's embedded ZooKeeper server leads the ensemble. */
+    public boolean isZooKeeperLeader() {
+        return server != null && server.isLeader();
+    }
+
     /** Ends this manager. Another one takes over. */
     @Override
     public void close() {
+        if (ensemble != null) {
+            ensemble.close();
+        }
         coordination.close();
         nodes.close();
         decisions.shutdownNow();

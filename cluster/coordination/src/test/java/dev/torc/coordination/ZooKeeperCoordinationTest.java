@@ -249,6 +249,9 @@ class ZooKeeperCoordinationTest {
                         new CoordinationSettings(secure.servers(), "shop", "guess", tls, Blocking.SESSION_MILLIS),
                         Runnable::run)) {
             assertThat(Blocking.commit(founder, Blocking.create("/a", "1"))).isEqualTo(Outcome.DONE);
+            ServerCensus census = new ServerCensus(
+                    new CoordinationSettings(secure.servers(), "shop", null, tls, Blocking.SESSION_MILLIS));
+            Awaitility.await("a census needs no password").until(census::missing, List::isEmpty);
 
             Awaitility.await()
                     .atMost(60, TimeUnit.SECONDS)

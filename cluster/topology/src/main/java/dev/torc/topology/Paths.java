@@ -25,7 +25,18 @@ public final class Paths {
     /** Patches have no folder, because a tree that an older version created would lack it. */
     private static final String PATCH = "/patch-";
 
+    /** The prefix of the ephemeral values with each process's {@link Finding findings}. */
+    public static final String FINDINGS = "/findings-";
+
     private Paths() {}
+
+    public static String findingsOfManager(int id) {
+        return FINDINGS + "manager-" + id;
+    }
+
+    public static String findingsOfNode(String id) {
+        return FINDINGS + "node-" + id;
+    }
 
     /** Returns the path of the {@link Patch} that leads to a version of the topology. */
     public static String patch(int version) {

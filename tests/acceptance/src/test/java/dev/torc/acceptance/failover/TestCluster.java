@@ -551,7 +551,7 @@ public class TestCluster implements AutoCloseable {
             awaitLasting("every replica is in sync").ignoreExceptions().until(() -> {
                 ClusterReport report = observer.look();
                 // Slow nodes may have come after the managers had formed the cluster without them.
-                return report.isComplete() && report.spares().size() <= nodes.size() - shape.nodes();
+                return report.isReplicated() && report.spares().size() <= nodes.size() - shape.nodes();
             });
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(e.getMessage() + "\n" + story(), e);

@@ -1,0 +1,60 @@
+package dev.torc.app.cluster;
+
+import dev.torc.manager.ClusterReport;
+import dev.torc.topology.Finding;
+import dev.torc.topology.Finding.Kind;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Explains why a cluster that works now may not survive the loss of a machine. Each string is a paragraph. */
+record RiskText(ClusterReport report) {
+    List<String> all() {
+        List<String> paragraphs = new ArrayList<>(faults());
+        if (!report.foreignNodes().isEmpty()) {
+            paragraphs.add(choice(String.join(", ", report.foreignNodes())));
+        }
+        if (!report.findings(Kind.FEW_MANAGERS).isEmpty()) {
+            paragraphs.add(
+                    "The managers have no redundancy: losing one stops all writes. Run three, on separate machines.");
+        }
+        if (report.topology().isFormed()
+                && report.topology().shards().stream()
+                        .allMatch(shard -> shard.replicas().isEmpty())) {
+            paragraphs.add("The data has no redundancy: without replicas, a shard is down whenever its node is.");
+        }
+        return paragraphs;
+    }
+
+    /** Returns the faults of managers and links, which could make a failover fail. */
+    List<String> faults() {
+        List<String> paragraphs = new ArrayList<>();
+        for (String manager : report.missingManagers()) {
+            paragraphs.add("Manager " + manager
+                    + " does not answer. Start it: without a majority of the managers nobody can write."
+                    + " If it is running, it is frozen or cut off from the others.");
+        }
+        for (Finding link : report.findings(Kind.MANAGER_LINK)) {
+            paragraphs.add(blocked("Manager ", link, "losing another manager may stop all writes."));
+        }
+        for (Finding link : report.brokenReplicaLinks()) {
+            paragraphs.add(blocked("Replica ", link, "it cannot follow that node after a failover."));
+        }
+        return paragraphs;
+    }
+
+    private static String blocked(String role, Finding link, String consequence) {
+        return role + link.source() + " cannot connect to port " + link.port() + " of " + link.target()
+                + ". Check the firewall and DNS, or " + consequence;
+    }
+
+    private static String choice(String nodes) {
+        return String.join(
+                System.lineSeparator(),
+                "These nodes have the data of another cluster, and serve nothing: " + nodes + ".",
+                "  If that cluster runs elsewhere, correct their cluster-managers and cluster-name. Otherwise choose one:",
+                "  To keep this cluster's data, stop those nodes, move their directories aside, and start them again.",
+                "  To keep their data, leave them running, stop all managers and all other nodes, and move the",
+                "  directories of the stopped processes aside. Start the managers, follow torc cluster status until all",
+                "  slots are served, and then start the other nodes.");
+    }
+}
