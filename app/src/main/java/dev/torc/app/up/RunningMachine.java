@@ -117,6 +117,9 @@ final class RunningMachine implements AutoCloseable {
                         configuration.self(), configuration.self().electionPort())) {
             membership.advanceTo(generation);
         }
+        if (!configuration.credentials().isLoaded()) {
+            loadPasswords();
+        }
         if (isReaddressing && arrival.isFormed()) {
             services.reload();
             isReaddressing = false;
@@ -127,6 +130,17 @@ final class RunningMachine implements AutoCloseable {
                         ? null
                         : generation.soleManager()
                                 + " runs the only manager. Start 'torc up' on the other peers, or on new machines with --replace.");
+    }
+
+    /** The node gets its passwords first, because it may need them to reach the managers. */
+    private void loadPasswords() throws IOException {
+        try (LocalView view = view()) {
+            if (view.updatePasswords(what -> notices.waitFor("passwords", what))
+                    && arrival.isServing()
+                    && !isReaddressing) {
+                configuration.credentials().confirm();
+            }
+        }
     }
 
     /** Prepares for a planned stop. */

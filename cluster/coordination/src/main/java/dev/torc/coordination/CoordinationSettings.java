@@ -1,6 +1,5 @@
 package dev.torc.coordination;
 
-import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +60,6 @@ public record CoordinationSettings(
     /** Returns whether any of the servers accepts connections. Blocks for at most a second per server. */
     public boolean isAnyServerThere() {
         return new ServerList(addresses()).isAnyThere();
-    }
-
-    /** Returns the servers that accept no connection. Blocks for at most a second. */
-    public List<String> missingServers() {
-        return new ServerList(addresses()).missing();
     }
 
     /** Returns the list of servers without the path. */

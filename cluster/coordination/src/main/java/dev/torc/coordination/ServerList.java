@@ -1,14 +1,10 @@
 package dev.torc.coordination;
 
-import static java.util.function.Predicate.not;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Gatherers;
 import org.apache.zookeeper.client.ConnectStringParser;
 
 /** ZooKeeper's servers, which are tried in turn. Not thread-safe. */
@@ -53,16 +49,6 @@ final class ServerList {
     /** Returns whether any server accepts connections. Blocks for at most a second per server. */
     boolean isAnyThere() {
         return servers.stream().anyMatch(ServerList::isThere);
-    }
-
-    /** Returns the servers that accept no connection, as {@code host:port}. Tries all of them at the same time. */
-    List<String> missing() {
-        return servers.stream()
-                .gather(Gatherers.mapConcurrent(
-                        servers.size(), server -> Optional.of(server).filter(not(ServerList::isThere))))
-                .flatMap(Optional::stream)
-                .map(server -> server.getHostString() + ":" + server.getPort())
-                .toList();
     }
 
     private static boolean isThere(InetSocketAddress server) {

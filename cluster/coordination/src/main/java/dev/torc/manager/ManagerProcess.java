@@ -42,9 +42,9 @@ public final class ManagerProcess implements AutoCloseable {
         CoordinationSettings service = new CoordinationSettings(
                 servers,
                 settings.cluster(),
-                settings.password(),
                 settings.tls(),
-                CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
+                CoordinationSettings.DEFAULT_TIMEOUT_MILLIS,
+                settings.currentPassword());
         coordination = new ZooKeeperCoordination(service, this::decide);
         nodes = new NodeConnections(NodeAccess.of(service, settings.nodePassword()), this::decide);
         manager = new Manager(

@@ -85,6 +85,8 @@ public final class ClusterMember implements ServerCluster {
 
     private volatile @Nullable StoredTopology stored;
 
+    private volatile @Nullable Thread checks;
+
     private volatile boolean slotsMove;
 
     /** The cluster's node timeout that was last compared with this server's setting. */
@@ -174,6 +176,8 @@ public final class ClusterMember implements ServerCluster {
                 this::adopt,
                 log::info);
         started.runsAt(where);
+        started.hasLoadedKeys(() -> place.isLoaded() && server.persistence().loadedKeys() > 0);
+        checks = new NodeCheck(service, place, () -> isForeign, encrypted).start();
         started.resumeFrom(last, relation -> compared(relation, service, id, startMs));
         decisions.submit(() -> enter(started));
         log.info("Node {} of cluster {} at {}:{}", id, settings.cluster(), announced.host(), announced.port());
@@ -238,11 +242,9 @@ public final class ClusterMember implements ServerCluster {
         if (!hasJoined) {
             place.show(Topology.EMPTY);
         }
-        log.error(
-                "This directory has the data of another cluster, so this node will not join, which would"
-                        + " delete its keys. Set that cluster's cluster-managers and cluster-name, or use an empty"
-                        + " directory. To join anyway, delete {}",
-                StoredTopology.FILE);
+        log.error("This directory has the data of another cluster, so this node keeps its keys and serves nothing."
+                + " They may be the last copy. Check cluster-managers and cluster-name. If they are right,"
+                + " torc cluster status explains how to choose between the two clusters");
     }
 
     @Override
@@ -481,6 +483,9 @@ public final class ClusterMember implements ServerCluster {
 
     @Override
     public void close() {
+        if (checks instanceof Thread running) {
+            running.interrupt();
+        }
         definitions.close();
         ZooKeeperCoordination service = coordination;
         if (service != null) {

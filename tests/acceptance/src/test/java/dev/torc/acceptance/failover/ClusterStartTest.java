@@ -90,7 +90,11 @@ class ClusterStartTest {
                         .until(() -> Files.readString(movedLog).contains("the data of another cluster"));
                 assertThat(other.topology().nodes()).hasSize(1);
                 assertThat(moved.isRunning()).isTrue();
+                TestCluster.await("the status lists it")
+                        .until(() -> other.report().foreignNodes().size() == 1);
             }
+            TestCluster.await("the status forgets it")
+                    .until(() -> other.report().isComplete());
             cluster.startNode(0);
             cluster.awaitComplete();
             assertThat(cluster.size()).isEqualTo(1);
