@@ -132,7 +132,10 @@ final class DefinitionSync {
             }
             local.show(notes);
         }
-        if (leads && mine != null && OlderServers.of(server).levelOfAllNodes() >= FormatLevel.ANNOUNCED) {
+        // Rebuilt managers never learn the level of dead nodes, but a complete edition proves it.
+        boolean isUpgraded =
+                local.shown().head().isComplete() || OlderServers.of(server).levelOfAllNodes() >= FormatLevel.ANNOUNCED;
+        if (leads && mine != null && isUpgraded) {
             takeover.handIn(mine.id(), local.shown());
             if (mine.equals(topology.shards().getFirst())) {
                 takeover.complete(topology.shards());
