@@ -114,6 +114,11 @@ public final class ClusterCommand extends CommandGroup {
         private MachineProblems machine = new MachineProblems();
 
         @Override
+        int run(ClusterObserver observer, ClusterReport report) throws IOException {
+            return super.run(observer, machine.amend(report));
+        }
+
+        @Override
         protected int work() throws IOException {
             try {
                 return super.work();

@@ -1,6 +1,9 @@
 package dev.torc.app.cluster;
 
+import dev.torc.manager.ClusterReport;
 import dev.torc.text.TextFile;
+import dev.torc.topology.Finding;
+import dev.torc.topology.Size;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +21,18 @@ public final class MachineProblems {
 
     @Option(names = "--problems-file", hidden = true)
     private @Nullable Path file;
+
+    @Option(names = "--default-replicas", hidden = true)
+    private int defaultReplicas;
+
+    /** Marks a cluster as at risk while it has fewer managers or replicas than its machines should run. */
+    ClusterReport amend(ClusterReport report) {
+        int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
+        boolean lacksManagers = defaultReplicas > 0 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
+        return lacksManagers || report.topology().shards().stream().anyMatch(shard -> shard.replicas().size() < wanted)
+                ? report.with(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, ""))
+                : report;
+    }
 
     public static String encode(Collection<String> problems) {
         return ProcessHandle.current().pid() + SEPARATOR + String.join(SEPARATOR, problems);

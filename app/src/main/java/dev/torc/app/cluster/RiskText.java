@@ -13,6 +13,9 @@ record RiskText(ClusterReport report) {
         if (!report.foreignNodes().isEmpty()) {
             paragraphs.add(choice(String.join(", ", report.foreignNodes())));
         }
+        if (!report.findings(Kind.UNUSED_MACHINES).isEmpty()) {
+            paragraphs.add("Not all machines have joined yet. If that lasts, read the log of 'torc up' on the missing ones.");
+        }
         if (!report.findings(Kind.FEW_MANAGERS).isEmpty()) {
             paragraphs.add(
                     "The managers have no redundancy: losing one stops all writes. Run three, on separate machines.");

@@ -22,14 +22,14 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
         return credentials.secret().managerPassword(generation);
     }
 
-    List<String> manager(PeerList peers) {
+    List<String> manager(int id, PeerList peers) {
         List<String> words = new ArrayList<>(List.of(
                 "manager",
-                "--id=" + peers.idOf(self),
+                "--id=" + id,
                 "--managers-file=" + directory.managersFile(),
                 "--dir=" + directory.manager(),
                 "--shards=1",
-                "--replicas=" + Math.min(2, peers.current().size() - 1),
+                "--replicas=" + peers.replicas(),
                 "--require-password",
                 "--extra-passwords-file=" + credentials.acceptedManagerPasswordsFile(),
                 "--password-file=" + directory.managerPassword()));

@@ -62,6 +62,11 @@ record PeerList(List<List<Peer>> seats) {
         return idOf(peer) == 0 ? List.of(peer) : seats.get(idOf(peer) - 1);
     }
 
+    /** Returns how many replicas a shard has by default. */
+    int replicas() {
+        return Math.min(2, seats.size() - 1);
+    }
+
     int majority() {
         return seats.size() / 2 + 1;
     }

@@ -17,7 +17,7 @@ final class Services implements AutoCloseable {
     private final UpDirectory directory;
     private final Notices notices;
     private final Map<Part, Child> running = new ConcurrentSkipListMap<>();
-    private List<String> managerArguments = List.of();
+    private int ensembleSize;
 
     Services(Configuration configuration, Notices notices) {
         this.configuration = configuration;
@@ -29,8 +29,7 @@ final class Services implements AutoCloseable {
     void configure(PeerList peers, Generation generation) throws IOException {
         PeerList voters = generation.voters(peers);
         int id = voters.idOf(configuration.self());
-        List<String> wanted = id == 0 ? List.of() : configuration.manager(voters);
-        if (!wanted.equals(managerArguments) && running.remove(Part.MANAGER) instanceof Child manager) {
+        if ((id == 0 || voters.seats().size() != ensembleSize) && running.remove(Part.MANAGER) instanceof Child manager) {
             if (id == 0) {
                 notices.log("This machine has been replaced, so its manager stops.");
             }
@@ -51,8 +50,8 @@ final class Services implements AutoCloseable {
                 notices.log(
                         "The manager's state is from before a recovery, or for another secret or seat, so the manager starts empty. The data is kept.");
             }
-            managerArguments = wanted;
-            start(Part.MANAGER, wanted);
+            ensembleSize = voters.seats().size();
+            start(Part.MANAGER, configuration.manager(id, peers));
         }
     }
 

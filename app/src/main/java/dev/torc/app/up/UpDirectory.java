@@ -22,6 +22,7 @@ import java.util.function.Function;
  * node/, manager/   their data
  * peers             "torc-peers 1", then the {@link PeerList}
  * generation        "torc-generation 1", then the {@link Generation}, unless it is the first
+ * rotation          the {@link RotationHistory}
  * set-aside-TIME/   data that an adoption or {@code torc cluster rejoin} has replaced
  * metrics-password  for the metrics on the admin port
  * password          for applications

@@ -112,9 +112,15 @@ public record ClusterReport(
         ShardState ofNodes = stateOfNodes(shard);
         boolean isAtRisk = !missingManagers.isEmpty()
                 || !findings(Finding.Kind.MANAGER_LINK).isEmpty()
+                || !findings(Finding.Kind.UNUSED_MACHINES).isEmpty()
                 || !foreignNodes().isEmpty()
                 || brokenReplicaLinks(shard).findAny().isPresent();
         return ofNodes == ShardState.OK && isAtRisk ? ShardState.AT_RISK : ofNodes;
+    }
+
+    public ClusterReport with(Finding finding) {
+        List<Finding> all = Stream.concat(findings.stream(), Stream.of(finding)).toList();
+        return new ClusterReport(topology, leases, pulses, requests, missingManagers, places, size, lineage, all);
     }
 
     public List<Finding> findings(Finding.Kind kind) {

@@ -25,7 +25,9 @@ public record Finding(Kind kind, String source, String target, int port) {
         /** A replica cannot connect to another that may become its primary. */
         REPLICA_LINK,
         /** A node has the data of another cluster. */
-        FOREIGN_NODE
+        FOREIGN_NODE,
+        /** The cluster does not use all of its machines yet. Only tools find this, so it is never published. */
+        UNUSED_MACHINES
     }
 
     public static Finding aboutSelf(Kind kind, String address) {
