@@ -51,13 +51,22 @@ record Manifest(String cluster, Instant taken, List<Entry> files, WholeDatabases
     /**
      * One shard's data.
      *
-     * @param sha256 hash of the file, in hexadecimal
+     * @param sha256 hash of the file, in hexadecimal; empty for a dump without a manifest
      * @param slots slots that the shard had; keys of other slots in the file are ignored
      */
     record Entry(String file, long bytes, String sha256, SlotSet slots) {
         boolean isDump() {
             return !file.endsWith(ENTRIES);
         }
+    }
+
+    /** Describes a single server's dump, which has only its own checksum. */
+    static Manifest ofDump(ObjectStore.Item dump) {
+        return new Manifest(
+                "",
+                Instant.EPOCH,
+                List.of(new Entry(dump.name(), dump.bytes(), "", SlotSet.ALL)),
+                new WholeDatabases(0));
     }
 
     /** Whether a key in a file was its shard's. If not, another file has the key. */

@@ -57,8 +57,12 @@ public final class Restore {
 
     /** @throws IOException if the folder has no complete backup */
     public Restore(ObjectStore folder, ProgressLine progress) throws IOException {
+        this(folder, Manifest.read(folder), progress);
+    }
+
+    Restore(ObjectStore folder, Manifest manifest, ProgressLine progress) {
         this.folder = folder;
-        this.manifest = Manifest.read(folder);
+        this.manifest = manifest;
         this.progress = progress;
     }
 

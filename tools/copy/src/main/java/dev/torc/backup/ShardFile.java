@@ -77,9 +77,11 @@ record ShardFile(ObjectStore folder, Manifest.Entry entry) {
                 return count;
             });
         } catch (RdbFormatException | DivergedValueException e) {
-            throw new IOException(name + " is damaged: " + e.getMessage(), e);
+            throw new IOException(
+                    name + (entry.sha256().isEmpty() ? " cannot be restored: " : " is damaged: ") + e.getMessage(), e);
         }
-        if (!HexFormat.of().formatHex(digest.digest()).equals(entry.sha256())) {
+        if (!entry.sha256().isEmpty()
+                && !HexFormat.of().formatHex(digest.digest()).equals(entry.sha256())) {
             throw new IOException(name + " is damaged: its checksum is not the manifest's");
         }
     }

@@ -13,12 +13,15 @@ import dev.torc.server.RunningServer;
 import dev.torc.terminal.CommandRunner;
 import dev.torc.topology.Node;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Large
 class BackupCommandTest {
@@ -74,6 +77,56 @@ class BackupCommandTest {
         assertThat(CommandRunner.run(new RestoreCommand(), "--from", place, "--to", address(fresh))
                         .err())
                 .contains("has 1 key (expected: none, or --replace");
+    }
+
+    @Test
+    void aDumpIsVerifiedAndRestoredWithDatabasesAndTtls() throws IOException {
+        byte[] bytes;
+        try (NodeClient old = LocalServers.ACCESS.connect(servers.start())) {
+            old.call("SET", "a", "1");
+            old.select(3);
+            old.call("SET", "b", "2", "PXAT", "4102444800000");
+            int length = Math.toIntExact(old.snapshot());
+            bytes = old.input().readNBytes(length);
+        }
+        Path dump = Files.createDirectories(Path.of(place)).resolve("dump.rdb");
+        Node fresh = servers.start();
+        bytes[bytes.length - 1] ^= 1;
+        assertThat(restore(Files.write(dump, bytes), fresh).err()).contains("cannot be restored", "checksum");
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(dump, bytes);
+        Path log = Files.createFile(dump.resolveSibling("appendonly.aof"));
+        assertThat(restore(Path.of(place), fresh).err()).contains("may be newer", "torc restore " + dump);
+        Files.delete(log);
+
+        assertThat(restore(Path.of(place), fresh).out()).startsWith("2 keys written, from " + dump);
+        try (NodeClient client = LocalServers.ACCESS.connect(fresh)) {
+            client.select(3);
+            assertThat(client.call("PEXPIRETIME", "b").integer()).isEqualTo(4102444800000L);
+        }
+    }
+
+    /** Redis's dump also has values of types that Torc lacks. */
+    @ParameterizedTest
+    @CsvSource({"valkey-9.0.rdb, 0", "redis-8.8.rdb, 1"})
+    void dumpsOfOtherServersAreRestored(String name, int exitCode) throws IOException {
+        Node fresh = servers.start();
+        CommandRunner restore =
+                restore(Path.of("../../storage/files/src/test/resources/dev/torc/snapshot", name), fresh);
+
+        assertThat(restore.err()).isEmpty();
+        assertThat(restore.exitCode()).as(restore.out()).isEqualTo(exitCode);
+        assertThat(ask(fresh, "DBSIZE")).isEqualTo("11");
+        try (NodeClient client = LocalServers.ACCESS.connect(fresh)) {
+            assertThat(client.call("HPEXPIRETIME", "fields-expire", "FIELDS", "1", "a")
+                            .item(0)
+                            .integer())
+                    .isEqualTo(4102444800000L);
+        }
+    }
+
+    private static CommandRunner restore(Path source, Node target) {
+        return CommandRunner.run(new RestoreCommand(), source.toString(), "--server", address(target));
     }
 
     @Test
