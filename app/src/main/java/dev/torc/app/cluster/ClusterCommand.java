@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
             ClusterCommand.Status.class,
             ClusterCommand.Nodes.class,
             ClusterCommand.Slots.class,
+            ConfigCommands.class,
             ClusterCommand.FailOver.class,
             SizeCommand.class,
             ResizeCommands.AddShard.class,
@@ -129,6 +130,7 @@ public final class ClusterCommand extends CommandGroup {
         List<String> lines(ClusterReport report) throws IOException {
             List<String> lines = new ArrayList<>(
                     new StatusText(report, access.cluster(), ShownLoad.of(report, access.nodes())).lines());
+            lines.addAll(SettingProblems.of(report, access.nodes()).lines());
             machine.read().forEach(problem -> lines.addAll(List.of("", problem)));
             return lines;
         }
@@ -137,6 +139,9 @@ public final class ClusterCommand extends CommandGroup {
         Object data(ClusterReport report) throws IOException {
             return new ReportData(report, ShownLoad.of(report, access.nodes()))
                     .status(access.cluster())
+                    .put(
+                            "settingProblems",
+                            SettingProblems.of(report, access.nodes()).data())
                     .put("machineProblems", machine.read());
         }
     }
@@ -207,10 +212,17 @@ public final class ClusterCommand extends CommandGroup {
                 description = "address or id of the next primary (default: any replica in sync)")
         private @Nullable String to;
 
+        @Option(names = "--force", description = "promote the replica even if it is too small for the shard")
+        private boolean isForced;
+
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            Node next = ClusterText.successor(report, Resizing.find(report.topology(), shard), to);
-            return carryOut(observer, shard, new Request(Kind.FAILOVER, next.id()));
+            Successor next = Successor.choose(report, Resizing.find(report.topology(), shard), to, access.nodes());
+            if (next.warning().isPresent() && !isForced) {
+                throw new IOException(next.warning().orElseThrow() + " Give it more memory, or add --force");
+            }
+            next.warning().ifPresent(terminal::println);
+            return carryOut(observer, shard, next.request());
         }
     }
 

@@ -96,11 +96,12 @@ public final class ConsoleControl implements ClusterControl {
         return switch (action.kind()) {
             case FAILOVER -> {
                 Shard shard = Resizing.find(report.topology(), action.of());
-                Node next = ClusterText.successor(report, shard, action.to().isEmpty() ? null : action.to());
+                Successor successor =
+                        Successor.choose(report, shard, action.to().isEmpty() ? null : action.to(), nodes);
                 yield List.of(
-                        next.address() + " becomes primary of " + shard.id() + ".",
+                        successor.node().address() + " becomes primary of " + shard.id() + ".",
                         report.members(shard).getFirst().address() + " becomes its replica.",
-                        "Clients pause for a few milliseconds. No write is lost.");
+                        successor.warning().orElse("Clients pause for a few milliseconds. No write is lost."));
             }
             case DRAIN -> {
                 Node node = ClusterText.node(report, action.of());
@@ -149,7 +150,8 @@ public final class ConsoleControl implements ClusterControl {
         return switch (action.kind()) {
             case FAILOVER -> {
                 Shard shard = Resizing.find(report.topology(), action.of());
-                Node next = ClusterText.successor(report, shard, action.to().isEmpty() ? null : action.to());
+                Node next = Successor.choose(report, shard, action.to().isEmpty() ? null : action.to(), nodes)
+                        .node();
                 boolean isDone = observer.carryOut(shard.id(), new Request(Kind.FAILOVER, next.id()));
                 yield List.of(
                         isDone

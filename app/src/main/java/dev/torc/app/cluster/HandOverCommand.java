@@ -2,12 +2,13 @@ package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
+import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.Work;
 import dev.torc.topology.Node;
-import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -42,13 +43,19 @@ public final class HandOverCommand extends ClusterCommand.Looking {
     @Override
     int run(ClusterObserver observer, ClusterReport report) throws IOException {
         Node node = ClusterText.node(report, name);
-        handOver(observer, report, node, patience);
+        handOver(observer, report, node, patience, access.nodes(), terminal::println);
         terminal.println(node.address() + " is not a primary: it can be stopped");
         return ExitCode.OK;
     }
 
     /** Returns as soon as a node is not a primary, or fails after so many seconds. */
-    public static void handOver(ClusterObserver observer, ClusterReport report, Node node, int patience)
+    public static void handOver(
+            ClusterObserver observer,
+            ClusterReport report,
+            Node node,
+            int patience,
+            NodeAccess nodes,
+            Consumer<String> warnings)
             throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(patience);
         for (ClusterReport now = report; ; now = observer.look()) {
@@ -63,7 +70,9 @@ public final class HandOverCommand extends ClusterCommand.Looking {
             if (now.inSync(shard).isEmpty()) {
                 Work.pause(PAUSE_MS, TimeUnit.MILLISECONDS);
             } else {
-                observer.carryOut(shard.id(), new Request(Request.Kind.FAILOVER, ""));
+                Successor next = Successor.choose(now, shard, null, nodes);
+                next.warning().ifPresent(warnings);
+                observer.carryOut(shard.id(), next.request());
             }
         }
     }

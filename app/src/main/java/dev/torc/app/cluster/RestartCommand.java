@@ -5,7 +5,6 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.manager.UsersUnknownException;
 import dev.torc.topology.Node;
-import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -173,7 +172,9 @@ final class RestartCommand extends ClusterCommand.Looking {
             return;
         }
         awaitWarm(observer, report.members(shard));
-        observer.carryOut(shard.id(), new Request(Request.Kind.FAILOVER, ""));
+        Successor next = Successor.choose(observer.look(), shard, null, access.nodes());
+        next.warning().ifPresent(terminal::println);
+        observer.carryOut(shard.id(), next.request());
         Shard after = observer.look().shard(shard.id());
         if (after != null && after.primary().equals(shard.primary())) {
             throw new IOException("it did not hand over: see torc cluster status");

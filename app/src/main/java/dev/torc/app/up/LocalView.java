@@ -167,7 +167,12 @@ final class LocalView implements AutoCloseable {
                     observer(),
                     report,
                     ownNode(report).orElseThrow(() -> new IOException("the managers do not know this node")),
-                    HAND_OVER_S);
+                    HAND_OVER_S,
+                    new NodeAccess(
+                                    credentials.secret().adminPassword(),
+                                    tls == null ? null : tls.context().getSocketFactory())
+                            .asMemberOf("torc", managerPassword),
+                    log);
             log.accept("Handed the primary role over.");
         } catch (IOException e) {
             log.accept("Stopping without a handover: " + Problem.of(e));

@@ -84,6 +84,7 @@ class TryClusterTest {
             assertThat(run("rebalance", "--by", "load", "--measure", "1", "--dry-run", "--managers", managers))
                     .contains("Measured for 1 second")
                     .contains("too little traffic to tell");
+            configure(managers, first, second);
             warm(first);
             assertThat(ask(second, "GET", "user:43")).isEqualTo("$3");
         }
@@ -94,9 +95,28 @@ class TryClusterTest {
             Node primary = awaitComplete(observer);
             assertThat(primary.port()).isBetween(moved.port(), moved.port() + 1);
             assertThat(ask(primary, "GET", "user:42")).isEqualTo("$3");
+            assertThat(run("config", "get", "--managers", moved.managers().connectString()))
+                    .containsPattern("maxmemory-policy +noeviction +cluster +\\S+, \\S+");
             asAnotherUser(moved, primary);
             removeTheReplica(moved, observer);
         }
+    }
+
+    private static void configure(String servers, Node replica, Node primary) throws IOException {
+        String managers = "--managers=" + servers;
+        assertThat(run("status", "--json", managers)).contains("\"settingProblems\": []");
+        assertThat(ask(primary, "CONFIG", "SET", "maxmemory-policy", "noeviction"))
+                .isEqualTo("+OK");
+        assertThat(run("status", managers))
+                .contains(
+                        "allkeys-tinylfu on " + replica.address(),
+                        "torc cluster config set maxmemory-policy noeviction");
+        assertThat(run("config", "set", "maxmemory-policy", "noeviction", managers))
+                .contains(replica.address(), primary.address());
+        assertThat(run("status", managers)).doesNotContain("maxmemory");
+        assertThat(run("config", "set", "slowlog-log-slower-than", "-1", managers))
+                .containsPattern("-1 +cluster");
+        assertThat(run("config", "unset", "slowlog-log-slower-than", managers)).containsPattern("10000 +node");
     }
 
     private static void removeTheReplica(TryPlan plan, ClusterObserver observer) throws IOException {

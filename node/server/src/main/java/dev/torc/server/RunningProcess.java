@@ -64,6 +64,9 @@ final class RunningProcess extends JvmProcess {
         if (surroundings.configFile().isEmpty()) {
             return "ERR The server is running without a config file";
         }
+        if (!server.state().settings().security.enableConfigRewrite.isOn()) {
+            return rewriteFailed("the file is generated, so changes to it would be lost (enable-config-rewrite no)");
+        }
         Path file = Path.of(surroundings.configFile());
         try {
             String text = Files.exists(file) ? TextFile.read(file).latin1() : "";
@@ -87,7 +90,10 @@ final class RunningProcess extends JvmProcess {
 
     private String rewriteFailed(String reason) {
         server.state().log().warn("CONFIG REWRITE failed: {}", reason);
-        return "ERR Rewriting config file: " + reason.replace('\r', ' ').replace('\n', ' ');
+        String advice = server.state().cluster() == null
+                ? ""
+                : ". To keep a setting on all nodes, run: torc cluster config set NAME VALUE";
+        return "ERR Rewriting config file: " + reason.replace('\r', ' ').replace('\n', ' ') + advice;
     }
 
     private String asListed(String userLine) {

@@ -1,6 +1,5 @@
 package dev.torc.settings;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -57,7 +56,7 @@ record ConfigRewrite(Settings running, Start start, String original) {
     /** @param last names of the settings whose lines must stand at the end */
     private String write(Set<String> last, List<String> users) {
         Rewriter rewriter = new Rewriter(original, last, running);
-        for (Setting<?> setting : all(running)) {
+        for (Setting<?> setting : running.all()) {
             setting.rewrite(rewriter);
             if (last.contains(setting.name()) && !rewriter.hasWritten(setting.name())) {
                 rewriter.line(setting.name(), setting.defaultInFile(), true);
@@ -73,7 +72,7 @@ record ConfigRewrite(Settings running, Start start, String original) {
     private Set<String> differences(String text) {
         Settings next = start.load(text, "");
         Set<String> names = new HashSet<>();
-        for (Setting<?> setting : all(running)) {
+        for (Setting<?> setting : running.all()) {
             Setting<?> loaded = Objects.requireNonNull(next.find(setting.name()));
             // Some defaults depend on the machine, and the next start computes them again.
             boolean bothDefault = setting.isDefault() && !loaded.isGiven();
@@ -82,11 +81,5 @@ record ConfigRewrite(Settings running, Start start, String original) {
             }
         }
         return names;
-    }
-
-    private static List<Setting<?>> all(Settings settings) {
-        List<Setting<?>> all = new ArrayList<>();
-        settings.groups().forEach(group -> all.addAll(group.settings()));
-        return all;
     }
 }

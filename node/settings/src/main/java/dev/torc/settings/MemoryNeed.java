@@ -67,12 +67,27 @@ public final class MemoryNeed {
      */
     public void divide(long machineBytes) {
         if (machineBytes == 0) {
+            limitTo(0);
             return;
         }
         NumberSetting network = settings.network.networkMemory;
         network.changeDefault(Math.clamp(machineBytes / 4, 16L << 20, network.defaultValue()));
-        long left = machineBytes - processBytes() - journalBytes() - network.longValue();
+        leaveForData(machineBytes, PROCESS_BYTES + journalBytes() + network.longValue());
+    }
+
+    /**
+     * Derives the default {@code maxmemory} from the caller's own budget.
+     *
+     * @param reservedBytes for JVMs with few event loops, the journal and all buffers
+     */
+    public void leaveForData(long machineBytes, long reservedBytes) {
+        long left = machineBytes - reservedBytes - (processBytes() - PROCESS_BYTES);
         long data = Math.clamp(left / (GAPS + 1) * GAPS, machineBytes / 8, machineBytes / 4 * 3);
-        settings.memory.limitByDefault(data);
+        limitTo(data);
+    }
+
+    private void limitTo(long derivedBytes) {
+        NumberSetting given = settings.memory.capacity;
+        settings.memory.limitByDefault(given.isDefault() ? derivedBytes : given.longValue());
     }
 }

@@ -18,6 +18,13 @@ public final class MemorySettings extends SettingGroup {
             0,
             0,
             NumberSetting.UNBOUNDED);
+    final NumberSetting capacity = memory(
+            own(
+                            "maxmemory-capacity",
+                            "Data that this server can hold, which determines the default maxmemory; 0: derived from the machine or container")
+                    .asImmutable(),
+            0);
+
     /** Redis's policies in Redis's order, then Torc's own. */
     public final ChoiceSetting maxMemoryPolicy = choice(
             used(
@@ -82,6 +89,16 @@ public final class MemorySettings extends SettingGroup {
 
     public final OomScoresSetting oomScoreAdjValues;
 
+    private volatile long capacityBytes;
+
+    /**
+     * Returns how much data this node can hold, for its {@link ShardLimit}. It is 0 if the operator has chosen
+     * {@code maxmemory}, or if an SSD takes what does not fit.
+     */
+    public long capacityBytes() {
+        return maxMemory.isGiven() || !ssdDirectory.isDefault() ? 0 : capacityBytes;
+    }
+
     /**
      * Sets a limit for data if the settings name none: a cache that fills the machine is killed by the system. A
      * {@code maxmemory} that was given holds, 0 included, and then Redis's default policy. Call it after the settings
@@ -90,6 +107,7 @@ public final class MemorySettings extends SettingGroup {
      * @param bytes 0 if the machine's memory is unknown: there is no limit then
      */
     public void limitByDefault(long bytes) {
+        capacityBytes = bytes;
         if (bytes == 0) {
             return;
         }

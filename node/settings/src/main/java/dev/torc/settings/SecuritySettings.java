@@ -19,6 +19,10 @@ public final class SecuritySettings extends SettingGroup {
                     .asImmutable(),
             "no",
             WHO);
+    public final BooleanSetting enableConfigRewrite = flag(
+            own("enable-config-rewrite", "Allow CONFIG REWRITE; turn it off if another program generates the file")
+                    .asImmutable(),
+            true);
     public final ChoiceSetting enableDebugCommand =
             choice(used("enable-debug-command", "Who may use DEBUG").asImmutable(), "no", WHO);
 

@@ -83,6 +83,14 @@ public abstract class Setting<V> {
         defaultValue = to;
     }
 
+    /** Takes the value and default of the same setting in another registry. No listener is called. */
+    @SuppressWarnings("unchecked") // settings with one name have one type
+    final void copyFrom(Setting<?> twin) {
+        defaultValue = (V) twin.defaultValue;
+        given = twin.given;
+        store((V) twin.value);
+    }
+
     /** Returns the value as CONFIG GET shows it. */
     public final String text() {
         return text(value);

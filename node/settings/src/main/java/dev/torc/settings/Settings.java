@@ -2,10 +2,12 @@ package dev.torc.settings;
 
 import dev.torc.protocol.text.Glob;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -41,6 +43,7 @@ public final class Settings {
     public final ProducerSettings producers = new ProducerSettings();
     public final SearchSettings search = new SearchSettings();
     private final NewerServersSettings newerServers = new NewerServersSettings();
+    public final ClusterOverrides overrides = new ClusterOverrides(this);
 
     private final List<SettingGroup> groups;
     private final Map<String, Named> byName = LinkedHashMap.newLinkedHashMap(300);
@@ -232,8 +235,31 @@ public final class Settings {
      * @throws SettingsException if no text would give the next start the same settings and users
      */
     public synchronized String rewrite(String original, List<String> userLines, UnaryOperator<String> asListed) {
-        memory.beforeRewrite();
-        return new ConfigRewrite(this, start, original).text(userLines, asListed);
+        Settings own = overrides.forRewrite();
+        own.memory.beforeRewrite();
+        return new ConfigRewrite(own, start, original).text(userLines, asListed);
+    }
+
+    /** Returns a registry with the same values, but without listeners. */
+    Settings copy() {
+        Settings copy = new Settings(start.workingDirectory());
+        all().forEach(setting -> copy.require(setting.name()).copyFrom(setting));
+        return copy;
+    }
+
+    List<Setting<?>> all() {
+        return groups.stream().flatMap(group -> group.settings().stream()).toList();
+    }
+
+    Setting<?> require(String name) {
+        return Objects.requireNonNull(find(name), name);
+    }
+
+    /** Takes the named values from a {@link #copy}, like {@link #set}. */
+    synchronized @Nullable String setFrom(Settings source, Collection<String> names) {
+        Change change = new Change();
+        names.forEach(name -> change.copy(require(name), source.require(name)));
+        return change.commit();
     }
 
     private @Nullable Named named(String name) {
@@ -270,6 +296,10 @@ public final class Settings {
                     return failure(named.name(), e.reason());
                 }
             }
+            return commit();
+        }
+
+        @Nullable String commit() {
             List<Setting.Listener> told = new ArrayList<>();
             for (Map.Entry<Setting.Listener, String> entry : listeners.entrySet()) {
                 told.add(entry.getKey());
@@ -286,6 +316,16 @@ public final class Settings {
         private <V> void set(Setting<V> setting, String name, String text) throws InvalidValueException {
             V before = setting.value();
             setting.set(text);
+            record(setting, name, before);
+        }
+
+        <V> void copy(Setting<V> setting, Setting<?> twin) {
+            V before = setting.value();
+            setting.copyFrom(twin);
+            record(setting, setting.name(), before);
+        }
+
+        private <V> void record(Setting<V> setting, String name, V before) {
             undo.add(() -> setting.store(before));
             if (setting.spec().reread() || !before.equals(setting.value())) {
                 for (Setting.Listener listener : setting.listeners()) {

@@ -26,6 +26,41 @@ final class SettingsPage {
               `commandlog-execution-slower-than` and `commandlog-slow-execution-max-len`.
             - Files may also contain `include path` (with `*`, `?` and `[]`), `rename-command name new-name` (`""`
               disables it), `user NAME RULES...` as in `ACL SETUSER`, and `loadmodule`, which is ignored.
+
+            ## Cluster-wide settings
+
+            ```
+            torc cluster config set maxmemory-policy noeviction
+            torc cluster config get                     # all cluster-wide settings; add a name to ask every node
+            torc cluster config unset maxmemory-policy  # each node returns to its own value
+            ```
+
+            A cluster-wide value applies to all nodes, present and future, and overrides redis.conf, options, `--node`
+            and the chart's `nodes.settings`. The managers store it, and each node keeps a copy that it applies before
+            loading its data. A node that was down gets the change when it reaches the managers. Backups do not
+            include settings. On a node, the command is `TORC CONFIG`, which also needs the permissions for CONFIG.
+
+            | these are refused | instead |
+            |---|---|
+            | **at start** settings, `appendonly`, addresses, ports, paths, TLS and secrets | set them on each node |
+            | `shield`, `cluster-node-timeout` | `torc shield`, `torc cluster node-timeout` |
+            | any, while a node is below [format level 6](format/versions.md) | finish the upgrade |
+
+            `CONFIG SET` on a node changes only that node, until it restarts or the cluster-wide value is set again.
+            `torc cluster status` reports settings that differ within a shard, with a remedy; `--json` lists them in
+            `settingProblems`. `CONFIG REWRITE` never writes cluster-wide values. It fails under `torc up` and the Helm
+            chart, which generate the file.
+
+            ### Machines of different sizes
+
+            Unless you set `maxmemory` or `ssd-dir`, the nodes of a shard share one limit: the capacity of the smallest,
+            which INFO shows as `maxmemory_capacity`. A failover therefore evicts nothing. The limit rises when the
+            smallest node gets more memory or leaves, and falls below the data only if you shrink all nodes.
+
+            A node that joins with less capacity than the shard's data is *too small*. It still replicates everything,
+            so it may run out of memory, and `torc cluster status` reports it. Handovers prefer other replicas, and
+            `torc cluster failover` promotes it only with `--force`. If a failure or a drain promotes it, it keeps the
+            data, and the shard stops growing.
             """;
 
     private SettingsPage() {}

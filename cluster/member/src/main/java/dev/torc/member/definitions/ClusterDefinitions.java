@@ -75,9 +75,10 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
         gate.shut();
     }
 
-    /** Reads the copy in a node's folder, and begins to wait for {@link #follow}. */
-    public void start(Path directory) {
-        LocalEdition edition = new LocalEdition(server, directory);
+    /** Reads the copy in a node's folder, applies its settings, and begins to wait for {@link #follow}. */
+    public void start(Path directory) throws IOException {
+        LocalEdition edition =
+                new LocalEdition(server, directory, new ShardMemory(server, membership.idIn(directory), membership));
         local = edition;
         thread = Thread.ofPlatform().name("torc-definitions").daemon().start(() -> run(edition));
     }

@@ -52,7 +52,7 @@ final class DefinitionImport {
             if (first.equals(Definitions.NONE) || deletes) {
                 changes.put(key, text);
             }
-            if (!first.equals(Definitions.NONE) && !first.equals(text)) {
+            if (!first.equals(Definitions.NONE) && !first.equals(text) && key.kind() != Kind.NODE_MEMORY) {
                 log.warn(
                         "The shards disagree about {} '{}'. {}",
                         key.kind().name().toLowerCase(Locale.ROOT),

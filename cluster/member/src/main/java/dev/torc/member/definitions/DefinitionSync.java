@@ -105,7 +105,9 @@ final class DefinitionSync {
         Edition edition = tree.known();
         if (edition.head().isComplete()) {
             announceOwnUsers();
-            announceOwnRules();
+            announce(settingRules.changes(membership.topology()));
+            announce(local.memory().changes(tree.known()));
+            local.memory().apply(local.shown());
             if (membership.leads()) {
                 local.repeatInNotes();
             }
@@ -164,8 +166,7 @@ final class DefinitionSync {
         }
     }
 
-    private void announceOwnRules() throws IOException {
-        Map<Subject, String> changes = settingRules.changes(membership.topology());
+    private void announce(Map<Subject, String> changes) throws IOException {
         if (!changes.isEmpty() && tree.change(changes, false, new Deadline(COMMIT_MS))) {
             adopt();
         }

@@ -16,7 +16,8 @@ import java.util.Map;
  * nodes keep such an entry and pass over it.
  */
 final class Entries {
-    private static final List<Kind> NEWER = List.of(Kind.RULE, Kind.NODE_RULE, Kind.INDEX);
+    private static final List<Kind> NEWER =
+            List.of(Kind.RULE, Kind.NODE_RULE, Kind.INDEX, Kind.SETTING, Kind.NODE_MEMORY);
 
     private Entries() {}
 

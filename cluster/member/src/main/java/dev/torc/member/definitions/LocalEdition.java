@@ -4,6 +4,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Definitions.Subject;
 import dev.torc.commands.feature.scripting.Libraries;
 import dev.torc.commands.feature.search.StoredIndexes;
+import dev.torc.commands.feature.server.StoredSettings;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.commands.feature.users.ClusterUsers;
 import dev.torc.commands.feature.users.Users;
@@ -22,14 +23,33 @@ final class LocalEdition {
     private final StoredEdition file;
     private final DefinitionNotes notes;
     private final @Nullable Edition copy;
+    private final ShardMemory memory;
+
+    /** The edition whose settings are in force. Unlike users, they apply from the copy before any data is loaded. */
+    private Edition configured = Edition.NONE;
+
     private volatile Edition shown = Edition.NONE;
     private @Nullable List<Notes.Note> shownNotes;
 
-    LocalEdition(ServerState server, Path directory) {
+    LocalEdition(ServerState server, Path directory, ShardMemory memory) {
         this.server = server;
         this.file = new StoredEdition(directory, server.log());
         this.notes = new DefinitionNotes(server.keyspace(), server.log());
         this.copy = file.read();
+        this.memory = memory;
+        if (copy != null) {
+            configure(copy);
+        }
+    }
+
+    ShardMemory memory() {
+        return memory;
+    }
+
+    private void configure(Edition edition) {
+        StoredSettings.of(server).take(edition.changesSince(configured));
+        memory.apply(edition);
+        configured = edition;
     }
 
     Edition shown() {
@@ -83,6 +103,7 @@ final class LocalEdition {
             Shield.of(server).store().take(news);
             StoredIndexes.of(server).take(news);
             notes.take(news);
+            configure(edition);
         }
         shown = edition;
         Users.of(server).gate().open();

@@ -9,6 +9,7 @@ import dev.torc.member.definitions.ClusterDefinitions.Patience;
 import dev.torc.member.definitions.MemoryTree.Fault;
 import dev.torc.peers.Large;
 import dev.torc.protocol.client.RespClient;
+import dev.torc.store.CountedHeap;
 import dev.torc.store.FormatLevel;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Versioned;
@@ -447,16 +448,102 @@ class ClusterDefinitionsTest {
     }
 
     @Test
-    void managersThatHaveLostEverythingGetTheNodesCopy() throws Exception {
+    void aSettingAppliesEverywhereAndOutlivesRestartsAndTheManagers() throws IOException {
+        String get = "CONFIG GET timeout";
         FollowingNode a = start("a");
-        start("b");
-        assertThat(a.ask("ACL SETUSER bob")).isEqualTo("OK");
+        FollowingNode b = start("b");
+        assertThat(a.ask("TORC", "CONFIG", "SET", "TIMEOUT", "300", "save", "")).isEqualTo("OK");
+        assertThat(b.ask(get)).isEqualTo("timeout 300");
+        assertThat(b.ask("CONFIG SET timeout 400")).isEqualTo("OK");
+        assertThat(a.ask(get)).isEqualTo("timeout 300");
+        assertThat(a.ask("TORC CONFIG SET timeout 300")).isEqualTo("OK");
+        assertThat(b.ask(get)).isEqualTo("timeout 300");
         stopAll();
+
+        FollowingNode cut = start("a", with -> with.isCut = true);
+        assertThat(cut.settings().network.timeout.intValue()).isEqualTo(300);
+        cut.stop();
+        loseManagers();
+        FollowingNode own = start("a", with -> with.settings = "timeout 700");
+        assertThat(start("b").ask("TORC CONFIG UNSET save")).isEqualTo("OK");
+        FollowingNode spare = start("spare");
+        assertThat(List.of(own.ask(get), spare.ask(get), spare.ask("TORC CONFIG GET")))
+                .containsOnly("timeout 300");
+
+        stop(spare, "spare");
+        assertThat(own.ask("TORC CONFIG UNSET timeout")).isEqualTo("OK");
+        assertThat(own.ask(get)).isEqualTo("timeout 700");
+        assertThat(start("spare").ask(get)).isEqualTo("timeout 0");
+    }
+
+    @Test
+    void aRefusedSettingChangesNothing() throws IOException {
+        FollowingNode a = startAlone();
+        a.ask("CONFIG SET slowlog-log-slower-than 0");
+        assertThat(a.ask("TORC CONFIG SET timeout 300 requirepass hidden")).contains("is a secret");
+        assertThat(a.ask("SLOWLOG GET")).contains("requirepass").doesNotContain("hidden");
+        assertThat(a.ask("TORC CONFIG SET region eu")).startsWith("ERR region 'eu'");
+        assertThat(a.ask("TORC CONFIG SET timeout")).startsWith("ERR syntax");
+        assertThat(a.ask("ACL SETUSER app on nopass +@all -config|set")).isEqualTo("OK");
+        try (RespClient app = a.connect()) {
+            ask(app, "AUTH app any");
+            assertThat(ask(app, "TORC CONFIG SET timeout 300")).startsWith("NOPERM");
+        }
+        a.lowestLevel(FormatLevel.LINEAGE);
+        assertThat(a.ask("TORC CONFIG SET timeout 300")).startsWith("OLDNODE");
+        assertThat(a.ask("ACL SETUSER app -torc|config")).startsWith("OLDNODE");
+        assertThat(a.ask("TORC CONFIG GET")).isEmpty();
+        assertThat(a.ask("TORC CONFIG UNSET timeout")).isEqualTo("OK");
+    }
+
+    @Test
+    void aSmallerNodeLowersItsShardsLimitOnlyIfThatEvictsNothing() throws IOException {
+        Consumer<FollowingNode.Start> smallMachine = with -> with.settings = "maxmemory-capacity 4mb";
+        FollowingNode large = start("a", with -> with.settings = "maxmemory-capacity 32mb");
+        start("b");
+        assertThat(large.ask("ACL DELUSER nobody")).isEqualTo("0");
+        large.occupy(8 << 20);
+        FollowingNode joining = start("spare", smallMachine);
+        large.topology = withReplica("a", "spare");
+        await(() -> joining.maxMemoryMb() == 32);
+        assertThat(large.ask("ACL SETUSER stored")).isEqualTo("OK");
+        assertThat(large.maxMemoryMb()).isEqualTo(32);
+
+        joining.stop();
+        FollowingNode cut = start("spare", smallMachine.andThen(with -> with.isCut = true));
+        assertThat(cut.maxMemoryMb()).as("before it hears the managers").isEqualTo(32);
+        cut.stop();
+
+        FollowingNode small = start("spare", smallMachine);
+        CountedHeap data = small.occupy(8 << 20);
+        large.topology = withReplica("spare", "a");
+        small.topology = large.topology;
+        await(() -> small.maxMemoryMb() < 32);
+        assertThat(small.maxMemoryMb()).as("keeps its data, but stops growing").isBetween(8L, 9L);
+
+        data.close();
+        await(() -> small.maxMemoryMb() == 4 && large.maxMemoryMb() == 4);
+    }
+
+    private static Topology withReplica(String primary, String replica) {
+        return topology().with(new Shard("of-a", 1, 1, primary, List.of(replica), Shard.State.SERVED));
+    }
+
+    private void loseManagers() {
         tree.forgetEverything();
         topology()
                 .nodes()
                 .forEach(node -> tree.new Connection()
                         .commit(List.of(new Change.Create(Paths.node(node.id()), node.encode())), _ -> {}));
+    }
+
+    @Test
+    void managersThatHaveLostEverythingGetTheNodesCopy() throws Exception {
+        FollowingNode a = start("a");
+        start("b");
+        assertThat(a.ask("ACL SETUSER bob")).isEqualTo("OK");
+        stopAll();
+        loseManagers();
 
         start("a");
         assertThat(start("b").ask("ACL SETUSER cid")).isEqualTo("OK");

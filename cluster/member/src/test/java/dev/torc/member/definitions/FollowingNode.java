@@ -14,11 +14,14 @@ import dev.torc.replication.ReplicationNode;
 import dev.torc.server.ServerCluster;
 import dev.torc.server.ServerReplication;
 import dev.torc.server.TorcServer;
+import dev.torc.settings.MemoryNeed;
 import dev.torc.settings.Settings;
+import dev.torc.store.CountedHeap;
 import dev.torc.store.FormatLevel;
 import dev.torc.store.Keyspace;
 import dev.torc.store.notes.Notes;
 import dev.torc.topology.Node;
+import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +39,7 @@ final class FollowingNode implements Membership, ServerCluster {
     final MemoryTree.Connection managers;
 
     private final String id;
-    private final Topology topology;
+    volatile Topology topology;
     private final Set<String> failed;
     private final TorcServer server;
     private final int memcachedPort = FreePort.find();
@@ -71,6 +74,7 @@ final class FollowingNode implements Membership, ServerCluster {
                         + "\nevent-loops 1\nsave \"\"\nadmin-port 0\ndir " + folder + "\n" + start.settings,
                 pattern -> "",
                 name -> true);
+        new MemoryNeed(settings, 1, 0).divide(0);
         server = new TorcServer(settings, CommandGroups.all(), new TorcServer.Surroundings() {
             @Override
             public ServerCluster cluster(TorcServer created) {
@@ -148,8 +152,29 @@ final class FollowingNode implements Membership, ServerCluster {
                 .toList();
     }
 
+    Settings settings() {
+        return server.state().settings();
+    }
+
+    long maxMemoryMb() {
+        return server.state().keyspace().memory().maxmemory() >> 20;
+    }
+
+    /** Returns memory that counts as data until it is closed. This node has no slots for keys. */
+    CountedHeap occupy(int bytes) {
+        CountedHeap heap = server.state().keyspace().memory().newHeap();
+        long _ = heap.allocate(bytes);
+        heap.publishNow();
+        return heap;
+    }
+
     void stop() {
         server.close();
+    }
+
+    @Override
+    public String idIn(Path directory) {
+        return id;
     }
 
     @Override
@@ -169,7 +194,7 @@ final class FollowingNode implements Membership, ServerCluster {
 
     @Override
     public boolean leads() {
-        return topology.shardOf(id) != null;
+        return topology.shardOf(id) instanceof Shard shard && shard.primary().equals(id);
     }
 
     @Override

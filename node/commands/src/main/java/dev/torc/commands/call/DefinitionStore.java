@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /**
  * The function libraries, the shield rules or the search indexes of a server, as texts by name. A single server
  * journals them as metadata records, so that restarts and replicas have them. A cluster shares them through its
- * {@link Definitions}.
+ * {@link Definitions}. Cluster-wide settings are only shared, so their store is never {@linkplain #open opened}.
  *
  * <p>Thread-safe. The lock order is partitions, metadata records, this store, and last whatever the listener locks.
  */

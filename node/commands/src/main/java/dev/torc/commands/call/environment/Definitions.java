@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The users, the libraries of functions, the shield's rules and the search indexes of a cluster. The managers keep them
- * under one version, and each node follows it. Any thread.
+ * The users, the libraries of functions, the shield's rules, the search indexes and the settings of a cluster. The
+ * managers keep them under one version, and each node follows it. Any thread.
  */
 public interface Definitions {
     /** The text of a definition that does not exist. */
@@ -22,7 +22,11 @@ public interface Definitions {
         /** A rule in a node's setting {@code shield}. The name is the node's id, a space and the pattern. */
         NODE_RULE,
         /** A search index. The text has the arguments of FT.CREATE: {@code IndexDefinition}. */
-        INDEX
+        INDEX,
+        /** A cluster-wide setting. The text has its name, a revision and its value. */
+        SETTING,
+        /** The name is a node's id. The text has its capacity and its shard's memory limit, in bytes. */
+        NODE_MEMORY
     }
 
     /** @param name in Latin-1, like the definition's text */

@@ -65,8 +65,12 @@ public final class FormatCheck implements AdmissionCheck {
         if (limit.level() < FormatLevel.SEARCH && spec.has(Trait.MAKES_INDEX)) {
             return limit.refusal("a search index", FormatLevel.SEARCH);
         }
-        if (limit.level() < FormatLevel.SEARCH && sharesRuleOfModules(spec, arguments)) {
+        if (limit.level() < FormatLevel.SEARCH
+                && sharesRule(spec, arguments, "@(json|bloom|search)|(json|bf|ft)\\..*")) {
             return limit.refusal("a user's rule about JSON, Bloom filters or search", FormatLevel.SEARCH);
+        }
+        if (limit.level() < FormatLevel.CLUSTER_SETTINGS && sharesRule(spec, arguments, "torc\\|config")) {
+            return limit.refusal("a user's rule about TORC CONFIG", FormatLevel.CLUSTER_SETTINGS);
         }
         String what = limit.level() < FormatLevel.STREAMS ? createdBy(spec, arguments) : null;
         if (what != null) {
@@ -82,14 +86,14 @@ public final class FormatCheck implements AdmissionCheck {
     }
 
     /** An older node lets no user log in whose rules name a command or a category that it does not know. */
-    private boolean sharesRuleOfModules(CommandSpec spec, Arguments arguments) {
+    private boolean sharesRule(CommandSpec spec, Arguments arguments, String namePattern) {
         return server.cluster() != null
                 && spec.fullName().equals("acl|setuser")
                 && IntStream.range(3, arguments.count())
                         .mapToObj(arguments::text)
                         .filter(rule -> !rule.startsWith(">") && !rule.startsWith("<"))
                         .flatMap(rule -> Stream.of(rule.split(" ", -1)))
-                        .anyMatch(word -> word.matches("(?i)\\(?[+-](@(json|bloom|search)\\)?|(json|bf|ft)\\..*)"));
+                        .anyMatch(word -> word.matches("(?i)\\(?[+-](" + namePattern + ")\\)?"));
     }
 
     /** Returns the type that a command may create, if older servers lack it. Otherwise returns null. */

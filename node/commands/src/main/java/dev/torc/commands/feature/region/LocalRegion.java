@@ -62,6 +62,11 @@ public final class LocalRegion {
                 .orElse(Long.MAX_VALUE);
     }
 
+    /** Returns why these settings contradict each other, or null. */
+    public static @Nullable String faultOf(RegionSettings settings) {
+        return RegionConfig.of(settings).fault();
+    }
+
     private @Nullable String settingsChanged() {
         RegionConfig next = RegionConfig.of(settings);
         String fault = next.fault();

@@ -19,12 +19,17 @@ final class ConfigCommand {
         }
     }
 
-    static void set(Call call) {
-        for (int i = 2; i + 1 < call.count(); i += 2) {
+    /** Hides secrets among the names and values that start at an argument. */
+    static void redactSecrets(Call call, int first) {
+        for (int i = first; i + 1 < call.count(); i += 2) {
             if (call.server().settings().isSensitive(call.text(i))) {
                 call.redact(i + 1);
             }
         }
+    }
+
+    static void set(Call call) {
+        redactSecrets(call, 2);
         boolean local = call.client().connection().isLocal();
         call.reply().okOrError(call.server().settings().set(call.texts(2), local));
     }

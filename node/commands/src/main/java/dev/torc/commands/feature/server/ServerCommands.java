@@ -22,6 +22,7 @@ public final class ServerCommands {
                 .on("config|set", ConfigCommand::set)
                 .on("config|resetstat", ConfigCommand::resetStatistics)
                 .on("config|rewrite", ConfigCommand::rewrite)
+                .on("torc|config", ClusterConfigCommand::run)
                 .on("info", InfoCommand::info)
                 .on("latency|latest", LatencyCommand::latest)
                 .on("latency|history", LatencyCommand::history)

@@ -72,7 +72,7 @@ public final class ClusterUsers {
             switch (key.kind()) {
                 case USER -> take(key.name(), text);
                 case CONFIGURED -> configured.add(key.name());
-                case LIBRARY, RULE, NODE_RULE, INDEX -> {}
+                case LIBRARY, RULE, NODE_RULE, INDEX, SETTING, NODE_MEMORY -> {}
             }
         });
         users.endConnections();

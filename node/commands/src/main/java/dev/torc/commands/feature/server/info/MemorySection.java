@@ -32,6 +32,7 @@ final class MemorySection {
         scripts(ScriptFigures.of(now.server()), out);
         out.bytes("maxmemory", settings.maxMemory.longValue())
                 .field("maxmemory_policy", settings.maxMemoryPolicy.choice())
+                .field("maxmemory_capacity", settings.capacityBytes())
                 .decimal("allocator_frag_ratio", memory.fragmentation())
                 .field("allocator_frag_bytes", memory.held() - memory.used())
                 .decimal("allocator_rss_ratio", MemoryFigures.ratio(memory.resident(), memory.held()))

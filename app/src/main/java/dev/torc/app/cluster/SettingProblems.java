@@ -1,0 +1,162 @@
+package dev.torc.app.cluster;
+
+import dev.torc.manager.ClusterReport;
+import dev.torc.nodes.NodeAccess;
+import dev.torc.settings.ClusterScope;
+import dev.torc.settings.Settings;
+import dev.torc.terminal.Json;
+import dev.torc.terminal.Quantity;
+import dev.torc.terminal.VisibleText;
+import dev.torc.topology.Shard;
+import dev.torc.topology.Topology;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds what would make a shard behave differently after a failover: unequal settings, and nodes that are too small.
+ */
+final class SettingProblems {
+    private record Problem(String kind, String shard, String setting, String message, String remedy) {}
+
+    private static final ClusterScope SCOPE = new ClusterScope(new Settings("."));
+
+    private final List<Problem> problems = new ArrayList<>();
+    private final Map<String, String> clusterWide;
+
+    SettingProblems(Topology topology, List<NodeSettings> nodes) {
+        clusterWide = clusterWide(nodes);
+        Set<String> names = new TreeSet<>(SCOPE.equalInShard());
+        names.addAll(clusterWide.keySet());
+        for (Shard shard : topology.shards()) {
+            List<NodeSettings> members = nodes.stream()
+                    .filter(each -> shard.members().contains(each.node().id()))
+                    .toList();
+            members.forEach(member -> check(shard, member));
+            findBottleneck(shard, members);
+            names.forEach(name -> compare(shard, members, name));
+        }
+    }
+
+    /** Skips nodes that cannot be asked, because the rest of the status reports dead nodes and refused logins. */
+    static SettingProblems of(ClusterReport report, NodeAccess access) throws IOException {
+        return new SettingProblems(
+                report.topology(),
+                NodeSettings.readAll(NodeSettings.running(report), access, SCOPE.equalInShard(), _ -> {}));
+    }
+
+    static Map<String, String> clusterWide(List<NodeSettings> nodes) {
+        for (NodeSettings node : nodes) {
+            if (node.clusterWide() instanceof Map<String, String> values) {
+                return values;
+            }
+        }
+        return Map.of();
+    }
+
+    private void check(Shard shard, NodeSettings member) {
+        String address = member.node().address();
+        if (member.clusterWide() == null && !clusterWide.isEmpty()) {
+            problems.add(new Problem(
+                    "OLDER_NODE",
+                    shard.id(),
+                    "",
+                    address + " runs an older version of Torc, which ignores the cluster-wide settings.",
+                    "Upgrade it."));
+        }
+        if (member.isTooSmall()) {
+            problems.add(new Problem(
+                    "TOO_SMALL",
+                    shard.id(),
+                    NodeSettings.MAXMEMORY,
+                    address + " is too small, and may run out of memory: it has room for "
+                            + Quantity.written((double) member.capacityBytes()) + " of data, but the shard may hold "
+                            + Quantity.written((double) member.limitBytes()) + ".",
+                    "Give it more memory, or shrink every shard, which evicts the excess: "
+                            + command(NodeSettings.MAXMEMORY, (member.capacityBytes() >> 20) + "mb")));
+        }
+    }
+
+    /** Names a node that keeps another from using a quarter or more of its capacity. */
+    private void findBottleneck(Shard shard, List<NodeSettings> members) {
+        long largest =
+                members.stream().mapToLong(NodeSettings::capacityBytes).max().orElse(0);
+        for (NodeSettings member : members) {
+            long capacity = member.capacityBytes();
+            if (capacity != 0 && capacity == member.limitBytes() && capacity <= largest / 4 * 3) {
+                problems.add(new Problem(
+                        "LIMITS_SHARD",
+                        shard.id(),
+                        NodeSettings.MAXMEMORY,
+                        member.node().address() + " limits the shard to " + Quantity.written((double) capacity)
+                                + " of data.",
+                        "Give it more memory to use up to " + Quantity.written((double) largest) + "."));
+            }
+        }
+    }
+
+    private void compare(Shard shard, List<NodeSettings> members, String name) {
+        SequencedMap<String, List<String>> addressesByValue = new LinkedHashMap<>();
+        for (NodeSettings member : members) {
+            boolean isReported = name.equals(NodeSettings.MAXMEMORY) && member.isTooSmall();
+            if (!isReported && member.values().get(name) instanceof String value) {
+                addressesByValue
+                        .computeIfAbsent(value, _ -> new ArrayList<>())
+                        .add(member.node().address());
+            }
+        }
+        String common = clusterWide.get(name);
+        if (addressesByValue.isEmpty()
+                || addressesByValue.size() == 1 && (common == null || addressesByValue.containsKey(common))) {
+            return;
+        }
+        String found = addressesByValue.entrySet().stream()
+                .map(each -> quoted(each.getKey()) + " on " + String.join(", ", each.getValue()))
+                .collect(Collectors.joining("; "));
+        String wanted =
+                Objects.requireNonNullElse(common, addressesByValue.firstEntry().getKey());
+        problems.add(new Problem(
+                "DIFFERENT",
+                shard.id(),
+                name,
+                name + " differs" + (common == null ? "" : " from the cluster-wide " + quoted(common)) + ": " + found
+                        + ".",
+                SCOPE.allows(name)
+                        ? "To use one value on all nodes: " + command(name, wanted)
+                        : "Give the nodes one value in " + ClusterScope.OWN_CONFIGURATION + "."));
+    }
+
+    private static String command(String name, String value) {
+        return "torc cluster config set " + name + " " + quoted(value);
+    }
+
+    /** Returns a value as one word for a shell. */
+    static String quoted(String value) {
+        return value.matches("[\\w.:%-]+") ? value : "'" + VisibleText.of(value).replace("'", "'\\''") + "'";
+    }
+
+    List<String> lines() {
+        return problems.stream()
+                .flatMap(problem -> Stream.of("", problem.shard + ": " + problem.message, "  " + problem.remedy))
+                .toList();
+    }
+
+    List<Json> data() {
+        return problems.stream()
+                .map(problem -> new Json()
+                        .put("kind", problem.kind)
+                        .put("shard", problem.shard)
+                        .put("setting", problem.setting)
+                        .put("message", problem.message)
+                        .put("remedy", problem.remedy))
+                .toList();
+    }
+}
