@@ -6,20 +6,29 @@ import dev.torc.settings.Settings;
 import dev.torc.settings.SettingsException;
 import dev.torc.terminal.Quantity;
 
-/** Divides a machine's memory among its processes. */
+/** Divides a machine's memory among its processes. {@code bench/up-memory} checks the result under load. */
 record MemoryPlan(UpOptions options) {
-    /** The JVMs of the supervisor, the manager and the proxy. */
-    private static final long OTHER_PROCESSES_BYTES = 400L << 20;
+    private static final long MB = 1 << 20;
 
-    private static final long MIN_MEMORY_BYTES = 900L << 20;
-    private static final long YOUNG_BYTES_PER_CORE = 8L << 20;
+    /** The four JVMs under load, with the files that they share counted once. */
+    private static final long JVMS_BYTES = 380 * MB;
 
-    /** A manager has no hot code, so the optimizing compiler would only take memory. */
+    private static final long MIN_MEMORY_BYTES = 900 * MB;
+
+    /** Up to this size, the node's buffers and young generation have their minimum. */
+    private static final long SMALL_MEMORY_BYTES = 2048 * MB;
+
+    private static final long YOUNG_BYTES_PER_CORE = 8 * MB;
+
     String javaOptions(Part part) {
-        return part == Part.MANAGER ? "-XX:TieredStopAtLevel=1" : "";
+        return switch (part) {
+            case MANAGER -> "-XX:TieredStopAtLevel=1"; // without hot code, the optimizing compiler only takes memory
+            case NODE -> memoryBytes() <= SMALL_MEMORY_BYTES ? "-Xmn8m" : ""; // the launcher does not know --memory
+            case PROXY -> "";
+        };
     }
 
-    /** Returns the node's settings after it has divided the memory that the other processes leave. */
+    /** Returns the node's settings, with a default {@code maxmemory} of what all other uses leave. */
     Settings sizedSettings() {
         if (memoryBytes() < MIN_MEMORY_BYTES) {
             throw new IllegalArgumentException("'torc up' needs 1 GB of memory, but has "
@@ -27,14 +36,28 @@ record MemoryPlan(UpOptions options) {
         }
         Settings settings = new Settings(".");
         try {
-            settings.load(String.join("\n", options.nodeSettings) + "\nappendonly yes", _ -> "", _ -> true);
+            settings.load(nodeBuffers(), _ -> "", _ -> true);
+            settings.load(String.join("\n", options.nodeSettings), _ -> "", _ -> true);
         } catch (SettingsException e) {
             throw new IllegalArgumentException("--node: " + e.getMessage(), e);
         }
         int cores = Runtime.getRuntime().availableProcessors();
-        new MemoryNeed(settings, cores, Math.min(cores * YOUNG_BYTES_PER_CORE, memoryBytes() / 32))
-                .divide(memoryBytes() - OTHER_PROCESSES_BYTES - proxyBytes());
+        long youngBytes =
+                memoryBytes() <= SMALL_MEMORY_BYTES ? 0 : Math.min(cores * YOUNG_BYTES_PER_CORE, memoryBytes() / 32);
+        long bufferBytes = proxyBytes()
+                + settings.network.networkMemory.longValue()
+                + 2 * settings.replication.backlogSize.longValue();
+        new MemoryNeed(settings, cores, youngBytes).leaveForData(memoryBytes(), JVMS_BYTES + bufferBytes);
         return settings;
+    }
+
+    /**
+     * Returns lines of redis.conf. The backlog can be small, because replicas also catch up from the journal's files.
+     */
+    String nodeBuffers() {
+        long networkBytes = Math.clamp(64 * MB + (memoryBytes() - SMALL_MEMORY_BYTES) / 4, 64 * MB, 512 * MB);
+        long backlogBytes = memoryBytes() <= SMALL_MEMORY_BYTES * 3 / 2 ? 16 * MB : 64 * MB;
+        return "network-memory " + networkBytes + "\nrepl-backlog-size " + backlogBytes;
     }
 
     private long memoryBytes() {
@@ -42,6 +65,6 @@ record MemoryPlan(UpOptions options) {
     }
 
     long proxyBytes() {
-        return Math.clamp(memoryBytes() / 16, 64L << 20, 512L << 20);
+        return Math.clamp(memoryBytes() / 16, 64 * MB, 512 * MB);
     }
 }

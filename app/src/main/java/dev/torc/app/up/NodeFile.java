@@ -1,15 +1,14 @@
 package dev.torc.app.up;
 
-import dev.torc.settings.Settings;
 import java.io.IOException;
 
 /** The node's redis.conf. */
 record NodeFile(UpOptions options, UpDirectory directory) {
     /** @param wiring the addresses, passwords and certificates that connect the node to its cluster */
     void write(String wiring) throws IOException {
-        Settings sized = new MemoryPlan(options).sizedSettings();
+        MemoryPlan plan = new MemoryPlan(options);
         UpDirectory.write(directory.nodeConfig(), """
-                # 'torc up' rewrites this file. Use its option --node to change a setting.
+                # 'torc up' rewrites this file. Use 'torc cluster config set', or --node for this machine.
                 %s
                 cluster-multi-slot-commands yes
                 cluster-databases 16
@@ -17,12 +16,13 @@ record NodeFile(UpOptions options, UpDirectory directory) {
                 appendonly yes
                 save ""
                 maxmemory-policy allkeys-tinylfu
-                maxmemory %d
-                network-memory %d
+                enable-config-rewrite no
+                maxmemory-capacity %d
+                %s
                 %s""".formatted(
                         wiring,
-                        sized.memory.maxMemory.longValue(),
-                        sized.network.networkMemory.longValue(),
+                        plan.sizedSettings().memory.maxMemory.defaultValue(),
+                        plan.nodeBuffers(),
                         String.join("\n", options.nodeSettings)));
     }
 }
