@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * to the journal behind it, and an event loop may ask it until its turn ends; only then is its memory given back.
  */
 final class LiveJournal {
+    private static final long SMALL_CAPACITY_BYTES = 2L << 30;
+
     /** How many threads besides the event loops may append: those that load and save, and those of tests. */
     private static final int OTHER_APPENDERS = 8;
 
@@ -59,11 +61,21 @@ final class LiveJournal {
 
     /** Opens a journal that continues where the check has ended. Changes follow once {@link #lead} is called. */
     void open(JournalDirectory opened, JournalCheck check) throws IOException {
-        JournalSettings least = JournalSettings.defaults(appenders, fsync);
-        JournalSettings wide = least.keeping(Math.max(least.ringBytes(), backlogBytes()));
-        Journal next = Journal.open(opened.storage(), wide, check, this::wake, _ -> backpressure.synced());
+        Journal next =
+                Journal.open(opened.storage(), settingsWithFiles(), check, this::wake, _ -> backpressure.synced());
         directory = opened;
         opened(next);
+    }
+
+    /** A small machine has no slack, so its journal stays within the budget of twice {@code repl-backlog-size}. */
+    private JournalSettings settingsWithFiles() {
+        JournalSettings usual = JournalSettings.defaults(appenders, fsync);
+        long capacityBytes = server.settings().memory.capacityBytes();
+        if (capacityBytes == 0 || capacityBytes >= SMALL_CAPACITY_BYTES) {
+            return usual.keeping(Math.max(usual.ringBytes(), backlogBytes()));
+        }
+        long bytes = usual.keeping(backlogBytes()).ringBytes();
+        return new JournalSettings(bytes, bytes, usual.segmentBytes(), usual.retainedBytes(), appenders, fsync);
     }
 
     /** Opens a journal that is in memory only and begins at a position. */

@@ -190,7 +190,7 @@ final class DiskWriter implements FrameKeeper {
         if (written == synced) {
             return Long.MAX_VALUE;
         }
-        if (synced < wanted) {
+        if (synced < wanted || large.isRoomAwaited()) {
             return unsyncedSinceNs;
         }
         return policy == FsyncPolicy.EVERYSEC ? unsyncedSinceNs + SECOND_NS : Long.MAX_VALUE;
@@ -211,7 +211,7 @@ final class DiskWriter implements FrameKeeper {
             case EVERYSEC -> nowNs - unsyncedSinceNs >= SECOND_NS;
             case NO -> false;
         };
-        return due || synced < wanted || written - synced >= ring.size() / 4;
+        return due || synced < wanted || large.isRoomAwaited() || written - synced >= ring.size() / 4;
     }
 
     private boolean writeAll(long nowNs) throws IOException {

@@ -35,6 +35,8 @@ final class LargeFrames {
     /** Position after the newest frame that was freed. */
     private volatile long freedBefore;
 
+    private volatile boolean isRoomAwaited;
+
     LargeFrames(PageHeap pages, long pendingMax, long start) {
         this.pages = pages;
         this.pendingMax = pendingMax;
@@ -45,7 +47,16 @@ final class LargeFrames {
     /** Returns whether there is room for a frame. If no frame is pending, there always is. */
     boolean hasRoomFor(long bytes) {
         long now = pending.get();
-        return now == 0 || now + bytes <= pendingMax;
+        boolean hasRoom = now == 0 || now + bytes <= pendingMax;
+        if (!hasRoom) {
+            isRoomAwaited = true;
+        }
+        return hasRoom;
+    }
+
+    /** Whether a frame has been refused since the last {@link #settle}, which only a sync can remedy. */
+    boolean isRoomAwaited() {
+        return isRoomAwaited;
     }
 
     /** Returns memory for a frame, or for effects that may become one. */
@@ -83,6 +94,7 @@ final class LargeFrames {
      *     because a replica would otherwise copy all data for each value above {@code keptMax}
      */
     synchronized void settle(long position, long oldest, long keptMax, long unread) {
+        isRoomAwaited = false;
         for (Held next = taken.peek(); next != null && next.position < position; next = taken.peek()) {
             settled.add(taken.remove());
             settledBytes += next.bytes;
