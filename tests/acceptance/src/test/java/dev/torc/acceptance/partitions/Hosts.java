@@ -185,6 +185,12 @@ final class Hosts {
         return cut(side, names.stream().filter(host -> !side.contains(host)).toList(), Loss.ALL);
     }
 
+    /** Drops the packets to a range of a host's ports, as its firewall would. */
+    Cut block(String host, int firstPort, int lastPort) throws IOException {
+        return begin(
+                new Cut(List.of("ip daddr %s tcp dport %d-%d drop".formatted(address(host), firstPort, lastPort))));
+    }
+
     private List<String> rules(Collection<String> from, Collection<String> to, Loss loss) {
         List<String> rules = new ArrayList<>();
         for (String sender : from) {

@@ -95,6 +95,10 @@ final class UpMachines {
                 () -> Files.readString(hosts.log(host)).contains(text));
     }
 
+    List<ProcessHandle> children(String host) {
+        return running.get(host).children().toList();
+    }
+
     /** Kills all processes of a machine. */
     void crash(String host) throws InterruptedException {
         Time.tell(host + " crashes");

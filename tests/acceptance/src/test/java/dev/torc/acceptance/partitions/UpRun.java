@@ -3,7 +3,6 @@ package dev.torc.acceptance.partitions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.app.cluster.TryPlan;
-import dev.torc.peers.Effort;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The life of a cluster of {@code torc up}, in a {@link Sandbox}. CI stops before machines are replaced. */
+/** The life of a cluster of {@code torc up}, in a {@link Sandbox}. */
 final class UpRun {
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
     private static final Duration LOSS_BOUND = Duration.ofSeconds(1);
@@ -38,15 +37,11 @@ final class UpRun {
 
     private String play() throws Exception {
         start();
-        for (String host : Effort.of(List.of(primary()), List.of("a", "b", "c"))) {
+        for (String host : List.of("a", "b", "c")) {
             partition(host);
         }
         loseAndRestart(primary());
         handOver(primary());
-        if (Effort.of(true, false)) {
-            writers.forEach(PlainWriter::close);
-            return "";
-        }
         replace("c", "d");
         replace("a", "e");
         replace("b", "f");

@@ -1,7 +1,7 @@
 package dev.torc.acceptance.partitions;
 
 import dev.torc.acceptance.Project;
-import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.Programs;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-@Large
+@Nightly
 class UpTest {
     @Test
     @Timeout(1800)

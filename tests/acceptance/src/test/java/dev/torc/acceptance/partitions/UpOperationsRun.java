@@ -1,0 +1,325 @@
+package dev.torc.acceptance.partitions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+
+/** A sequence of faults and operator actions on three machines, in a {@link Sandbox}. The seed picks the machines. */
+final class UpOperationsRun {
+    /** The file with the sequence, one {@link Action} per line. */
+    static final String SCRIPT = "script";
+
+    enum Action {
+        ADOPT,
+        GROW,
+        UPGRADE,
+        STOP,
+        STOP_ALL,
+        FREEZE,
+        WIPE,
+        WIPE_TWO,
+        REPLACE,
+        REPLACE_TWO,
+        RECOVER_NEEDLESSLY,
+        ISOLATE,
+        BLOCK_VOTES,
+        TUTORIAL,
+        ROTATE,
+        RECONFIGURE;
+
+        /** Whether it creates the cluster. */
+        boolean isFirst() {
+            return compareTo(UPGRADE) <= 0;
+        }
+    }
+
+    private final Path home;
+    private final Random random;
+    private final UpOperator operator;
+    private final UpMachines machines;
+    private final Hosts hosts;
+    private final List<String> peers;
+    private String secret = UUID.randomUUID().toString();
+
+    private UpOperationsRun(Path home, long seed) throws IOException {
+        this.home = home;
+        random = new Random(seed);
+        operator = new UpOperator(home, new Random(seed));
+        machines = operator.machines;
+        hosts = operator.hosts;
+        peers = operator.peers;
+    }
+
+    public static void main(String[] arguments) {
+        Path home = Path.of(arguments[0]);
+        Sandbox.enter(home, () -> new UpOperationsRun(home, Long.parseLong(arguments[1])).play());
+    }
+
+    private String play() throws Exception {
+        for (String host : UpOperator.NAMES) {
+            Files.writeString(UpOperator.secretFile(host), secret);
+        }
+        for (String line : Files.readAllLines(home.resolve(SCRIPT))) {
+            Collections.shuffle(peers, random);
+            String one = peers.getFirst();
+            List<String> two = List.copyOf(peers.subList(1, 3));
+            Time.tell("== " + line + ": " + one + " and " + two);
+            switch (Action.valueOf(line)) {
+                case ADOPT -> adopt(one, two);
+                case GROW -> grow(one, two);
+                case UPGRADE -> upgrade();
+                case STOP -> stop(one, two);
+                case STOP_ALL -> stopAll();
+                case FREEZE -> freeze(one);
+                case WIPE -> wipe(one, two);
+                case WIPE_TWO -> wipeTwo(one, two);
+                case REPLACE -> replace(List.of(one));
+                case REPLACE_TWO -> replaceTwo(one, two);
+                case RECOVER_NEEDLESSLY -> recoverNeedlessly(one, two);
+                case ISOLATE -> isolate(one, two);
+                case BLOCK_VOTES -> blockVotes(one, two);
+                case TUTORIAL -> tutorial(one);
+                case ROTATE -> rotate(one);
+                case RECONFIGURE -> reconfigure(one);
+            }
+            operator.settle(peers.getFirst());
+            operator.write(peers.getLast());
+        }
+        assertMetrics(peers.getFirst());
+        return "";
+    }
+
+    private void leaveDump(String host) throws Exception {
+        machines.run(
+                host,
+                "redis-server --dir /var/lib/torc & until redis-cli SET from redis; do sleep 0.1; done; redis-cli SHUTDOWN; wait");
+        operator.data.put("from", "redis");
+    }
+
+    private void start(List<String> names) throws IOException {
+        for (String host : names) {
+            operator.start(host);
+        }
+    }
+
+    private void adopt(String one, List<String> two) throws Exception {
+        leaveDump(one);
+        start(two);
+        operator.start(one);
+    }
+
+    private void grow(String one, List<String> two) throws Exception {
+        leaveDump(one);
+        peers.removeAll(two);
+        operator.start(one);
+        operator.write(one);
+        peers.addAll(two);
+        start(two);
+        machines.awaitLine(two.getFirst(), "To grow its cluster, restart it with --peers");
+        operator.stop(List.of(one));
+        operator.start(one);
+    }
+
+    private void upgrade() throws Exception {
+        for (String host : peers) {
+            machines.start(host, "release/torc" + operator.up(host));
+        }
+        for (String host : peers) {
+            operator.awaitStatus(peers, null, UpOperator::isOk);
+            operator.write(host);
+            operator.stop(List.of(host));
+            operator.start(host);
+        }
+    }
+
+    private void assertServedButNotOk(List<String> running) throws Exception {
+        operator.write(running.getFirst());
+        assertThat(operator.status(running.getLast())).contains("shard-1").matches(status -> !UpOperator.isOk(status));
+    }
+
+    private void stop(String one, List<String> two) throws Exception {
+        operator.stop(List.of(one));
+        assertThat(Files.readString(hosts.log(one))).doesNotContain("without a handover");
+        assertServedButNotOk(two);
+        operator.start(one);
+    }
+
+    private void stopAll() throws Exception {
+        machines.end(peers, ProcessHandle::destroyForcibly);
+        start(peers);
+    }
+
+    private void freeze(String one) throws Exception {
+        ProcessHandle child = machines.children(one).get(random.nextInt(3));
+        machines.run(one, "kill -STOP " + child.pid());
+        hosts.await("the frozen process is killed", () -> !child.isAlive());
+        machines.awaitLine(one, "is frozen");
+    }
+
+    private void wipe(String one, List<String> two) throws Exception {
+        machines.crash(one);
+        assertServedButNotOk(two);
+        operator.wipe(one);
+        operator.start(one);
+    }
+
+    private void wipeTwo(String one, List<String> two) throws Exception {
+        machines.end(peers, ProcessHandle::destroyForcibly);
+        Map<String, String> old = Map.copyOf(operator.data);
+        operator.data.clear();
+        for (String host : two) {
+            operator.wipe(host);
+        }
+        start(two);
+        operator.write(two.getFirst());
+        operator.start(one);
+        machines.awaitLine(one, "Choose one");
+        operator.awaitHealth(one, 503);
+        assertThat(machines.children(one)).isEmpty();
+        assertServedButNotOk(two);
+
+        operator.stop(List.of(two.getFirst()));
+        operator.start(two.getFirst());
+        operator.write(two.getLast());
+        operator.assertServes(two.getFirst());
+        if (random.nextBoolean()) {
+            operator.data.clear();
+            operator.data.putAll(old);
+        } else {
+            operator.settings.clear();
+            Collections.rotate(peers, 1); // the operator keeps the first peer's data
+        }
+    }
+
+    private List<String> replace(List<String> dead) throws Exception {
+        List<String> unused = UpOperator.NAMES.stream()
+                .filter(name -> !peers.contains(name))
+                .limit(dead.size())
+                .toList();
+        for (String host : dead) {
+            machines.crash(host);
+        }
+        for (int i = 0; i < dead.size(); i++) {
+            operator.wipe(unused.get(i));
+            machines.start(
+                    unused.get(i), "torc" + operator.up(unused.get(i)) + " --replace " + dead.get(i) + ".example");
+        }
+        peers.removeAll(dead);
+        peers.addAll(unused);
+        return unused;
+    }
+
+    private void replaceTwo(String one, List<String> two) throws Exception {
+        String waiting = replace(two).getFirst();
+        machines.awaitLine(waiting, "torc cluster recover");
+        assertThat(machines.run(one, "! torc cluster rejoin")).contains("keeps its data");
+        operator.follow(waiting, Files.readString(hosts.log(waiting)), one);
+        operator.assertServes(one);
+    }
+
+    /** The other two were only unreachable, and took writes that the recovery gives up. */
+    private void recoverNeedlessly(String one, List<String> two) throws Exception {
+        assertThat(machines.run(one, "! torc cluster recover")).contains("enough machines are running");
+        hosts.isolate(List.of(one));
+        Map<String, String> old = Map.copyOf(operator.data);
+        operator.write(two.getFirst());
+        operator.data.clear();
+        operator.data.putAll(old);
+        operator.follow(
+                one, operator.awaitStatus(List.of(one), null, status -> status.contains("cluster recover")), one);
+        operator.write(one);
+        hosts.heal();
+    }
+
+    private void isolate(String one, List<String> two) throws Exception {
+        try (RespConnection subscriber = operator.connect(one)) {
+            subscriber.expect("SUBSCRIBE", "news");
+            hosts.isolate(List.of(one));
+            operator.awaitHealth(one, 503);
+            assertThat(subscriber.read()).isEqualTo(RespReply.END);
+        }
+        assertServedButNotOk(two);
+        operator.assertServes(two.getFirst());
+        hosts.heal();
+    }
+
+    private void blockVotes(String one, List<String> two) throws Exception {
+        hosts.block(one, 6383, 6384);
+        operator.awaitStatus(two, null, status -> status.contains("shard-1") && !UpOperator.isOk(status));
+        operator.write(one);
+        hosts.heal();
+    }
+
+    private void tutorial(String one) throws Exception {
+        String question = machines.run(one, """
+                torc cluster try --shards 1 --replicas 0 >/dev/null &
+                until redis-cli -p 7000 PING; do sleep 1; done >/dev/null 2>&1
+                torc cluster failover shard-1; kill $!; wait""");
+        assertThat(question).contains("runs two clusters", "--managers 127.0.0.1:17000");
+        machines.run(one, "torc cluster failover shard-1 " + question.substring(question.indexOf("--config")));
+        machines.awaitLine(one, "WARN  Failover in shard-1");
+    }
+
+    private void rotate(String one) throws Exception {
+        String oldPassword = operator.password(one, "password");
+        String next = UUID.randomUUID().toString();
+        try (RespConnection client = operator.connect(one)) {
+            for (String content : List.of(secret + "\n" + next, next)) {
+                for (String host : UpOperator.NAMES) {
+                    Files.writeString(UpOperator.secretFile(host), content);
+                    Thread.sleep(Duration.ofSeconds(1));
+                    client.expect("SET", "latest", operator.data.get("latest"));
+                }
+                for (String host : peers) {
+                    hosts.await(
+                            host + " reports no problem",
+                            () -> !operator.password(host, "password").equals(oldPassword)
+                                    && metrics(host).contains("\ntorc_machine_problems 0"));
+                }
+            }
+        }
+        secret = next;
+        for (String host : peers) {
+            try (RespConnection client = operator.connect(host)) {
+                hosts.await(
+                        host + " refuses the old password",
+                        () -> client.call("AUTH", oldPassword).text().startsWith("WRONGPASS"));
+            }
+        }
+    }
+
+    private void reconfigure(String one) throws Exception {
+        String policy = List.of("noeviction", "allkeys-lru", "volatile-ttl").get(random.nextInt(3));
+        machines.run(one, "torc cluster config set maxmemory-policy " + policy);
+        operator.settings.put("maxmemory-policy", policy);
+    }
+
+    private String metrics(String host) throws IOException {
+        try (InputStream text = operator.page(host, "/metrics", operator.password(host, "metrics-password"))
+                .getInputStream()) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private void assertMetrics(String host) throws IOException {
+        assertThat(operator.page(host, "/metrics", "").getResponseCode()).isEqualTo(401);
+        assertThat(metrics(host)
+                        .lines()
+                        .filter(line -> line.startsWith("# TYPE"))
+                        .map(line -> line.split(" ", -1)[2]))
+                .contains("torc_machine_ready", "torc_proxy_clients", "redis_connected_slaves", "torc_manager_active")
+                .doesNotHaveDuplicates();
+    }
+}
