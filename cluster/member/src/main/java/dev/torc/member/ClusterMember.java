@@ -131,7 +131,7 @@ public final class ClusterMember implements ServerCluster {
         AnnouncedAddress.checkManagers(settings.managers.value());
         settings.managers.onChange(this::readdressManagers);
         CoordinationSettings service = ManagerAccess.of(settings, server.settings().tls);
-        definitions.start(directory);
+        definitions.start(directory, id);
         slots.awaitView();
         join(id, server.wallMs(), service);
     }

@@ -30,11 +30,6 @@ final class NodeId {
             WholeFile.write(file, (id + "\n").getBytes(StandardCharsets.US_ASCII));
             return id;
         }
-        return read(directory);
-    }
-
-    static String read(Path directory) throws IOException {
-        Path file = directory.resolve(FILE);
         String id = Files.readString(file, StandardCharsets.US_ASCII).strip();
         if (!ID.matcher(id).matches()) {
             throw new IOException(file + " (expected: 40 hexadecimal digits; delete it to join as a new node)");

@@ -9,8 +9,6 @@ import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +48,6 @@ final class NodePlace implements Membership {
 
     void noticeLoaded() {
         isLoaded = true;
-    }
-
-    @Override
-    public String idIn(Path directory) throws IOException {
-        return NodeId.read(directory);
     }
 
     @Override

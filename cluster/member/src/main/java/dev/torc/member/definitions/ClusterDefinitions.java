@@ -76,9 +76,9 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
     }
 
     /** Reads the copy in a node's folder, applies its settings, and begins to wait for {@link #follow}. */
-    public void start(Path directory) throws IOException {
+    public void start(Path directory, String node) {
         LocalEdition edition =
-                new LocalEdition(server, directory, new ShardMemory(server, membership.idIn(directory), membership));
+                new LocalEdition(server, directory, new ShardMemory(server, node, membership));
         local = edition;
         thread = Thread.ofPlatform().name("torc-definitions").daemon().start(() -> run(edition));
     }

@@ -2,14 +2,9 @@ package dev.torc.member.definitions;
 
 import dev.torc.topology.Node;
 import dev.torc.topology.Topology;
-import java.io.IOException;
-import java.nio.file.Path;
 
 /** What this node knows of its place in the cluster. Any thread. */
 public interface Membership {
-    /** Returns the id that is stored in this node's directory, even before the node has joined. */
-    String idIn(Path directory) throws IOException;
-
     /** Returns the topology that the managers have told, or {@link Topology#EMPTY}. */
     Topology topology();
 

@@ -96,7 +96,7 @@ final class FollowingNode implements Membership, ServerCluster {
         start.rules.forEach(pattern -> keyspace.note(0, Notes.SHIELD + pattern, 1_001));
         keyspace.unlockAll();
         lowestLevel(start.lowestLevel);
-        Objects.requireNonNull(definitions).start(folder);
+        Objects.requireNonNull(definitions).start(folder, id);
         definitions.follow(id, managers);
     }
 
@@ -170,11 +170,6 @@ final class FollowingNode implements Membership, ServerCluster {
 
     void stop() {
         server.close();
-    }
-
-    @Override
-    public String idIn(Path directory) {
-        return id;
     }
 
     @Override
