@@ -114,9 +114,13 @@ public final class ClusterCommand extends CommandGroup {
         @Mixin
         private MachineProblems machine = new MachineProblems();
 
+        @SuppressWarnings("NullAway.Init") // run() sets it
+        private SettingProblems settings;
+
         @Override
         int run(ClusterObserver observer, ClusterReport report) throws IOException {
-            return super.run(observer, machine.amend(report));
+            settings = SettingProblems.of(report, access.nodes());
+            return super.run(observer, settings.amend(machine.amend(report)));
         }
 
         @Override
@@ -135,7 +139,7 @@ public final class ClusterCommand extends CommandGroup {
         List<String> lines(ClusterReport report) throws IOException {
             List<String> lines = new ArrayList<>(
                     new StatusText(report, access.cluster(), ShownLoad.of(report, access.nodes())).lines());
-            lines.addAll(SettingProblems.of(report, access.nodes()).lines());
+            lines.addAll(settings.lines());
             machine.read().forEach(problem -> lines.addAll(List.of("", problem)));
             return lines;
         }
@@ -144,9 +148,7 @@ public final class ClusterCommand extends CommandGroup {
         Object data(ClusterReport report) throws IOException {
             return new ReportData(report, ShownLoad.of(report, access.nodes()))
                     .status(access.cluster())
-                    .put(
-                            "settingProblems",
-                            SettingProblems.of(report, access.nodes()).data())
+                    .put("settingProblems", settings.data())
                     .put("machineProblems", machine.read());
         }
     }

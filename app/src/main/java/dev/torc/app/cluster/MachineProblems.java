@@ -28,9 +28,12 @@ public final class MachineProblems {
     /** Marks a cluster as at risk while it has fewer managers or replicas than its machines should run. */
     ClusterReport amend(ClusterReport report) {
         int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
-        boolean lacksManagers = defaultReplicas > 0 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
-        return lacksManagers || report.topology().shards().stream().anyMatch(shard -> shard.replicas().size() < wanted)
-                ? report.with(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, ""))
+        boolean lacksManagers = defaultReplicas > 0
+                && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
+        return lacksManagers
+                        || report.topology().shards().stream()
+                                .anyMatch(shard -> shard.replicas().size() < wanted)
+                ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))
                 : report;
     }
 

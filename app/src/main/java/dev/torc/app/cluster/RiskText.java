@@ -14,7 +14,8 @@ record RiskText(ClusterReport report) {
             paragraphs.add(choice(String.join(", ", report.foreignNodes())));
         }
         if (!report.findings(Kind.UNUSED_MACHINES).isEmpty()) {
-            paragraphs.add("Not all machines have joined yet. If that lasts, read the log of 'torc up' on the missing ones.");
+            paragraphs.add(
+                    "Not all machines have joined yet. If that lasts, read the log of 'torc up' on the missing ones.");
         }
         if (!report.findings(Kind.FEW_MANAGERS).isEmpty()) {
             paragraphs.add(

@@ -7,6 +7,7 @@ import dev.torc.settings.Settings;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.VisibleText;
+import dev.torc.topology.Finding;
 import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class SettingProblems {
     private static final ClusterScope SCOPE = new ClusterScope(new Settings("."));
 
     private final List<Problem> problems = new ArrayList<>();
+    private final List<Finding> smallNodes = new ArrayList<>();
     private final Map<String, String> clusterWide;
 
     SettingProblems(Topology topology, List<NodeSettings> nodes) {
@@ -73,6 +75,7 @@ final class SettingProblems {
                     "Upgrade it."));
         }
         if (member.isTooSmall()) {
+            smallNodes.add(new Finding(Finding.Kind.SMALL_NODE, address, shard.id(), 0));
             problems.add(new Problem(
                     "TOO_SMALL",
                     shard.id(),
@@ -141,6 +144,11 @@ final class SettingProblems {
     /** Returns a value as one word for a shell. */
     static String quoted(String value) {
         return value.matches("[\\w.:%-]+") ? value : "'" + VisibleText.of(value).replace("'", "'\\''") + "'";
+    }
+
+    /** Marks the shards that have a node which is too small as at risk. */
+    ClusterReport amend(ClusterReport report) {
+        return report.with(smallNodes);
     }
 
     List<String> lines() {

@@ -161,7 +161,7 @@ public final class OptionsFile {
                                 "--managers="
                                         + directory.generation().voters(peers).managers(),
                                 "--problems-file=" + directory.problems(),
-"--default-replicas=" + peers.replicas(),
+                                "--default-replicas=" + peers.replicas(),
                                 "--password-file=" + directory.managerPassword(),
                                 "--node-password-file=" + directory.adminPassword(),
                                 "--ask")

@@ -143,7 +143,9 @@ record RollCall(Greeting own, List<Answer> answers) {
 
     /** Wiped machines know no history of replacements, so they take the current peers for the founders. */
     private boolean hasSameMachines(Greeting other) {
-        return own.peers().hasSameFounders(other.peers()) || own.peers().isDescribedBy(other.peers()) || other.peers().isDescribedBy(own.peers());
+        return own.peers().hasSameFounders(other.peers())
+                || own.peers().isDescribedBy(other.peers())
+                || other.peers().isDescribedBy(own.peers());
     }
 
     private boolean isMajority(ClusterIdentity cluster) {

@@ -29,7 +29,8 @@ final class Services implements AutoCloseable {
     void configure(PeerList peers, Generation generation) throws IOException {
         PeerList voters = generation.voters(peers);
         int id = voters.idOf(configuration.self());
-        if ((id == 0 || voters.seats().size() != ensembleSize) && running.remove(Part.MANAGER) instanceof Child manager) {
+        if ((id == 0 || voters.seats().size() != ensembleSize)
+                && running.remove(Part.MANAGER) instanceof Child manager) {
             if (id == 0) {
                 notices.log("This machine has been replaced, so its manager stops.");
             }

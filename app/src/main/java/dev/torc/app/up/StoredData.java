@@ -75,7 +75,10 @@ final class StoredData {
             return null;
         }
         return "This cluster does not use " + files.getFirst() + ". Move it away"
-                + (files.contains(dump) ? ", after 'torc restore " + dump + "' if you want its keys." : ".");
+                + (files.contains(dump)
+                        ? ", after 'torc restore " + dump
+                                + " --replace' if you want its keys to overwrite the cluster's."
+                        : ".");
     }
 
     /**

@@ -10,8 +10,8 @@ import java.util.Map;
  * it would let one history replace the other, or splice the two.
  *
  * <p>Each vote ends with its candidate's ensemble ID, in a trailer that ZooKeeper and older managers ignore. A server
- * drops votes for another ensemble, and answers them with a <em>refusal</em> while its own ensemble is serving. An empty
- * server may vote for anybody. Thread-safe.
+ * drops votes for another ensemble, and answers them with a <em>refusal</em> while its own ensemble is serving. An
+ * empty server may vote for anybody. Thread-safe.
  */
 final class VoteFilter {
     /** The ensemble ID of a server without data. */

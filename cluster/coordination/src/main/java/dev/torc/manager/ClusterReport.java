@@ -113,13 +113,15 @@ public record ClusterReport(
         boolean isAtRisk = !missingManagers.isEmpty()
                 || !findings(Finding.Kind.MANAGER_LINK).isEmpty()
                 || !findings(Finding.Kind.UNUSED_MACHINES).isEmpty()
+                || findings(Finding.Kind.SMALL_NODE).stream()
+                        .anyMatch(each -> each.target().equals(shard.id()))
                 || !foreignNodes().isEmpty()
                 || brokenReplicaLinks(shard).findAny().isPresent();
         return ofNodes == ShardState.OK && isAtRisk ? ShardState.AT_RISK : ofNodes;
     }
 
-    public ClusterReport with(Finding finding) {
-        List<Finding> all = Stream.concat(findings.stream(), Stream.of(finding)).toList();
+    public ClusterReport with(List<Finding> more) {
+        List<Finding> all = Stream.concat(findings.stream(), more.stream()).toList();
         return new ClusterReport(topology, leases, pulses, requests, missingManagers, places, size, lineage, all);
     }
 

@@ -27,7 +27,9 @@ public record Finding(Kind kind, String source, String target, int port) {
         /** A node has the data of another cluster. */
         FOREIGN_NODE,
         /** The cluster does not use all of its machines yet. Only tools find this, so it is never published. */
-        UNUSED_MACHINES
+        UNUSED_MACHINES,
+        /** A node cannot hold its shard, which is the target. This is never published either. */
+        SMALL_NODE
     }
 
     public static Finding aboutSelf(Kind kind, String address) {

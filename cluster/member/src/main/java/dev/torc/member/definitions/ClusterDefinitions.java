@@ -77,8 +77,7 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
 
     /** Reads the copy in a node's folder, applies its settings, and begins to wait for {@link #follow}. */
     public void start(Path directory, String node) {
-        LocalEdition edition =
-                new LocalEdition(server, directory, new ShardMemory(server, node, membership));
+        LocalEdition edition = new LocalEdition(server, directory, new ShardMemory(server, node, membership));
         local = edition;
         thread = Thread.ofPlatform().name("torc-definitions").daemon().start(() -> run(edition));
     }
