@@ -221,6 +221,8 @@ final class Machine {
         String outcome;
         if (rejoins) {
             grows = false;
+            membership.leave();
+            Files.deleteIfExists(directory.peersFile());
             outcome = "This machine's data is now in " + data.setAsideAll() + ". Delete it when you no longer need it.";
         } else {
             refound(seat(roll).orElseThrow());
@@ -248,7 +250,7 @@ final class Machine {
             for (roll = watch.greetAll(); keepsRunning(roll, generation); roll = watch.greetAll()) {
                 running.step(roll);
                 checkFiles(self);
-                if (!goesOnAfter(running.isReady() ? RUNNING_MS : WAITING_MS)) {
+                if (!goesOnAfter(running.isSettled() ? RUNNING_MS : WAITING_MS)) {
                     notices.log("Stopping.");
                     running.handOver();
                     return;

@@ -161,12 +161,14 @@ public final class OptionsFile {
                                 "--managers="
                                         + directory.generation().voters(peers).managers(),
                                 "--problems-file=" + directory.problems(),
+                                "--default-replicas=" + peers.replicas(),
                                 "--password-file=" + directory.managerPassword(),
                                 "--node-password-file=" + directory.adminPassword(),
                                 "--ask")
                         : List.of(
                                 target + "=" + peers.join(peer -> peer.at(peer.nodePort())),
-                                "--password-file=" + directory.adminPassword()));
+                                "--password-file=" + directory.adminPassword(),
+                                "--cluster-password-file=" + directory.managerPassword()));
         if (Files.exists(directory.tlsKeys())) {
             words.addAll(List.of("--tls-keys=" + directory.tlsKeys(), "--tls-trusted=" + directory.tlsTrusted()));
         }

@@ -62,12 +62,21 @@ record PeerList(List<List<Peer>> seats) {
         return idOf(peer) == 0 ? List.of(peer) : seats.get(idOf(peer) - 1);
     }
 
+    /** Returns how many replicas a shard has by default. */
+    int replicas() {
+        return Math.min(2, seats.size() - 1);
+    }
+
     int majority() {
         return seats.size() / 2 + 1;
     }
 
     boolean hasSameFounders(PeerList other) {
         return founders().equals(other.founders());
+    }
+
+    boolean hasReplacements() {
+        return !founders().equals(current());
     }
 
     private List<Peer> founders() {

@@ -1,23 +1,24 @@
 package dev.torc.coordination;
 
-import static java.util.function.Predicate.not;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Gatherers;
 import org.apache.zookeeper.client.ConnectStringParser;
 
 /** ZooKeeper's servers, which are tried in turn. Not thread-safe. */
 final class ServerList {
     private static final int PROBE_MILLIS = 1_000;
 
+    /** Long enough for the other servers to elect a leader. */
+    private static final long AVOID_NANOS = 2_000_000_000L;
+
     private final List<InetSocketAddress> servers;
     private final String text;
     private int next;
+    private int avoided = -1;
+    private long avoidedSinceNanos;
 
     /** @throws IllegalArgumentException if the text is not a list of servers */
     ServerList(String addresses) {
@@ -50,16 +51,6 @@ final class ServerList {
         return servers.stream().anyMatch(ServerList::isThere);
     }
 
-    /** Returns the servers that accept no connection, as {@code host:port}. Tries all of them at the same time. */
-    List<String> missing() {
-        return servers.stream()
-                .gather(Gatherers.mapConcurrent(
-                        servers.size(), server -> Optional.of(server).filter(not(ServerList::isThere))))
-                .flatMap(Optional::stream)
-                .map(server -> server.getHostString() + ":" + server.getPort())
-                .toList();
-    }
-
     private static boolean isThere(InetSocketAddress server) {
         try (Socket probe = new Socket()) {
             probe.connect(new InetSocketAddress(server.getHostString(), server.getPort()), PROBE_MILLIS);
@@ -73,6 +64,18 @@ final class ServerList {
     InetSocketAddress next() {
         next = (next + 1) % servers.size();
         return servers.get(next);
+    }
+
+    /** Like {@link #next()}, but skips the server that has just been silent. */
+    InetSocketAddress next(long nowNanos) {
+        InetSocketAddress server = next();
+        return next == avoided && nowNanos - avoidedSinceNanos < AVOID_NANOS ? next() : server;
+    }
+
+    /** Notes that the server that was returned last did not answer in time. */
+    void avoidLast(long nowNanos) {
+        avoided = next;
+        avoidedSinceNanos = nowNanos;
     }
 
     @Override

@@ -81,11 +81,11 @@ public final class ClusterMember implements ServerCluster {
     private volatile @Nullable LocalNode node;
     private @Nullable ShardReplication shard;
 
-    private volatile @Nullable String secret;
-
     private volatile @Nullable NodeFolder folder;
 
     private volatile @Nullable StoredTopology stored;
+
+    private volatile @Nullable Thread checks;
 
     private volatile boolean slotsMove;
 
@@ -131,8 +131,7 @@ public final class ClusterMember implements ServerCluster {
         AnnouncedAddress.checkManagers(settings.managers.value());
         settings.managers.onChange(this::readdressManagers);
         CoordinationSettings service = ManagerAccess.of(settings, server.settings().tls);
-        secret = ClusterSecret.of(service);
-        definitions.start(directory);
+        definitions.start(directory, id);
         slots.awaitView();
         join(id, server.wallMs(), service);
     }
@@ -177,6 +176,8 @@ public final class ClusterMember implements ServerCluster {
                 this::adopt,
                 log::info);
         started.runsAt(where);
+        started.hasLoadedKeys(() -> place.isLoaded() && server.persistence().loadedKeys() > 0);
+        checks = new NodeCheck(service, place, () -> isForeign, encrypted).start();
         started.resumeFrom(last, relation -> compared(relation, service, id, startMs));
         decisions.submit(() -> enter(started));
         log.info("Node {} of cluster {} at {}:{}", id, settings.cluster(), announced.host(), announced.port());
@@ -241,11 +242,9 @@ public final class ClusterMember implements ServerCluster {
         if (!hasJoined) {
             place.show(Topology.EMPTY);
         }
-        log.error(
-                "This directory has the data of another cluster, so this node will not join, which would"
-                        + " delete its keys. Set that cluster's cluster-managers and cluster-name, or use an empty"
-                        + " directory. To join anyway, delete {}",
-                StoredTopology.FILE);
+        log.error("This directory has the data of another cluster, so this node keeps its keys and serves nothing."
+                + " They may be the last copy. Check cluster-managers and cluster-name. If they are right,"
+                + " torc cluster status explains how to choose between the two clusters");
     }
 
     @Override
@@ -455,7 +454,14 @@ public final class ClusterMember implements ServerCluster {
 
     @Override
     public @Nullable String secret() {
-        return secret;
+        ClusterSettings settings = server.settings().cluster;
+        return ClusterSecret.of(settings.password.value(), settings.name.value());
+    }
+
+    @Override
+    public @Nullable String extraSecret() {
+        ClusterSettings settings = server.settings().cluster;
+        return ClusterSecret.of(settings.extraPassword.value(), settings.name.value());
     }
 
     @Override
@@ -477,6 +483,9 @@ public final class ClusterMember implements ServerCluster {
 
     @Override
     public void close() {
+        if (checks instanceof Thread running) {
+            running.interrupt();
+        }
         definitions.close();
         ZooKeeperCoordination service = coordination;
         if (service != null) {

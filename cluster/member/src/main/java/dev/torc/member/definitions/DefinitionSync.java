@@ -105,7 +105,9 @@ final class DefinitionSync {
         Edition edition = tree.known();
         if (edition.head().isComplete()) {
             announceOwnUsers();
-            announceOwnRules();
+            announce(settingRules.changes(membership.topology()));
+            announce(local.memory().changes(tree.known()));
+            local.memory().apply(local.shown());
             if (membership.leads()) {
                 local.repeatInNotes();
             }
@@ -132,7 +134,10 @@ final class DefinitionSync {
             }
             local.show(notes);
         }
-        if (leads && mine != null && OlderServers.of(server).levelOfAllNodes() >= FormatLevel.ANNOUNCED) {
+        // Rebuilt managers never learn the level of dead nodes, but a complete edition proves it.
+        boolean isUpgraded =
+                local.shown().head().isComplete() || OlderServers.of(server).levelOfAllNodes() >= FormatLevel.ANNOUNCED;
+        if (leads && mine != null && isUpgraded) {
             takeover.handIn(mine.id(), local.shown());
             if (mine.equals(topology.shards().getFirst())) {
                 takeover.complete(topology.shards());
@@ -164,8 +169,7 @@ final class DefinitionSync {
         }
     }
 
-    private void announceOwnRules() throws IOException {
-        Map<Subject, String> changes = settingRules.changes(membership.topology());
+    private void announce(Map<Subject, String> changes) throws IOException {
         if (!changes.isEmpty() && tree.change(changes, false, new Deadline(COMMIT_MS))) {
             adopt();
         }
