@@ -64,7 +64,7 @@ final class VoteFilter {
 
     private static ByteBuffer withTrailer(ByteBuffer vote, long ensemble) {
         return ByteBuffer.allocate(vote.capacity() + TRAILER_BYTES)
-                .put(vote.array())
+                .put(vote.duplicate().clear())
                 .putLong(ensemble)
                 .putLong(MAGIC);
     }
