@@ -58,7 +58,7 @@ public final class MemorySettings extends SettingGroup {
     public final ChoiceSetting compression = choice(
             own(
                     "compression",
-                    "Compress cold strings in the background; 'forced' compresses every string, and is for tests only"),
+                    "Compress cold strings, hashes and JSON documents in the background; 'forced' compresses all of them, and is for tests only"),
             "no",
             "no",
             "yes",

@@ -5,6 +5,7 @@ import dev.torc.copy.DatabaseKey;
 import dev.torc.copy.Definitions;
 import dev.torc.copy.Loss;
 import dev.torc.copy.Losses;
+import dev.torc.copy.TargetCompression;
 import dev.torc.copy.TargetMonitor;
 import dev.torc.journal.EntryPieces;
 import dev.torc.nodes.Cluster;
@@ -115,6 +116,10 @@ public final class Restore {
             throws IOException {
         Losses losses = new Losses();
         expired.set(0);
+        if (notes.stream().anyMatch(ShardNotes::wasCompressed)) {
+            TargetCompression.prepare(
+                    target, notes.stream().mapToLong(ShardNotes::plainBytes).sum(), remarks::add);
+        }
         try (ClusterClient client = new ClusterClient(target, Copier.PATIENCE)) {
             TargetMonitor watch = new TargetMonitor(client);
             Definitions definitions = new Definitions(client, losses);
