@@ -48,7 +48,7 @@ final class LargeCollectionWriter {
     }
 
     /**
-     * Moves a large collection to another key like {@link Partition#move}. Its nodes stay where they are. Returns the
+     * Moves a large collection to another key like {@link EntryMoves#move}. Its nodes stay where they are. Returns the
      * other key's record.
      */
     long move(int db, Key from, long record, int toDb, Key to, long nowMs) {
