@@ -109,7 +109,7 @@ class KeyRightsTest {
     @Test
     void theCheckedModeNoticesAReadThatLooksUpAValueToModify() {
         CommandRegistry registry = CommandRegistry.builder()
-                .on("get", call -> call.findToModify(call.key()))
+                .on("get", call -> call.findStringToModify(call.key()))
                 .build();
         try (CommandFixture faulty = new CommandFixture(registry)) {
             assertThatThrownBy(() -> faulty.run("get", "k"))
