@@ -36,6 +36,11 @@ final class GreetingPort implements AutoCloseable {
         static final String UNKNOWN_NAME = "its name does not resolve";
         static final String OTHER_SECRET = "it has a different secret";
 
+        /** Whether the peer accepted the connection, even if it then refused the greeting. */
+        boolean isAlive() {
+            return greeting != null || !localHost.isEmpty();
+        }
+
         static Answer failed(Peer peer, String problem) {
             return new Answer(peer, null, "", problem);
         }
@@ -114,15 +119,17 @@ final class GreetingPort implements AutoCloseable {
 
     private Answer call(Peer peer, Greeting own, Secret secret) {
         Socket plain = new Socket();
+        String localHost = "";
         try (plain) {
             plain.connect(new InetSocketAddress(peer.host(), peer.greetingPort()), CONNECT_MS);
+            localHost = plain.getLocalAddress().getHostAddress();
             plain.setSoTimeout(EXCHANGE_MS);
             Socket socket = secure(plain, peer);
             String nonces = sendNonce(socket) + readNonce(socket);
             sendSigned(socket, secret, "call " + nonces, own);
             Greeting heard = readSigned(socket, secret, "reply " + nonces);
             return new Answer(
-                    peer, heard, plain.getLocalAddress().getHostAddress(), heard == null ? Answer.OTHER_SECRET : "");
+                    peer, heard, localHost, heard == null ? Answer.OTHER_SECRET : "");
         } catch (UnknownHostException _) {
             return Answer.failed(peer, Answer.UNKNOWN_NAME);
         } catch (IOException | IllegalArgumentException e) {
@@ -133,9 +140,7 @@ final class GreetingPort implements AutoCloseable {
                         "port " + peer.greetingPort() + " is unreachable (" + reason
                                 + "). Start 'torc up' there, and check the firewall");
             }
-            return Answer.failed(
-                    peer,
-                    "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
+            return new Answer(peer, null, localHost, "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
                             + (tls == null
                                     ? "Does it use TLS, unlike this machine?"
                                     : "All machines need TLS, with certificates that name them and allow client and server authentication"));

@@ -163,7 +163,7 @@ final class Machine {
             return null;
         }
         membership.join(self, replaced, answers);
-        if (data.isStandalone()) {
+        if (data.isStandalone() && !roll.hasOlderPeer()) {
             adopt(self);
         }
         return self;
@@ -209,9 +209,9 @@ final class Machine {
         }
         if (!data.isInCluster() || seat(roll).isEmpty()) {
             Order.RECOVER.refuse(directory, "run this on a machine that is in --peers and has the cluster's data");
-        } else if (roll.hasQuorum() || roll.isOutvoted()) {
+        } else if (!roll.hasLostQuorum() || roll.isOutvoted()) {
             Order.RECOVER.refuse(
-                    directory, "enough machines are running for the managers to work. See torc cluster status");
+                    directory, RecoverCommand.NOT_NEEDED);
         }
         return Stream.of(Order.values()).anyMatch(order -> order.isPending(directory));
     }

@@ -35,7 +35,7 @@ abstract class MachineCommand extends TerminalCommand {
     abstract void run(UpDirectory directory) throws IOException;
 
     void confirm(String consequence) throws IOException {
-        if (!isConfirmed && Terminal.isInteractive()) {
+        if (!isConfirmed) {
             terminal.println(consequence);
             Terminal.confirm();
         }

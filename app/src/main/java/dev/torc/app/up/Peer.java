@@ -36,6 +36,10 @@ record Peer(String host, int port) implements Comparable<Peer> {
                 parts.group(3) == null ? defaultPort : Integer.parseInt(parts.group(3)));
     }
 
+    static Peer of(Node node) {
+        return new Peer(node.host(), Math.max(node.port(), node.tlsPort()) - 1);
+    }
+
     int nodePort() {
         return port + 1;
     }

@@ -1,17 +1,22 @@
 package dev.torc.app.up;
 
 import dev.torc.coordination.CoordinationSettings;
+import dev.torc.coordination.ServerCensus;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ClusterObserver;
 import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.nodes.Work;
+import dev.torc.topology.Node;
+import dev.torc.topology.Pulse;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** {@code torc cluster recover}. */
@@ -24,11 +29,10 @@ import picocli.CommandLine.Command;
             "Writes that only the lost machines had are gone, even if those machines return."
         })
 public final class RecoverCommand extends MachineCommand {
+    static final String NOT_NEEDED = "enough machines are running for the managers to work. See torc cluster status";
+
     private static final long PATIENCE_S = 120;
     private static final long POLL_MS = 500;
-
-    /** How long other survivors get to report their data, which may be newer. */
-    private static final long REPORTING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private interface Condition {
         boolean test(ClusterReport report) throws IOException;
@@ -36,10 +40,15 @@ public final class RecoverCommand extends MachineCommand {
 
     @Override
     void run(UpDirectory directory) throws IOException {
+        if (directory.peers().orElse(null) instanceof PeerList peers
+                && Files.exists(directory.managerPassword())
+                && new ServerCensus(managers(directory)).missing().size() < directory.generation().voters(peers).majority()) {
+            throw new IOException(NOT_NEEDED);
+        }
         confirm(
                 "Make sure that the missing machines are off, and not just unreachable. Writes that only they have will be lost.");
         terminal.println(Order.RECOVER.give(directory));
-        try (ClusterObserver observer = observe(directory)) {
+        try (ClusterObserver observer = new ClusterObserver(managers(directory), null)) {
             awaitSurvivors(observer);
             if (!await(observer, report -> continueShards(observer, report), TimeUnit.SECONDS.toNanos(PATIENCE_S))
                     .isServed()) {
@@ -50,11 +59,11 @@ public final class RecoverCommand extends MachineCommand {
                 "The cluster serves again. Start 'torc up' on the lost machines' successors, with --replace if their addresses differ.");
     }
 
-    private static ClusterObserver observe(UpDirectory directory) throws IOException {
+    private static CoordinationSettings managers(UpDirectory directory) throws IOException {
         TlsFiles tls = Files.exists(directory.tlsKeys())
                 ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted())
                 : null;
-        return new ClusterObserver(
+        return
                 new CoordinationSettings(
                         directory
                                 .generation()
@@ -63,8 +72,7 @@ public final class RecoverCommand extends MachineCommand {
                         "torc",
                         NodeAccess.firstLine(directory.managerPassword()),
                         tls,
-                        CoordinationSettings.DEFAULT_TIMEOUT_MILLIS),
-                null);
+                        CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
     }
 
     /** Lets each waiting shard continue with its running nodes. Returns whether no such shard is left. */
@@ -83,12 +91,24 @@ public final class RecoverCommand extends MachineCommand {
     private void awaitSurvivors(ClusterObserver observer) throws IOException {
         await(observer, report -> report.topology().isFormed(), TimeUnit.SECONDS.toNanos(PATIENCE_S));
         terminal.println("Waiting for the surviving nodes to load and report their data.");
-        await(observer, ClusterReport::isServed, REPORTING_NS);
+        await(observer, RecoverCommand::haveSurvivorsReported, TimeUnit.SECONDS.toNanos(PATIENCE_S));
         await(
                 observer,
                 report -> report.pulses().values().stream()
                         .noneMatch(pulse -> pulse.health().isLoading()),
                 Long.MAX_VALUE);
+    }
+
+    /** Whether a node has reported from each machine that still runs {@code torc up}. Any of them may have newer data. */
+    private static boolean haveSurvivorsReported(ClusterReport report) {
+        Set<String> reported = report.nodes().stream()
+                .filter(node -> report.pulses().get(node.id()) instanceof Pulse pulse && pulse.coordinated())
+                .map(Node::address)
+                .collect(Collectors.toSet());
+        return report.nodes().stream()
+                .filter(node -> !reported.contains(node.address()))
+                .map(Peer::of)
+                .allMatch(machine -> PeerWatch.isBlocked(machine, machine.greetingPort()));
     }
 
     /** Returns the last report, whether or not it meets the condition. The manager restarts when other peers join. */

@@ -71,6 +71,17 @@ record RollCall(Greeting own, List<Answer> answers) {
         return agrees(own.generation().voters(own.peers()), _ -> true);
     }
 
+    /** Whether most voters are gone. One that only disagrees, for example about the secret, may be serving. */
+    boolean hasLostQuorum() {
+        PeerList voters = own.generation().voters(own.peers());
+        return answers.stream().filter(answer -> voters.idOf(answer.peer()) != 0 && answer.isAlive()).count() < voters.majority();
+    }
+
+    /** Whether a peer runs version 1.1, which does not say whether it has data. */
+    boolean hasOlderPeer() {
+        return count(other -> other.holdings().secretMarks().isEmpty()) > 0;
+    }
+
     /** Whether enough peers follow this machine's generation to run its managers together. */
     boolean hasFollowers() {
         return agrees(
@@ -130,10 +141,10 @@ record RollCall(Greeting own, List<Answer> answers) {
     /** Returns how to continue without the peers that do not answer, or null if they are not needed. */
     @Nullable String recovery() {
         String missing = answers.stream()
-                .filter(answer -> answer.greeting() == null)
+                .filter(answer -> !answer.isAlive())
                 .map(answer -> answer.peer().toString())
                 .collect(Collectors.joining(" and "));
-        if (hasQuorum() || missing.isEmpty() || clusters().size() != 1) {
+        if (!hasLostQuorum() || clusters().size() != 1) {
             return null;
         }
         return "The managers have no majority without " + missing

@@ -175,6 +175,16 @@ class MembershipTest {
     }
 
     @Test
+    void peersWithAnotherSecretAreNotLost() {
+        Membership a = machine("a", "old");
+        RollCall roll = a.hearAll(List.of(answer(a), new Answer(peer("b"), null, "a", Answer.OTHER_SECRET), withoutC.getLast()));
+
+        assertThat(roll.mayStart()).isFalse();
+        assertThat(roll.hasLostQuorum()).isFalse();
+        assertThat(roll.recovery()).isNull();
+    }
+
+    @Test
     void competingReplacementsConverge() {
         PeerList one = abc.replace(peer("c"), peer("d")).replace(peer("a"), peer("f"));
         PeerList other = abc.replace(peer("c"), peer("e"));
