@@ -97,11 +97,13 @@ final class Machine {
             do {
                 RollCall roll = watch.greetAll();
                 boolean _ = credentials.refresh(roll, notices);
+                String reservation = membership.reservation(roll);
+                notices.problem("reservation", reservation);
                 if (hasOrder(roll)) {
                     obey(roll);
                 } else if (grows) {
                     grow(roll);
-                } else if (roll.mayStart() && join(watch, roll) instanceof Peer self) {
+                } else if (reservation == null && roll.mayStart() && join(watch, roll) instanceof Peer self) {
                     serve(self, roll, watch, health);
                 }
             } while (goesOnAfter(WAITING_MS));
@@ -221,7 +223,7 @@ final class Machine {
         String outcome;
         if (rejoins) {
             grows = false;
-            membership.leave();
+            membership.leave(roll.own().cluster());
             Files.deleteIfExists(directory.peersFile());
             outcome = "This machine's data is now in " + data.setAsideAll() + ". Delete it when you no longer need it.";
         } else {

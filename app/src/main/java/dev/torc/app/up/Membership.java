@@ -3,8 +3,9 @@ package dev.torc.app.up;
 import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,12 @@ final class Membership {
     private final LongSupplier wallMs;
     private PeerList peers;
     private Generation generation;
+
+    /** The peers that had data when they last answered. */
+    private final Set<Peer> holders = new HashSet<>();
+
+    /** The cluster that an operator has told this machine to leave. */
+    private ClusterIdentity left = ClusterIdentity.NONE;
 
     /** Whether the list is a cluster's, not just the command line's. */
     private boolean isConfirmed;
@@ -73,11 +80,29 @@ final class Membership {
      * generation.
      */
     synchronized RollCall hearAll(List<Answer> answers) {
-        answers.stream().map(Answer::greeting).filter(Objects::nonNull).forEach(this::hear);
+        for (Answer answer : answers) {
+            if (answer.greeting() instanceof Greeting other) {
+                hear(other);
+                boolean _ = other.cluster().hasData() ? holders.add(answer.peer()) : holders.remove(answer.peer());
+            }
+        }
         if (!holdings.get().cluster().hasData()) {
             generation = new RollCall(greeting(), answers).clusterToJoin().orElse(generation);
         }
         return new RollCall(greeting(), answers);
+    }
+
+    /** Returns why an empty machine must wait because of what it has seen earlier, or null. */
+    synchronized @Nullable String reservation(RollCall roll) {
+        for (Answer answer : roll.own().cluster().hasData() ? List.<Answer>of() : roll.answers()) {
+            if (answer.greeting() instanceof Greeting other && other.cluster().matches(left)) {
+                return "Waiting for " + answer.peer() + " to rejoin too. To return to its cluster, restart 'torc up' here.";
+            }
+            if (answer.greeting() == null && holders.contains(answer.peer()) && roll.clusterToJoin().isEmpty()) {
+                return "Waiting for " + answer.peer() + ", which has data. To start empty instead, restart 'torc up' here.";
+            }
+        }
+        return null;
     }
 
     synchronized void advanceTo(Generation next) {
@@ -85,7 +110,8 @@ final class Membership {
     }
 
     /** Called when this machine has given up its data. It then takes the list of the cluster that it finds. */
-    synchronized void leave() {
+    synchronized void leave(ClusterIdentity cluster) {
+        left = cluster;
         isConfirmed = false;
     }
 

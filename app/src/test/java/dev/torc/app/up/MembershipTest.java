@@ -185,6 +185,25 @@ class MembershipTest {
     }
 
     @Test
+    void emptyMachinesFoundNothingWhileAPeerWithDataRestarts() {
+        Membership b = machine("b", "");
+        Membership c = machine("c", "");
+        roll(b, c, machine("a", list("a"), "old", 0));
+
+        assertThat(b.reservation(roll(b, c))).startsWith("Waiting for a:6379, which has data");
+        assertThat(b.reservation(roll(b, c, machine("a", "old")))).isNull();
+    }
+
+    @Test
+    void aMachineDoesNotReturnToTheClusterThatItHasLeft() {
+        Membership a = machine("a", "");
+        a.leave(ClusterIdentity.decode("new"));
+
+        assertThat(a.reservation(roll(a, machine("b", "new")))).contains("b:6379 to rejoin too");
+        assertThat(a.reservation(roll(a, machine("b", ""), machine("c", "old")))).isNull();
+    }
+
+    @Test
     void competingReplacementsConverge() {
         PeerList one = abc.replace(peer("c"), peer("d")).replace(peer("a"), peer("f"));
         PeerList other = abc.replace(peer("c"), peer("e"));
