@@ -58,6 +58,18 @@ class MachineCertificateTest {
     }
 
     @Test
+    void aRunningMachineDoesNotSwitchToAnotherCaAlone() throws IOException {
+        String first = provide("server");
+        certificate.install(HOST, log::add);
+
+        provide("of another ca");
+        options.authority = TestCertificates.shared().get("other ca").certificateFile();
+
+        assertThatThrownBy(() -> certificate.renew(null)).hasMessageContaining("do not trust each other");
+        assertThat(directory.tlsKeys()).content().startsWith(first);
+    }
+
+    @Test
     void aFirstStartWithAPublicCertificateSaysWhereItBelongs() throws IOException {
         provide("server only");
 
