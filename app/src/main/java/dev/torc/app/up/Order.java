@@ -43,6 +43,9 @@ enum Order {
             }
             Work.pause(POLL_MS, TimeUnit.MILLISECONDS);
         }
+        if (Files.notExists(answerFile(directory))) {
+            throw new IOException("'torc up' cannot write its answer. Check its log and the free space in " + directory.root());
+        }
         String answer = TextFile.read(answerFile(directory)).utf8().strip();
         if (!answer.startsWith(DONE)) {
             throw new IOException(answer);
@@ -61,7 +64,12 @@ enum Order {
     /** Does nothing unless the order is pending. */
     void refuse(UpDirectory directory, String why) throws IOException {
         if (isPending(directory)) {
-            UpDirectory.write(answerFile(directory), why);
+            Files.deleteIfExists(answerFile(directory));
+            try {
+                UpDirectory.write(answerFile(directory), why);
+            } catch (IOException _) {
+                // The command reports the missing answer. A full disk must not stop the machine.
+            }
             Files.deleteIfExists(file(directory));
         }
     }
