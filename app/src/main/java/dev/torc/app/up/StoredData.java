@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The data below {@code --dir}: a node's, or what {@code torc server} or Redis has left there. Thread-safe. */
 final class StoredData {
+    /** A dump this soon after the journal's last write comes from the same run, typically from its shutdown. */
+    private static final long SAME_RUN_MS = 60_000;
+
     private final UpDirectory directory;
     private final Path dump;
     private final Path journal;
@@ -82,9 +85,9 @@ final class StoredData {
     }
 
     /**
-     * Returns the newest of a standalone server's files.
+     * Returns the file or directory with a standalone server's current data.
      *
-     * @throws IOException if a node cannot load it
+     * @throws IOException if that is unclear, or a node cannot load it
      */
     Path adoptable() throws IOException {
         Path newest = leftovers().getFirst();
@@ -93,12 +96,24 @@ final class StoredData {
                 newest = other;
             }
         }
-        if (filesIn(newest).stream().anyMatch(file -> file.toString().endsWith(".aof"))) {
+        if (isRedisAof(newest)) {
             throw new IOException(
                     newest + " is a Redis AOF, which Torc cannot load. Start Redis on it, and stop it with"
                             + " SHUTDOWN SAVE, so that " + dump + " has all data. To start empty, move the AOF away");
         }
+        // A dump may be newer than the journal and still lack the writes that arrived while it was saved.
+        if (newest.equals(dump) && Files.exists(journal) && !filesIn(journal).isEmpty() && !isRedisAof(journal)) {
+            if (lastChange(dump).toMillis() - lastChange(journal).toMillis() > SAME_RUN_MS) {
+                throw new IOException(dump + " is newer than " + journal + ", but either may be the current one. Move the"
+                        + " dump away if the server ran with 'appendonly yes', and otherwise the journal");
+            }
+            return journal;
+        }
         return newest;
+    }
+
+    private static boolean isRedisAof(Path path) throws IOException {
+        return filesIn(path).stream().anyMatch(file -> file.toString().endsWith(".aof"));
     }
 
     /** Gives a standalone server's newest data to the node. That step comes last, so a crash repeats the others. */

@@ -42,6 +42,16 @@ class StoredDataTest {
         assertThat(data.identity().hasData()).isTrue();
     }
 
+    @Test
+    void aLaterDumpNeverReplacesAJournalSilently() throws IOException {
+        leave("appendonlydir/0.journal", 1);
+        leave("dump.rdb", 2);
+        assertThat(data.adoptable()).hasFileName("appendonlydir");
+
+        leave("dump.rdb", 3_600);
+        assertThatThrownBy(data::adopt).hasMessageContaining("either may be the current one");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"appendonly.aof", "appendonlydir/appendonly.aof.1.incr.aof"})
     void aRedisAofNeedsANewerDump(String aof) throws IOException {
