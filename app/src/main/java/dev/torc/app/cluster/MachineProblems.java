@@ -17,6 +17,9 @@ import picocli.CommandLine.Option;
  * supervisor's process ID, and then a paragraph for each problem. A picocli mixin.
  */
 public final class MachineProblems {
+    /** Begins the problem that puts the cluster at risk, although its nodes and managers may all work. */
+    public static final String NOT_SERVING = "These machines serve no applications: ";
+
     private static final String SEPARATOR = "\n\n";
 
     @Option(names = "--problems-file", hidden = true)
@@ -25,12 +28,12 @@ public final class MachineProblems {
     @Option(names = "--default-replicas", hidden = true)
     private int defaultReplicas;
 
-    /** Marks a cluster as at risk while it has fewer managers or replicas than its machines should run. */
-    ClusterReport amend(ClusterReport report) {
+    /** Marks a cluster as at risk while it has fewer managers, proxies or replicas than its machines should run. */
+    ClusterReport amend(ClusterReport report) throws IOException {
         int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
-        return lacksManagers
+        return lacksManagers || read().stream().anyMatch(problem -> problem.startsWith(NOT_SERVING))
                         || report.topology().shards().stream()
                                 .anyMatch(shard -> shard.replicas().size() < wanted)
                 ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))

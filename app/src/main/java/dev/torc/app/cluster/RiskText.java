@@ -15,7 +15,7 @@ record RiskText(ClusterReport report) {
         }
         if (!report.findings(Kind.UNUSED_MACHINES).isEmpty()) {
             paragraphs.add(
-                    "Not all machines have joined yet. If that lasts, read the log of 'torc up' on the missing ones.");
+                    "Not all machines are in service. If that lasts, read the log of 'torc up' on the missing ones.");
         }
         if (!report.findings(Kind.FEW_MANAGERS).isEmpty()) {
             paragraphs.add(

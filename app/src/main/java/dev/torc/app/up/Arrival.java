@@ -23,6 +23,7 @@ final class Arrival implements AutoCloseable {
     private long diagnoseAtNs = System.nanoTime() + QUIET_NS;
     private volatile boolean isFormed;
     private volatile boolean isServing;
+    private volatile boolean isPartlyServed;
     private volatile boolean isClosed;
 
     /** @param isChange whether the node may have started with other managers */
@@ -41,6 +42,11 @@ final class Arrival implements AutoCloseable {
     /** Whether the proxy has served every shard. */
     boolean isServing() {
         return isServing;
+    }
+
+    /** Whether only some shards have a primary. Other machines serve no more then, so this one must not stay unready. */
+    boolean isPartlyServed() {
+        return isPartlyServed;
     }
 
     private void follow(boolean isChange) {
@@ -75,6 +81,7 @@ final class Arrival implements AutoCloseable {
         while (!isClosed && !condition.getAsBoolean()) {
             Thread.sleep(PAUSE);
             if (!isServing && isOverdue()) {
+                isPartlyServed = view.isPartlyServed();
                 probePorts.run();
                 String reason = view.diagnose();
                 Thread.sleep(PAUSE); // an interrupted diagnosis ends here

@@ -9,8 +9,9 @@ import java.nio.charset.StandardCharsets;
  * sends only the first four.
  *
  * @param process a random ID, by which a machine behind NAT recognizes itself
+ * @param isServing whether its proxy has been ready, and still runs
  */
-record Greeting(String process, long wallMs, PeerList peers, Generation generation, Holdings holdings) {
+record Greeting(String process, long wallMs, PeerList peers, Generation generation, Holdings holdings, boolean isServing) {
     /**
      * What a machine has in its files.
      *
@@ -25,7 +26,7 @@ record Greeting(String process, long wallMs, PeerList peers, Generation generati
         if (words.length < 4) {
             throw new IllegalArgumentException("incomplete greeting");
         }
-        boolean isOld = words.length < 8;
+        boolean isOld = words.length < 9;
         return new Greeting(
                 words[0],
                 Long.parseLong(words[1]),
@@ -37,7 +38,7 @@ record Greeting(String process, long wallMs, PeerList peers, Generation generati
                                 ClusterIdentity.decode(words[5]),
                                 words[2],
                                 words[6],
-                                URLDecoder.decode(words[7], StandardCharsets.UTF_8)));
+                                URLDecoder.decode(words[7], StandardCharsets.UTF_8)), isOld || Boolean.parseBoolean(words[8]));
     }
 
     String encode() {
@@ -50,7 +51,7 @@ record Greeting(String process, long wallMs, PeerList peers, Generation generati
                 generation.encode(),
                 cluster().encode(),
                 holdings.secretMarks,
-                URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8));
+                URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8), Boolean.toString(isServing));
     }
 
     ClusterIdentity cluster() {

@@ -73,6 +73,15 @@ final class LocalView implements AutoCloseable {
         }
     }
 
+    boolean isPartlyServed() {
+        try {
+            ClusterReport report = observer().look();
+            return !report.isServed() && report.topology().shards().stream().anyMatch(shard -> report.state(shard).hasPrimary());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     private boolean isClusterServed() {
         try {
             return observer().look().isServed();

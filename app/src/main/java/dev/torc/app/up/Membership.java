@@ -19,6 +19,7 @@ final class Membership {
     private final LongSupplier wallMs;
     private PeerList peers;
     private Generation generation;
+    private boolean isServing;
 
     /** The peers that had data when they last answered. */
     private final Set<Peer> holders = new HashSet<>();
@@ -53,7 +54,7 @@ final class Membership {
     }
 
     synchronized Greeting greeting() {
-        return new Greeting(process, wallMs.getAsLong(), peers, generation, holdings.get());
+        return new Greeting(process, wallMs.getAsLong(), peers, generation, holdings.get(), isServing);
     }
 
     /** Learns of replacements and recoveries from another machine, and returns the reply to it. */
@@ -103,6 +104,10 @@ final class Membership {
             }
         }
         return null;
+    }
+
+    synchronized void announceServing(boolean serves) {
+        isServing = serves;
     }
 
     synchronized void advanceTo(Generation next) {

@@ -53,12 +53,18 @@ final class Notices {
      * @param text null if there is no problem
      * @return whether that is a change
      */
-    synchronized boolean problem(String topic, @Nullable String text) {
+    boolean problem(String topic, @Nullable String text) {
+        boolean hasChanged = quietProblem(topic, text);
+        if (hasChanged && text != null) {
+            log(text);
+        }
+        return hasChanged;
+    }
+
+    /** Like {@link #problem} without the log line, for what happens during every start. */
+    synchronized boolean quietProblem(String topic, @Nullable String text) {
         if (Objects.equals(text, text == null ? problems.remove(topic) : problems.put(topic, text))) {
             return false;
-        }
-        if (text != null) {
-            log(text);
         }
         try {
             UpDirectory.write(directory.problems(), MachineProblems.encode(problems.values()));

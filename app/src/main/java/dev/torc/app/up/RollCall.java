@@ -56,6 +56,14 @@ record RollCall(Greeting own, List<Answer> answers) {
                         + (skewMs > 0 ? " ahead of" : " behind") + " this machine's. Synchronize both with NTP";
     }
 
+    /** Returns the peers that agree with this machine, but serve no applications. */
+    List<Peer> idlePeers() {
+        return answers.stream()
+                .filter(answer -> answer.greeting() instanceof Greeting other && !other.isServing() && objection(answer).isEmpty())
+                .map(Answer::peer)
+                .toList();
+    }
+
     boolean mayStart() {
         if (!answers.stream().map(Answer::peer).toList().equals(own.peers().current()) || isOutvoted()) {
             return false;

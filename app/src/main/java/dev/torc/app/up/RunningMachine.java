@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.app.cluster.MachineProblems;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
@@ -82,13 +83,16 @@ final class RunningMachine implements AutoCloseable {
         }
         if (!isReady && arrival.isServing()) {
             isReady = true;
-            health.admitClients(true);
             notices.print("Ready at " + (tls == null ? "redis://" : "rediss://") + configuration.self()
                     + " with the password in " + configuration.directory().password());
         }
         if (isReady) {
             services.persist();
         }
+        health.admitClients(isReady || arrival.isPartlyServed());
+        membership.announceServing(isReady && services.listens(Part.PROXY));
+        List<Peer> idle = roll.idlePeers();
+        notices.quietProblem("idle", idle.isEmpty() ? null : MachineProblems.NOT_SERVING + idle + ".");
     }
 
     private void follow(RollCall roll) throws IOException {
@@ -156,6 +160,8 @@ final class RunningMachine implements AutoCloseable {
     @Override
     public void close() {
         health.admitClients(false);
+        membership.announceServing(false);
+        notices.problem("idle", null);
         notices.problem("sole", null);
         arrival.close();
         services.close();

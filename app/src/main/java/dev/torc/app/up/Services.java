@@ -1,6 +1,7 @@
 package dev.torc.app.up;
 
 import dev.torc.app.process.Supervisor;
+import dev.torc.coordination.LinkProbe;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -78,6 +79,11 @@ final class Services implements AutoCloseable {
 
     @Nullable InetSocketAddress adminAddress(Part part) {
         return running.get(part) instanceof Child child ? child.service.adminAddress() : null;
+    }
+
+    /** Whether a process has finished its start, which one in a crash loop never does. */
+    boolean listens(Part part) {
+        return adminAddress(part) instanceof InetSocketAddress admin && LinkProbe.of(admin.getHostString(), admin.getPort()) == LinkProbe.ACCEPTED;
     }
 
     /** Makes sure that one failing child no longer takes down the others. */

@@ -204,6 +204,14 @@ class MembershipTest {
     }
 
     @Test
+    void aPeerWithoutAWorkingProxyIsReported() {
+        Membership a = machine("a", "old");
+        a.announceServing(true);
+
+        assertThat(roll(a, machine("b", "old")).idlePeers()).containsExactly(peer("b"));
+    }
+
+    @Test
     void competingReplacementsConverge() {
         PeerList one = abc.replace(peer("c"), peer("d")).replace(peer("a"), peer("f"));
         PeerList other = abc.replace(peer("c"), peer("e"));

@@ -130,7 +130,7 @@ public final class IsolationWatch implements AutoCloseable {
     }
 
     /** SCAN names no key, so it does not depend on the other shards as {@code cluster-require-full-coverage} does. */
-    private static boolean works(RespClient client) {
+    private boolean works(RespClient client) {
         try {
             client.call("SCAN", "0", "MATCH", "torc:health", "COUNT", "1");
             return true;
@@ -139,10 +139,10 @@ public final class IsolationWatch implements AutoCloseable {
         }
     }
 
-    /** An error such as BUSY or NOPERM comes from a node that is reachable, and would be the same at another proxy. */
-    private static boolean isHarmless(IOException e) {
+    /** An error such as BUSY or NOPERM comes from a node that is reachable, and would be the same at another proxy. An outdated cluster secret is this proxy's own fault. */
+    private boolean isHarmless(IOException e) {
         return e instanceof ErrorReplyException error
-                && Stream.of("CLUSTERDOWN", "LOADING", "MASTERDOWN").noneMatch(error.text()::startsWith);
+                && Stream.of("CLUSTERDOWN", "LOADING", "MASTERDOWN").noneMatch(error.text()::startsWith) && (login.get().secret() == null || !error.text().matches("(WRONGPASS|NOAUTH).*"));
     }
 
     private void disconnect() {
