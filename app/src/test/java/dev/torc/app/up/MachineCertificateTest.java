@@ -63,7 +63,7 @@ class MachineCertificateTest {
         certificate.install(HOST, log::add);
 
         provide("of another ca");
-        options.authority = TestCertificates.shared().get("other ca").certificateFile();
+        options.authority = TestCertificates.shared().get("another ca").certificateFile();
 
         assertThatThrownBy(() -> certificate.renew(null)).hasMessageContaining("do not trust each other");
         assertThat(directory.tlsKeys()).content().startsWith(first);
