@@ -38,11 +38,16 @@ nav:
           - SQL: sql.md
   - Operations:
       - Deploy:
-          - Clusters: operations.md
+          - torc up: operations.md
+          - Separate services: separate-services.md
           - Kubernetes: kubernetes.md
           - Standalone replicas: replication.md
           - Regions: regions.md
           - Security: security.md
+      - Maintain:
+          - Managing a cluster: clusters.md
+          - The JVM: jvm.md
+          - Upgrading: upgrading.md
       - Store:
           - Persistence: persistence.md
           - Backups: backups.md

@@ -31,7 +31,7 @@ nodes:
     save ""
 
 managers:
-  # 3, or 1 to try things. Never change it by 1: see "From one manager to three" in docs/operations.md.
+  # 3, or 1 to try things. Never change it by 1: see "From one manager to three" in docs/separate-services.md.
   count: 3
   resources:
     requests: {cpu: 100m, memory: 768Mi}

@@ -135,10 +135,7 @@ class HostilePeersTest {
         }
     }
 
-    /**
-     * The managers' disks were lost. An operator restores them as docs/operations.md says, from before the last
-     * failover.
-     */
+    /** The managers' disks were lost. An operator restores them from a copy made before the last failover. */
     @Test
     void anOldCopyOfTheManagersDirectoryBringsEverythingBack() throws Exception {
         cluster.useNodeTimeout(SharedSettings.DEFAULT_TIMEOUT_MILLIS);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A cluster of a release is upgraded and taken back as docs/install.md says, while a client writes. */
+/** A cluster of a release is upgraded and taken back as docs/upgrading.md says, while a client writes. */
 @Large
 class RollingUpgradeTest {
     private static final List<String> MOVED = List.of("text", "list", "hash", "leased", "stream", "fields");
