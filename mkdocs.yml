@@ -48,6 +48,7 @@ nav:
           - Managing a cluster: clusters.md
           - The JVM: jvm.md
           - Upgrading: upgrading.md
+          - Changelog: CHANGELOG.md # added by the hooks
       - Store:
           - Persistence: persistence.md
           - Backups: backups.md

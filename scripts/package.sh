@@ -35,7 +35,7 @@ strictly() {
 
 copy_torc() {
     mkdir -p "$1/runtime" "$1/.mvn"
-    cp -R "$home/torc" "$home/torc.conf" "$home/LICENSE" "$home/THIRD-PARTY.md" "$home/docs" \
+    cp -R "$home/torc" "$home/torc.conf" "$home/LICENSE" "$home/THIRD-PARTY.md" "$home/CHANGELOG.md" "$home/docs" \
         "$home"/app/src/main/archive/* "$1"
     cp "$home/mvnw" "$1" # torc regions try fetches Kafka by Maven
     cp -R "$home/.mvn/wrapper" "$1/.mvn"
@@ -101,7 +101,7 @@ lay_out_deb() {
             >"usr/lib/systemd/system/$unit"
     done
     install -m 640 usr/lib/torc/torc.conf "$home"/scripts/debian/*.options etc/torc
-    mv usr/lib/torc/docs usr/lib/torc/THIRD-PARTY.md usr/share/doc/torc
+    mv usr/lib/torc/docs usr/lib/torc/THIRD-PARTY.md usr/lib/torc/CHANGELOG.md usr/share/doc/torc
     mv usr/lib/torc/LICENSE usr/share/doc/torc/copyright
     rm usr/lib/torc/*.service usr/lib/torc/torc.conf usr/lib/torc/README.md
 }
