@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Shows what a node timeout gives and risks, and prints the figures of docs/clusters.md. In all runs,
+ * Shows what a node timeout gives and risks, and prints the figures from docs/clusters.md. In all runs,
  * {@link Invariants} checks that two primaries never acknowledge writes together, and that no write is lost if writes
  * wait for a replica.
  */
