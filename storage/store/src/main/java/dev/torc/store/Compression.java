@@ -82,6 +82,9 @@ public final class Compression {
     /** Imports and hot values leave {@code maxmemory} divided by this free, so that they cause no eviction. */
     static final int HEADROOM_SHARE = 64;
 
+    /** A transaction or script cannot wait halfway, so what it decompresses may exceed the limit by this much. */
+    private static final long MAX_INFLATED_EXCESS_BYTES = 64 << 20;
+
     private static final int MAX_DICTIONARIES = 16;
     private static final int TICKS_PER_DECAY = 10;
 
@@ -507,7 +510,13 @@ public final class Compression {
 
     /** Whether data beyond the limit should be left to compression. A command still evicts as much as it adds. */
     boolean willRemoveExcess() {
-        return memory.usedBytes() <= toleratedBytes && hasBacklog();
+        return memory.usedBytes() <= toleratedBytes && hasBacklog()
+                || isInflated() && !memory.isShortOf(-MAX_INFLATED_EXCESS_BYTES) && hasPlainBacklog();
+    }
+
+    /** Like {@link #hasBacklog}, but without training and recompression that have yet to start. */
+    private boolean hasPlainBacklog() {
+        return inflation.isScanUrgent() || unfinished.get() > 0;
     }
 
     private long headroom() {

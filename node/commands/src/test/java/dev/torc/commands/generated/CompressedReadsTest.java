@@ -313,6 +313,35 @@ class CompressedReadsTest {
         assertThat(cache.run("hlen", "h1")).isEqualTo(":1\r\n");
     }
 
+    private void inflateBeyondTheLimit() {
+        memory.maxmemory(2 << 20);
+        for (int i = 0; i < 30; i++) {
+            cache.run("hset", "h:" + i, "data", "milk".repeat(30_000), "n", "0");
+            compression.drain();
+        }
+        settle();
+        assertThat(compression.stats().keys()).isEqualTo(30);
+        cache.run("multi");
+        for (int i = 0; i < 30; i++) {
+            cache.run("hset", "h:" + i, "n", "1");
+        }
+        cache.run("exec");
+        assertThat(memory.isShortOf(0)).isTrue();
+    }
+
+    @Test
+    void aTransactionOfSmallEditsEvictsNothing() {
+        inflateBeyondTheLimit();
+        Random random = new Random(1);
+        do {
+            cache.run("exists", "h:0");
+            memory.evictSome(100, cache.nowMs(), random::nextLong);
+        } while (compression.work(random::nextLong));
+
+        assertThat(cache.keyspace().size()).isEqualTo(30);
+        assertThat(memory.isShortOf(0)).isFalse();
+    }
+
     private void settle() {
         Random random = new Random(1);
         for (int steps = 0; compression.work(random::nextLong); steps++) {
