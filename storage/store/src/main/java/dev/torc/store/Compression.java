@@ -249,6 +249,12 @@ public final class Compression {
         if (toleratedBytes != 0 && keyspace.mayDelete()) {
             toleratedBytes = hasBacklog() ? Math.min(toleratedBytes, memory.usedBytes() + headroom()) : 0;
         }
+        if (isInflated() && memory.isShortOf(headroom())) { // writers are waiting, so training comes later
+            if (compressQueued(false)) {
+                return true;
+            }
+            inflation.queuesDrained();
+        }
         if (feedback.isTrainingDue()) {
             withCodec((dictionary, codec) -> train(dictionary, codec, random));
             return true;
@@ -256,6 +262,7 @@ public final class Compression {
         if (compressQueued(isSqueezing && recompression == null)) {
             return true;
         }
+        inflation.queuesDrained();
         if (recompression instanceof IndexCursor cursor) {
             recompression = advance(cursor, false);
             return true;
@@ -264,7 +271,6 @@ public final class Compression {
             squeeze = advance(cursor, true);
             return true;
         }
-        inflation.queuesDrained();
         return false;
     }
 
@@ -448,7 +454,7 @@ public final class Compression {
             return false;
         }
         inflation.recall();
-        return hasBacklog();
+        return hasPlainBacklog();
     }
 
     /** Compresses on the calling thread while a load or a replica's data exceeds the limit. */

@@ -213,6 +213,24 @@ class CompressionTest {
         }
     }
 
+    @Test
+    void writersDoNotWaitForTrainingOnceInflatedValuesAreCompressed() {
+        store.set(1, key(0), new byte[500_000], Record.NEVER, NOW);
+        write(1, 0, KEYS);
+        compression.drain();
+        keyspace.memory().maxmemory(keyspace.memory().usedBytesNow() + 1_000);
+        store.locked(
+                key(0), (partition, key) -> partition.compressed().inflate(1, key, partition.findDeadOrAlive(1, key)));
+        assertThat(compression.delaysWrite(100)).isTrue();
+
+        while (compression.delaysWrite(100)) {
+            compression.work(random::nextLong);
+        }
+
+        assertThat(compression.stats().trainings()).isZero();
+        assertThat(compression.hasBacklog()).isTrue();
+    }
+
     private void writePage(int number) {
         store.set(
                 1, key(number), StoreFixture.bytes(CachedRecords.json(1, number).repeat(200)), Record.NEVER, NOW);

@@ -4,6 +4,7 @@ import dev.torc.commands.call.AdmissionCheck;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.spec.AclCategory;
 import dev.torc.commands.call.spec.Trait;
 import dev.torc.store.Compression;
 import java.util.Objects;
@@ -25,7 +26,7 @@ record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) i
         if (isImport && compression.delaysImport(demand.memoryBytes())) {
             return awaitNextStep(call, compression);
         }
-        if (compression.isInflated() && demand.writes() && compression.delaysWrite(demand.memoryBytes())) {
+        if (compression.isInflated() && mayGrowOrInflate(call) && compression.delaysWrite(demand.memoryBytes())) {
             return awaitNextStep(call, compression);
         }
         if (compression.isForced()) {
@@ -36,6 +37,11 @@ record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) i
             return awaitNextStep(call, compression);
         }
         return call.spec().isWrite() ? Verdict.RUN : Verdict.RUN_REPEATS;
+    }
+
+    /** HDEL and JSON.DEL ask for no memory, but decompress their value. Commands on whole keys, like DEL, do not. */
+    private boolean mayGrowOrInflate(Call call) {
+        return demand.writes() && (mayGrow(call) || !call.spec().in(AclCategory.KEYSPACE));
     }
 
     private boolean mayGrow(Call call) {

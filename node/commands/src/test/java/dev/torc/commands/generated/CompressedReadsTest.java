@@ -342,6 +342,15 @@ class CompressedReadsTest {
         assertThat(memory.isShortOf(0)).isFalse();
     }
 
+    @Test
+    void deletingKeysDoesNotWaitForCompressionButDeletingFieldsDoes() {
+        inflateBeyondTheLimit();
+
+        assertThat(cache.run(cache.newClient(), "hdel", "h:1", "n")).doesNotContain(":1");
+        assertThat(cache.run("del", "h:0")).isEqualTo(":1\r\n");
+        assertThat(cache.run("flushall")).contains("OK");
+    }
+
     private void settle() {
         Random random = new Random(1);
         for (int steps = 0; compression.work(random::nextLong); steps++) {
