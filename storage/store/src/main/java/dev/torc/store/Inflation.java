@@ -13,6 +13,9 @@ final class Inflation {
     /** Deferring stops at this share of {@code maxmemory}, well before a shortage starts a scan. */
     private static final double MAX_FILL = 0.75;
 
+    /** Without {@code maxmemory}, deferring stops once values have grown by this much. */
+    private static final long MAX_GROWTH_BYTES = 64 << 20;
+
     private static final int MIN_SCAN_INTERVAL_SECONDS = 60;
 
     /** Bounds the average rate of periodic scans in a large keyspace. */
@@ -33,7 +36,9 @@ final class Inflation {
         KeyspaceMemory memory = keyspace.memory();
         return !isRecalled
                 && !keyspace.isHeld(Keyspace.Hold.LOADING)
-                && (memory.maxmemory() == 0 || memory.usedBytes() + moreBytes < memory.maxmemory() * MAX_FILL);
+                && (memory.maxmemory() == 0
+                        ? bytes.get() + moreBytes < MAX_GROWTH_BYTES
+                        : memory.usedBytes() + moreBytes < memory.maxmemory() * MAX_FILL);
     }
 
     void defer() {

@@ -351,6 +351,26 @@ class CompressedReadsTest {
         assertThat(cache.run("flushall")).contains("OK");
     }
 
+    @Test
+    void countingFieldsLeavesAHashCompressed() {
+        storeHashesAndDocument();
+        runOnBoth("hlen", "h3");
+
+        assertThat(compression.stats().keys()).isEqualTo(5);
+    }
+
+    @Test
+    void partialReadsTakeBoundedMemoryWithoutALimit() {
+        storeHashesAndDocument();
+        for (int i = 0; i < 90; i++) {
+            cache.run("copy", "page", "page:" + i);
+            compression.drain();
+            cache.run("getbit", "page:" + i, "7");
+        }
+
+        assertThat(memory.usedBytesNow()).isBetween(32L << 20, 75L << 20);
+    }
+
     private void settle() {
         Random random = new Random(1);
         for (int steps = 0; compression.work(random::nextLong); steps++) {

@@ -11,7 +11,6 @@ public final class Elements {
 
     /** HLEN, LLEN, SCARD and ZCARD. */
     public static void count(Call call, int type) {
-        call.values().expectPartialRead();
         Collection of = call.open(call.key(), type, Access.READ);
         call.reply().integer(of.count());
     }
