@@ -21,6 +21,9 @@ final class CompressionQueue {
     /** Hot values may take a partition's share of {@code maxmemory} divided by this. */
     private static final int HOT_SHARE = 16;
 
+    /** The longest string that servers below {@link FormatLevel#COMPRESSED_COLLECTIONS} compress. */
+    private static final int OLDER_MAX_LENGTH = (256 << 10) - 1;
+
     private final Compression compression;
     private final Partition partition;
     private final HotValues hot;
@@ -44,6 +47,9 @@ final class CompressionQueue {
 
     /** Whether values were passed over, and need a scan once the reason is gone. */
     private boolean hasSkipped;
+
+    /** Whether values were left plain for an older server. */
+    private boolean awaitsUpgrade;
 
     private volatile boolean hasWork;
 
@@ -125,7 +131,20 @@ final class CompressionQueue {
 
     boolean isPlainCandidate(long record) {
         return !Record.isCompressed(record)
-                && compression.takesLength(partition.compressed().compressibleLength(record));
+                && compression.takesLength(partition.compressed().compressibleLength(record))
+                && allServersCompress(record);
+    }
+
+    /** An older server would need more memory for a value that it cannot compress, and evict after a failover. */
+    private boolean allServersCompress(long record) {
+        boolean isAllowed = !hasOlderServers()
+                || Record.type(record) == Record.STRING && Record.stringLength(record) <= OLDER_MAX_LENGTH;
+        awaitsUpgrade |= !isAllowed;
+        return isAllowed;
+    }
+
+    private boolean hasOlderServers() {
+        return compression.keyspace.formatLimit() < FormatLevel.COMPRESSED_COLLECTIONS;
     }
 
     /** Needs no lock. */
@@ -204,6 +223,10 @@ final class CompressionQueue {
         probesLeft = PROBES_PER_TICK;
         long budget = compression.keyspace.memory().budgetFor(partition.memory().usedBytes());
         hot.limit(budget == 0 ? Long.MAX_VALUE : budget / HOT_SHARE);
+        if (awaitsUpgrade && !hasOlderServers()) {
+            awaitsUpgrade = false;
+            requestScan();
+        }
         if (decays || hot.isCrowded()) {
             hot.decay();
         }

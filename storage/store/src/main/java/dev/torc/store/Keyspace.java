@@ -72,6 +72,7 @@ public final class Keyspace {
     private volatile @Nullable Compression compression;
     private final CompressionNote compressionNote = new CompressionNote(this);
     private volatile boolean lacksZstd;
+    private volatile int formatLimit = FormatLevel.CURRENT;
     private Compression.Host compressionHost = Compression.Host.NONE;
     private volatile @Nullable SlotSet keptSlots;
     private WholeDatabases whole = WholeDatabases.NONE;
@@ -262,6 +263,15 @@ public final class Keyspace {
             }
         }
         return compression;
+    }
+
+    /** Sets the lowest {@link FormatLevel} among the servers that may have to hold this data. Takes no lock. */
+    public void formatLimit(int level) {
+        formatLimit = level;
+    }
+
+    int formatLimit() {
+        return formatLimit;
     }
 
     CompressionNote compressionNote() {

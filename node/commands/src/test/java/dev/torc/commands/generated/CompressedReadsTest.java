@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.commands.CommandFixture;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.formats.FormatLimit;
+import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.store.Compression;
+import dev.torc.store.FormatLevel;
 import dev.torc.store.KeyspaceMemory;
 import dev.torc.store.eviction.EvictionPolicy;
 import java.util.List;
@@ -369,6 +372,22 @@ class CompressedReadsTest {
         }
 
         assertThat(memory.usedBytesNow()).isBetween(32L << 20, 75L << 20);
+    }
+
+    @Test
+    void onlyShortStringsAreCompressedUntilAnOlderReplicaIsUpgraded() {
+        OlderServers older = OlderServers.of(cache.server());
+        older.replicas(new FormatLimit(FormatLevel.COMPRESSED_COLLECTIONS - 1, "a replica"));
+        cache.run("set", "short", "s".repeat((256 << 10) - 1));
+        cache.run("set", "long", "s".repeat(256 << 10));
+        cache.run("hset", "hash", "data", "tea".repeat(300));
+        compression.drain();
+        assertThat(compression.stats().keys()).isOne();
+
+        older.replicas(FormatLimit.NONE);
+        compression.tick();
+        compression.drain();
+        assertThat(compression.stats().keys()).isEqualTo(3);
     }
 
     private void settle() {

@@ -54,6 +54,7 @@ public final class OlderServers {
     private void combine() {
         limit = replicas.lower(nodes);
         server.featureSwitched();
+        server.keyspace().formatLimit(limit.level());
         server.keyspace().notes().mustFitOlderServers(limit.level() < FormatLevel.ROOM_FOR_NOTES);
     }
 }
