@@ -77,7 +77,7 @@ final class ShardNotes implements RdbWalk.Visitor {
     public void entry(RdbReader reader) {
         if (isOwn.test(DatabaseKey.of(reader.db(), reader.key().toArray()))) {
             dumpedKeys++;
-            plainBytes += (long) reader.key().length() + reader.value().length();
+            plainBytes += reader.key().length() + reader.valueBytes();
         }
         lastDatabase = Math.max(lastDatabase, reader.db());
     }

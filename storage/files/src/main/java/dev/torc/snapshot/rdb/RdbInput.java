@@ -21,6 +21,9 @@ public abstract class RdbInput {
 
     boolean starved;
 
+    /** Adds up the plain lengths of the strings that are read, except integers. */
+    long stringBytes;
+
     RdbInput() {}
 
     /** Returns the offset in the file at which the next item starts. */
@@ -130,6 +133,7 @@ public abstract class RdbInput {
                 if (has(stored)) {
                     into.compressed(at, (int) stored, (int) length, start);
                     at += stored;
+                    stringBytes += length;
                 }
             }
             default -> {
@@ -141,6 +145,7 @@ public abstract class RdbInput {
                 if (has(length)) {
                     into.plain(at, (int) length);
                     at += length;
+                    stringBytes += length;
                 }
             }
         }

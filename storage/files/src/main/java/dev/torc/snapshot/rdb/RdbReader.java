@@ -76,6 +76,7 @@ public final class RdbReader extends RdbInput {
     private long collection;
     private long module;
     private long moduleBytes;
+    private long valueBytes;
     private long behind;
     private long expireAtMs;
     private long idleSeconds;
@@ -360,7 +361,9 @@ public final class RdbReader extends RdbInput {
     private void readValue() {
         collection = at;
         activeTimes = 0;
+        stringBytes = 0;
         passValue();
+        valueBytes = stringBytes;
         valueEnd = at;
     }
 
@@ -654,6 +657,11 @@ public final class RdbReader extends RdbInput {
     /** Returns the length of all strings of the entry's module value, once decompressed. */
     public long moduleBytes() {
         return moduleBytes;
+    }
+
+    /** Returns the approximate plain length of the entry's value, whatever its type. */
+    public long valueBytes() {
+        return Math.max(valueBytes, valueEnd - collection);
     }
 
     /** Returns the entry's expiry time in Unix milliseconds, or {@link #NONE}. */
