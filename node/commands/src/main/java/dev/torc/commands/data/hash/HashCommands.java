@@ -103,6 +103,7 @@ public final class HashCommands {
     }
 
     private static void getSeveral(Call call) {
+        call.values().expectPartialRead();
         Collection hash = read(call);
         call.reply().array(call.count() - 2);
         for (int i = 2; i < call.count(); i++) {

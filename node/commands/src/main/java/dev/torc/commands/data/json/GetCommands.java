@@ -29,15 +29,19 @@ final class GetCommands {
     static void get(Call call, Documents documents) {
         if (call.count() == 2 || call.count() == 3 && !call.is(2, "noescape") && !takesValue(call, 2)) {
             JsonPath path = documents.path(2);
-            if (!path.isRoot()) {
-                call.values().expectPartialRead();
-            }
+            expectRead(call, path);
             Document document = read(call, documents);
             if (document != null) {
                 replyText(call, documents, document, path, Layout.COMPACT);
             }
         } else {
             getWithOptions(call, documents);
+        }
+    }
+
+    private static void expectRead(Call call, JsonPath path) {
+        if (!path.isRoot()) {
+            call.values().expectPartialRead();
         }
     }
 
@@ -63,6 +67,7 @@ final class GetCommands {
                 format = ReplyFormat.parse(call, ++i, "string");
             } else if (!call.is(i, "noescape")) {
                 isLegacy &= documents.path(i).isLegacy();
+                expectRead(call, documents.path(i));
                 paths.add(i);
             }
         }
@@ -141,6 +146,7 @@ final class GetCommands {
     static void mGet(Call call, Documents documents) {
         int keys = call.count() - 2;
         JsonPath path = documents.path(keys + 1);
+        expectRead(call, path);
         call.reply().array(keys);
         for (int i = 1; i <= keys; i++) {
             Key key = call.key(i);
