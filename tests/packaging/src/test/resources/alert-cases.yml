@@ -31,6 +31,20 @@ tests:
           - exp_labels: {severity: warning, job: torc-proxy, instance: p}
             exp_annotations: {summary: Proxy p is not responding}
 
+  - name: one machine of torc up stays unready, and one only restarts
+    interval: 1m
+    input_series:
+      - {series: 'torc_machine_ready{job="torc", instance="a"}', values: '1x4 0x5'}
+      - {series: 'torc_machine_problems{job="torc", instance="a"}', values: '0x4 2x5'}
+      - {series: 'torc_machine_ready{job="torc", instance="b"}', values: '1x7 0 1'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: TorcMachineUnhealthy}
+      - eval_time: 9m
+        alertname: TorcMachineUnhealthy
+        exp_alerts:
+          - exp_labels: {severity: warning, job: torc, instance: a}
+            exp_annotations: {summary: "a has a problem: run torc cluster status there"}
+
   - name: one manager is down, one is cut off, and one decides
     interval: 1m
     input_series:

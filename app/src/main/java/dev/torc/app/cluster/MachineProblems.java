@@ -33,7 +33,8 @@ public final class MachineProblems {
         int wanted = report.size() instanceof Size size ? Math.min(size.replicas(), defaultReplicas) : defaultReplicas;
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
-        return lacksManagers || read().stream().anyMatch(problem -> problem.startsWith(NOT_SERVING))
+        return lacksManagers
+                        || read().stream().anyMatch(problem -> problem.startsWith(NOT_SERVING))
                         || report.topology().shards().stream()
                                 .anyMatch(shard -> shard.replicas().size() < wanted)
                 ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))

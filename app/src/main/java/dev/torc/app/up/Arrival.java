@@ -44,7 +44,9 @@ final class Arrival implements AutoCloseable {
         return isServing;
     }
 
-    /** Whether only some shards have a primary. Other machines serve no more then, so this one must not stay unready. */
+    /**
+     * Whether only some shards have a primary. Other machines serve no more then, so this one must not stay unready.
+     */
     boolean isPartlyServed() {
         return isPartlyServed;
     }

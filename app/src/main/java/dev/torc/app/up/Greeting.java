@@ -11,7 +11,8 @@ import java.nio.charset.StandardCharsets;
  * @param process a random ID, by which a machine behind NAT recognizes itself
  * @param isServing whether its proxy has been ready, and still runs
  */
-record Greeting(String process, long wallMs, PeerList peers, Generation generation, Holdings holdings, boolean isServing) {
+record Greeting(
+        String process, long wallMs, PeerList peers, Generation generation, Holdings holdings, boolean isServing) {
     /**
      * What a machine has in its files.
      *
@@ -38,7 +39,8 @@ record Greeting(String process, long wallMs, PeerList peers, Generation generati
                                 ClusterIdentity.decode(words[5]),
                                 words[2],
                                 words[6],
-                                URLDecoder.decode(words[7], StandardCharsets.UTF_8)), isOld || Boolean.parseBoolean(words[8]));
+                                URLDecoder.decode(words[7], StandardCharsets.UTF_8)),
+                isOld || Boolean.parseBoolean(words[8]));
     }
 
     String encode() {
@@ -51,7 +53,8 @@ record Greeting(String process, long wallMs, PeerList peers, Generation generati
                 generation.encode(),
                 cluster().encode(),
                 holdings.secretMarks,
-                URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8), Boolean.toString(isServing));
+                URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8),
+                Boolean.toString(isServing));
     }
 
     ClusterIdentity cluster() {

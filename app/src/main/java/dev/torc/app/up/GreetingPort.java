@@ -128,8 +128,7 @@ final class GreetingPort implements AutoCloseable {
             String nonces = sendNonce(socket) + readNonce(socket);
             sendSigned(socket, secret, "call " + nonces, own);
             Greeting heard = readSigned(socket, secret, "reply " + nonces);
-            return new Answer(
-                    peer, heard, localHost, heard == null ? Answer.OTHER_SECRET : "");
+            return new Answer(peer, heard, localHost, heard == null ? Answer.OTHER_SECRET : "");
         } catch (UnknownHostException _) {
             return Answer.failed(peer, Answer.UNKNOWN_NAME);
         } catch (IOException | IllegalArgumentException e) {
@@ -140,7 +139,11 @@ final class GreetingPort implements AutoCloseable {
                         "port " + peer.greetingPort() + " is unreachable (" + reason
                                 + "). Start 'torc up' there, and check the firewall");
             }
-            return new Answer(peer, null, localHost, "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
+            return new Answer(
+                    peer,
+                    null,
+                    localHost,
+                    "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
                             + (tls == null
                                     ? "Does it use TLS, unlike this machine?"
                                     : "All machines need TLS, with certificates that name them and allow client and server authentication"));

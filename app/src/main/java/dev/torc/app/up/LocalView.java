@@ -76,7 +76,9 @@ final class LocalView implements AutoCloseable {
     boolean isPartlyServed() {
         try {
             ClusterReport report = observer().look();
-            return !report.isServed() && report.topology().shards().stream().anyMatch(shard -> report.state(shard).hasPrimary());
+            return !report.isServed()
+                    && report.topology().shards().stream()
+                            .anyMatch(shard -> report.state(shard).hasPrimary());
         } catch (IOException _) {
             return false;
         }

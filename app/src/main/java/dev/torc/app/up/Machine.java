@@ -212,8 +212,7 @@ final class Machine {
         if (!data.isInCluster() || seat(roll).isEmpty()) {
             Order.RECOVER.refuse(directory, "run this on a machine that is in --peers and has the cluster's data");
         } else if (!roll.hasLostQuorum() || roll.isOutvoted()) {
-            Order.RECOVER.refuse(
-                    directory, RecoverCommand.NOT_NEEDED);
+            Order.RECOVER.refuse(directory, RecoverCommand.NOT_NEEDED);
         }
         return Stream.of(Order.values()).anyMatch(order -> order.isPending(directory));
     }

@@ -69,8 +69,9 @@ final class MachineCertificate {
                     + " Pass a public CA's certificate as --tls-public-cert");
         }
         if (!installed.isEmpty() && !trustEachOther(options.certificate, options.key, options.authority)) {
-            throw new IOException("the new files and the running machines do not trust each other. To change the CA, add the"
-                    + " new one to --tls-ca everywhere, then renew the certificates, and then remove the old one");
+            throw new IOException(
+                    "the new files and the running machines do not trust each other. To change the CA, add the"
+                            + " new one to --tls-ca everywhere, then renew the certificates, and then remove the old one");
         }
         if (!content.equals(read(options.certificate, options.key, options.authority))) {
             throw new IOException("the TLS files changed while they were checked");
@@ -82,8 +83,10 @@ final class MachineCertificate {
 
     /** Compares new files with the installed ones, which stand in for the peers' unless they have expired. */
     private boolean trustEachOther(Path certificate, Path key, Path authority) {
-        TlsConfig asPeersSeeIt = TlsConfig.of(certificate, key).withClients(TlsConfig.ClientCertificates.YES, directory.tlsTrusted());
-        return TrialHandshake.failure(asPeersSeeIt, null) == null && failure(directory.tlsKeys(), authority, null) == null
+        TlsConfig asPeersSeeIt =
+                TlsConfig.of(certificate, key).withClients(TlsConfig.ClientCertificates.YES, directory.tlsTrusted());
+        return TrialHandshake.failure(asPeersSeeIt, null) == null
+                        && failure(directory.tlsKeys(), authority, null) == null
                 || failure(directory.tlsKeys(), directory.tlsTrusted(), null) != null;
     }
 

@@ -97,10 +97,14 @@ final class Membership {
     synchronized @Nullable String reservation(RollCall roll) {
         for (Answer answer : roll.own().cluster().hasData() ? List.<Answer>of() : roll.answers()) {
             if (answer.greeting() instanceof Greeting other && other.cluster().matches(left)) {
-                return "Waiting for " + answer.peer() + " to rejoin too. To return to its cluster, restart 'torc up' here.";
+                return "Waiting for " + answer.peer()
+                        + " to rejoin too. To return to its cluster, restart 'torc up' here.";
             }
-            if (answer.greeting() == null && holders.contains(answer.peer()) && roll.clusterToJoin().isEmpty()) {
-                return "Waiting for " + answer.peer() + ", which has data. To start empty instead, restart 'torc up' here.";
+            if (answer.greeting() == null
+                    && holders.contains(answer.peer())
+                    && roll.clusterToJoin().isEmpty()) {
+                return "Waiting for " + answer.peer()
+                        + ", which has data. To start empty instead, restart 'torc up' here.";
             }
         }
         return null;

@@ -44,7 +44,8 @@ enum Order {
             Work.pause(POLL_MS, TimeUnit.MILLISECONDS);
         }
         if (Files.notExists(answerFile(directory))) {
-            throw new IOException("'torc up' cannot write its answer. Check its log and the free space in " + directory.root());
+            throw new IOException(
+                    "'torc up' cannot write its answer. Check its log and the free space in " + directory.root());
         }
         String answer = TextFile.read(answerFile(directory)).utf8().strip();
         if (!answer.startsWith(DONE)) {

@@ -42,7 +42,8 @@ public final class RecoverCommand extends MachineCommand {
     void run(UpDirectory directory) throws IOException {
         if (directory.peers().orElse(null) instanceof PeerList peers
                 && Files.exists(directory.managerPassword())
-                && new ServerCensus(managers(directory)).missing().size() < directory.generation().voters(peers).majority()) {
+                && new ServerCensus(managers(directory)).missing().size()
+                        < directory.generation().voters(peers).majority()) {
             throw new IOException(NOT_NEEDED);
         }
         confirm(
@@ -63,16 +64,12 @@ public final class RecoverCommand extends MachineCommand {
         TlsFiles tls = Files.exists(directory.tlsKeys())
                 ? TlsFiles.ofOptions("--", directory.tlsKeys(), directory.tlsTrusted())
                 : null;
-        return
-                new CoordinationSettings(
-                        directory
-                                .generation()
-                                .voters(directory.peers().orElseThrow())
-                                .managers(),
-                        "torc",
-                        NodeAccess.firstLine(directory.managerPassword()),
-                        tls,
-                        CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
+        return new CoordinationSettings(
+                directory.generation().voters(directory.peers().orElseThrow()).managers(),
+                "torc",
+                NodeAccess.firstLine(directory.managerPassword()),
+                tls,
+                CoordinationSettings.DEFAULT_TIMEOUT_MILLIS);
     }
 
     /** Lets each waiting shard continue with its running nodes. Returns whether no such shard is left. */
@@ -99,7 +96,9 @@ public final class RecoverCommand extends MachineCommand {
                 Long.MAX_VALUE);
     }
 
-    /** Whether a node has reported from each machine that still runs {@code torc up}. Any of them may have newer data. */
+    /**
+     * Whether a node has reported from each machine that still runs {@code torc up}. Any of them may have newer data.
+     */
     private static boolean haveSurvivorsReported(ClusterReport report) {
         Set<String> reported = report.nodes().stream()
                 .filter(node -> report.pulses().get(node.id()) instanceof Pulse pulse && pulse.coordinated())

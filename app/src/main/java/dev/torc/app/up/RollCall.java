@@ -59,7 +59,9 @@ record RollCall(Greeting own, List<Answer> answers) {
     /** Returns the peers that agree with this machine, but serve no applications. */
     List<Peer> idlePeers() {
         return answers.stream()
-                .filter(answer -> answer.greeting() instanceof Greeting other && !other.isServing() && objection(answer).isEmpty())
+                .filter(answer -> answer.greeting() instanceof Greeting other
+                        && !other.isServing()
+                        && objection(answer).isEmpty())
                 .map(Answer::peer)
                 .toList();
     }
@@ -82,7 +84,10 @@ record RollCall(Greeting own, List<Answer> answers) {
     /** Whether most voters are gone. One that only disagrees, for example about the secret, may be serving. */
     boolean hasLostQuorum() {
         PeerList voters = own.generation().voters(own.peers());
-        return answers.stream().filter(answer -> voters.idOf(answer.peer()) != 0 && answer.isAlive()).count() < voters.majority();
+        return answers.stream()
+                        .filter(answer -> voters.idOf(answer.peer()) != 0 && answer.isAlive())
+                        .count()
+                < voters.majority();
     }
 
     /** Whether a peer runs version 1.1, which does not say whether it has data. */

@@ -83,7 +83,8 @@ final class Services implements AutoCloseable {
 
     /** Whether a process has finished its start, which one in a crash loop never does. */
     boolean listens(Part part) {
-        return adminAddress(part) instanceof InetSocketAddress admin && LinkProbe.of(admin.getHostString(), admin.getPort()) == LinkProbe.ACCEPTED;
+        return adminAddress(part) instanceof InetSocketAddress admin
+                && LinkProbe.of(admin.getHostString(), admin.getPort()) == LinkProbe.ACCEPTED;
     }
 
     /** Makes sure that one failing child no longer takes down the others. */

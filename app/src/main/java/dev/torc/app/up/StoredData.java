@@ -104,8 +104,9 @@ final class StoredData {
         // A dump may be newer than the journal and still lack the writes that arrived while it was saved.
         if (newest.equals(dump) && Files.exists(journal) && !filesIn(journal).isEmpty() && !isRedisAof(journal)) {
             if (lastChange(dump).toMillis() - lastChange(journal).toMillis() > SAME_RUN_MS) {
-                throw new IOException(dump + " is newer than " + journal + ", but either may be the current one. Move the"
-                        + " dump away if the server ran with 'appendonly yes', and otherwise the journal");
+                throw new IOException(
+                        dump + " is newer than " + journal + ", but either may be the current one. Move the"
+                                + " dump away if the server ran with 'appendonly yes', and otherwise the journal");
             }
             return journal;
         }

@@ -65,7 +65,8 @@ class CredentialsTest {
                     PEERS,
                     Generation.FIRST,
                     new Greeting.Holdings(
-                            ClusterIdentity.NONE, credentials.passwordMark(), credentials.secretMarks(), "/d"), true);
+                            ClusterIdentity.NONE, credentials.passwordMark(), credentials.secretMarks(), "/d"),
+                    true);
         }
 
         void step() throws IOException {

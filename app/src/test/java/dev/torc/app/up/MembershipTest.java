@@ -177,7 +177,8 @@ class MembershipTest {
     @Test
     void peersWithAnotherSecretAreNotLost() {
         Membership a = machine("a", "old");
-        RollCall roll = a.hearAll(List.of(answer(a), new Answer(peer("b"), null, "a", Answer.OTHER_SECRET), withoutC.getLast()));
+        RollCall roll = a.hearAll(
+                List.of(answer(a), new Answer(peer("b"), null, "a", Answer.OTHER_SECRET), withoutC.getLast()));
 
         assertThat(roll.mayStart()).isFalse();
         assertThat(roll.hasLostQuorum()).isFalse();
@@ -200,7 +201,8 @@ class MembershipTest {
         a.leave(ClusterIdentity.decode("new"));
 
         assertThat(a.reservation(roll(a, machine("b", "new")))).contains("b:6379 to rejoin too");
-        assertThat(a.reservation(roll(a, machine("b", ""), machine("c", "old")))).isNull();
+        assertThat(a.reservation(roll(a, machine("b", ""), machine("c", "old"))))
+                .isNull();
     }
 
     @Test

@@ -139,10 +139,14 @@ public final class IsolationWatch implements AutoCloseable {
         }
     }
 
-    /** An error such as BUSY or NOPERM comes from a node that is reachable, and would be the same at another proxy. An outdated cluster secret is this proxy's own fault. */
+    /**
+     * An error such as BUSY or NOPERM comes from a node that is reachable, and would be the same at another proxy. An
+     * outdated cluster secret is this proxy's own fault.
+     */
     private boolean isHarmless(IOException e) {
         return e instanceof ErrorReplyException error
-                && Stream.of("CLUSTERDOWN", "LOADING", "MASTERDOWN").noneMatch(error.text()::startsWith) && (login.get().secret() == null || !error.text().matches("(WRONGPASS|NOAUTH).*"));
+                && Stream.of("CLUSTERDOWN", "LOADING", "MASTERDOWN").noneMatch(error.text()::startsWith)
+                && (login.get().secret() == null || !error.text().matches("(WRONGPASS|NOAUTH).*"));
     }
 
     private void disconnect() {
