@@ -60,6 +60,13 @@ class SettingProblemsTest {
     }
 
     @Test
+    void aReplicaWithoutALimitHasRoom() {
+        List<NodeSettings> all = List.of(holding900Mb(A, 0, 0), holding900Mb(B, 0, 0));
+
+        assertThat(Successor.among(A, List.of(B), all).warning()).isEmpty();
+    }
+
+    @Test
     void aFailoverPrefersAReplicaWithRoomAndOtherwiseWarns() {
         for (NodeSettings small : List.of(holding900Mb(B, 1000, 400), holding900Mb(B, 400, 0))) {
             List<NodeSettings> all = List.of(holding900Mb(A, 1000, 1000), small, holding900Mb(C, 1000, 2000));

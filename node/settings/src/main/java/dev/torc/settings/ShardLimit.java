@@ -16,7 +16,7 @@ public final class ShardLimit {
 
     /** Whether a node's capacity suffices for a limit. Either is 0 if there is none. */
     public static boolean fits(long limitBytes, long capacityBytes) {
-        return capacityBytes == 0 || limitBytes <= withTolerance(capacityBytes);
+        return capacityBytes == 0 || limitBytes - capacityBytes <= capacityBytes / TOLERANCE_DIVISOR;
     }
 
     /**
