@@ -10,6 +10,7 @@ import dev.torc.settings.Settings;
 import dev.torc.terminal.CommandGroup;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.TextTable;
+import dev.torc.text.Plural;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ final class ConfigCommands extends CommandGroup {
                     row.name,
                     SettingProblems.quoted(row.value),
                     row.source(),
-                    row.nodes.size() > 3 ? row.nodes.size() + " nodes" : String.join(", ", row.nodes)));
+                    row.nodes.size() > 3 ? Plural.of(row.nodes.size(), "node") : String.join(", ", row.nodes)));
             table.lines().forEach(terminal::println);
         }
     }
