@@ -48,11 +48,11 @@
  *
  * memcached: clients that speak memcached's protocol
  *   shared  MemcachedClient MemcachedDispatcher
- *   uses    loop connection routing requests
+ *   uses    loop connection routing requests local
  *
  * local: commands that the proxy answers itself
- *   shared  LocalCommands
- *   own     Logins SelectCommand InfoText ProxySlowLog ProxyCall
+ *   shared  LocalCommands Logins
+ *   own     SelectCommand InfoText ProxySlowLog ProxyCall
  *   own     ClientCommand ClientListing KillCommand UnblockCommand
  *   uses    loop connection routing requests transactions pubsub tracking statistics
  *
