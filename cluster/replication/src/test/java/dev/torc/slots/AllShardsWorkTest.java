@@ -103,13 +103,8 @@ class AllShardsWorkTest {
         CompletableFuture<Void> busy = new CompletableFuture<>();
         CompletableFuture<Void> free = new CompletableFuture<>();
         try (TwoShards two = new TwoShards(directory, "event-loops 2");
-                TestClient one = two.connect(0);
-                TestClient other = two.connect(0)) {
+                TestClient onSecondLoop = connectToSecondLoop(two)) {
             two.catchUp(0);
-            long id = Long.parseLong(one.ask("client id").substring(1));
-            assertThat(other.ask("ping")).isEqualTo("+PONG");
-            Client ofOne = two.server(0).state().clients().get(id);
-            TestClient onSecondLoop = ofOne.connection().loopNumber() == 1 ? one : other;
             two.server(0).transport().loops().getFirst().execute(() -> {
                 busy.complete(null);
                 free.join();
@@ -120,6 +115,19 @@ class AllShardsWorkTest {
             } finally {
                 free.complete(null);
             }
+        }
+    }
+
+    /** A connection goes to the loop with the fewest, and the other shard's links count too, whenever they arrive. */
+    private static TestClient connectToSecondLoop(TwoShards two) throws IOException {
+        TestClient client = two.connect(0);
+        long id = Long.parseLong(client.ask("client id").substring(1));
+        Client session = two.server(0).state().clients().get(id);
+        if (session.connection().loopNumber() == 1) {
+            return client;
+        }
+        try (client) {
+            return connectToSecondLoop(two);
         }
     }
 
