@@ -526,6 +526,11 @@ public final class ReplicationNode implements ServerReplication {
     }
 
     @Override
+    public boolean isLost(long epoch, long position) {
+        return new Position(epoch, position).isLostIn(epochs());
+    }
+
+    @Override
     public Reached awaitPosition(Client client, String text, long timeoutMs) {
         Position position;
         try {

@@ -15,6 +15,7 @@ import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.server.admin.AdminServer;
+import dev.torc.server.hosting.LocalHosting;
 import dev.torc.server.session.ClientEviction;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.server.session.SessionFactory;
@@ -381,6 +382,10 @@ public final class TorcServer implements AutoCloseable {
 
     /** Returns what makes a client of a new connection. */
     public HandlerFactory sessions() {
+        return sessions;
+    }
+
+    public LocalHosting hosting() {
         return sessions;
     }
 

@@ -96,7 +96,12 @@ public final class KeyspaceEventsSetting extends Setting<Integer> {
     }
 
     @Override
+    public String exactText() {
+        return letters(value(), LETTERS.indexOf('n'));
+    }
+
+    @Override
     void rewrite(Rewriter rewriter) {
-        rewriter.line(name(), QuotedWords.quote(letters(value(), LETTERS.indexOf('n'))), !isDefault());
+        rewriter.line(name(), QuotedWords.quote(exactText()), !isDefault());
     }
 }

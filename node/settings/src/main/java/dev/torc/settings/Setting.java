@@ -151,6 +151,11 @@ public abstract class Setting<V> {
         return QuotedWords.quote(text(defaultValue));
     }
 
+    /** Returns the text with which CONFIG SET restores the value, even where CONFIG GET hides a part of it. */
+    public String exactText() {
+        return text();
+    }
+
     /** Writes this setting's lines into a rewritten file. */
     void rewrite(Rewriter rewriter) {
         rewriter.line(name(), text(), !isDefault());

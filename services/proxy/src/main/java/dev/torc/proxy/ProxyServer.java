@@ -13,6 +13,7 @@ import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
 import dev.torc.server.KeylessProcess;
 import dev.torc.server.Serving;
+import dev.torc.server.TorcServer;
 import dev.torc.server.admin.AdminServer;
 import dev.torc.server.session.NetworkMemory;
 import dev.torc.topology.SharedSettings;
@@ -30,9 +31,11 @@ import dev.torc.transport.TransportConfig;
 import dev.torc.transport.Transports;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,6 +60,11 @@ public final class ProxyServer implements AutoCloseable {
     private final Map<EventLoop, ClientLoop> loops = new ConcurrentHashMap<>();
     private final ProxyState state;
     private final Transport transport;
+
+    /** The node whose event loops serve this proxy, or null if it has its own. */
+    private final @Nullable TorcServer node;
+
+    private final List<Integer> divertedTlsPorts = new ArrayList<>();
     private final @Nullable Listener plain;
     private final @Nullable Listener encrypted;
     private volatile @Nullable Listener memcached;
@@ -75,7 +83,14 @@ public final class ProxyServer implements AutoCloseable {
      */
     public ProxyServer(String version, ProxySettings settings, Function<Consumer<Placement>, TopologySource> source)
             throws IOException {
+        this(version, settings, source, null);
+    }
+
+    /** @param node a started server whose event loops serve the clients, or null. Close it before the proxy */
+    public ProxyServer(String version, ProxySettings settings, Function<Consumer<Placement>, TopologySource> source, @Nullable TorcServer node)
+            throws IOException {
         this.settings = settings;
+        this.node = node;
         budget = new NetworkMemory.Budget(settings.memoryBytes());
         state = new ProxyState(settings.clients(), this::suspectTopology);
         state.budgets().memory(settings.memoryBytes());
@@ -84,7 +99,13 @@ public final class ProxyServer implements AutoCloseable {
         users = new AskedUsers(login(settings), state::placement, state.users()::haveClients, state::users);
         state.users().source(users::ask);
         TransportConfig config = new TransportConfig(settings.loops(), THREADS, true, this::open, this::housekeeping);
-        transport = Transports.choose(config);
+        transport = node == null ? Transports.choose(config) : node.transport();
+        if (node != null) {
+            state.localNode(node.hosting());
+            for (EventLoop loop : transport.loops()) {
+                CompletableFuture.runAsync(() -> repeat(housekeeping(loop), loop), loop).join();
+            }
+        }
         useCertificates();
         plain = listen(settings.port(), false);
         encrypted = listen(settings.tlsPort(), true);
@@ -93,7 +114,9 @@ public final class ProxyServer implements AutoCloseable {
         if (first != null) {
             state.process(new KeylessProcess(version, new Serving(transport, THREADS, pages, budget), first));
         }
-        transport.start();
+        if (node == null) {
+ transport.start();
+}
         moveTo(topology.first()); // passes the topology to the event loops too
         admin = settings.adminPort() == 0
                 ? null
@@ -124,11 +147,16 @@ public final class ProxyServer implements AutoCloseable {
     }
 
     private void useCertificates() throws IOException {
-        if (settings.tls() != null) {
-            transport.tls().serve(settings.tls());
+        if (settings.tls() instanceof TlsConfig tls) {
+            if (node == null) {
+                transport.tls().serve(tls);
+            }
+            for (int port : divertedTlsPorts) {
+                transport.tls().serve(port, tls);
+            }
         }
         if (settings.nodeTls() != null) {
-            transport.tls().connectWith(settings.nodeTls());
+            transport.tls().connectWith(node == null ? settings.nodeTls() : node.outgoingTls());
         }
     }
 
@@ -142,6 +170,9 @@ public final class ProxyServer implements AutoCloseable {
     private @Nullable Listener listen(int port, boolean tls) throws IOException {
         if (port == 0) {
             return null;
+        }
+        if (node != null) {
+            divert(node, port, tls);
         }
         Listener first = listen(addresses().getFirst(), Math.max(0, port), tls);
         for (BindAddress address : addresses().stream().skip(1).toList()) {
@@ -158,6 +189,21 @@ public final class ProxyServer implements AutoCloseable {
 
     private Listener listen(BindAddress address, int port, boolean tls) throws IOException {
         return transport.listen(new Endpoint.Tcp(address.resolve(), port, BACKLOG, KEEP_ALIVE_SECONDS, tls));
+    }
+
+    private void divert(TorcServer from, int port, boolean tls) throws IOException {
+        if (port < 0) {
+            throw new IOException("a proxy inside a node needs fixed ports");
+        }
+        from.hosting().divert(port, this::open);
+        if (tls) {
+            divertedTlsPorts.add(port);
+            useCertificates();
+        }
+    }
+
+    private static void repeat(LoopTask task, EventLoop loop) {
+        loop.schedule(() -> repeat(task, loop), task.run(loop.turnStartNs()));
     }
 
     private LoopTask housekeeping(EventLoop loop) {

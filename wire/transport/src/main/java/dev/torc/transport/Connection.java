@@ -66,6 +66,11 @@ public interface Connection {
      */
     void wake();
 
+    /** Lets another handler serve the next turn, without a call to the current one. Not within a turn. */
+    default void replaceHandler(ConnectionHandler next) {
+        throw new UnsupportedOperationException("only sockets can change their handler");
+    }
+
     /**
      * Sends {@code bytes} if the socket takes them at once, for a connection that {@link HandlerFactory#open} is about
      * to refuse. Does nothing under TLS, since no handshake has taken place.

@@ -10,6 +10,11 @@ import java.net.InetSocketAddress;
  */
 public record SocketInfo(
         int fd, String remoteAddress, String localAddress, boolean local, boolean unix, boolean outgoing, boolean tls) {
+    /** Returns 0 for a Unix socket or an outgoing connection. */
+    public int localPort() {
+        return Integer.parseInt(localAddress, localAddress.lastIndexOf(':') + 1, localAddress.length(), 10);
+    }
+
     /** Describes a connection to another server. */
     public static SocketInfo to(InetSocketAddress server, int fd, boolean tls) {
         InetAddress host = server.getAddress();

@@ -12,6 +12,9 @@ public interface TlsOptions {
      */
     void serve(TlsConfig settings) throws IOException;
 
+    /** Gives the listeners of one TCP port their own settings, like {@link #serve(TlsConfig)}. */
+    void serve(int port, TlsConfig settings) throws IOException;
+
     /** Says for a log which library serves the listeners, and why it is not the faster one. */
     String library();
 

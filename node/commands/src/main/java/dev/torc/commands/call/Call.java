@@ -1,6 +1,7 @@
 package dev.torc.commands.call;
 
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.call.client.KeptRequest;
 import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -239,10 +240,16 @@ public final class Call implements Arguments {
      */
     public void await(int type, int firstKey, int keys, long timeoutMs, KeyWaiter waiter) {
         if (mayWait()) {
-            Objects.requireNonNull(waits).begin(type, firstKey, keys, timeoutMs, waiter);
+            long leftMs = client().hosted() instanceof HostedClient hosted ? hosted.remainingMs(timeoutMs) : timeoutMs;
+            Objects.requireNonNull(waits).begin(type, firstKey, keys, leftMs, waiter);
         } else {
             waiter.timeOver(this);
         }
+    }
+
+    /** Whether the client is to know that this server belongs to a cluster. */
+    public boolean showsCluster() {
+        return server().cluster() != null && client().hosted() == null;
     }
 
     /** Notes that the command has not replied, because its client waits. */

@@ -1,5 +1,6 @@
 package dev.torc.commands.call;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,11 @@ public interface KeyWaiter {
      */
     default @Nullable Object awaited(int key) {
         return null;
+    }
+
+    /** Returns, by index, what the arguments stood for whose meaning depends on when the command began. */
+    default Map<Integer, String> resolvedArguments() {
+        return Map.of();
     }
 
     /** Replies that there was nothing. Called when the time is over, and at once if the command may not wait. */

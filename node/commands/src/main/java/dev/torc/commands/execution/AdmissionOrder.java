@@ -15,6 +15,7 @@ import dev.torc.commands.call.Call;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.feature.connection.ClientList;
 import dev.torc.commands.feature.formats.FormatCheck;
+import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.maintenance.HandOverNotices;
 import dev.torc.commands.feature.maintenance.Maintenance;
 import dev.torc.commands.feature.scripting.RunningScripts;
@@ -40,15 +41,18 @@ final class AdmissionOrder {
         Admission.of(call)
                 // May this client send the command?
                 .add(ClientChecks::request, COMMAND, BROADCAST)
+                .add(HostedSessions.of(server).repeats(), COMMAND, BROADCAST, QUEUED)
                 .add(script::checkCallable, SCRIPT)
                 .add(SearchGroup.outsideOfMulti(), COMMAND)
                 .add(RunningScripts.of(server), COMMAND, BROADCAST)
                 .add(Users.of(server).gate(), EVERY_USE)
                 .add(new PermissionCheck(server, who -> ClientList.describe(who, server.wallMs(), false)), EVERY_USE)
+                .add(HostedSessions.of(server).applications(), COMMAND, BROADCAST, EXEC)
                 .add(UserCommands.outsideOfMulti(), COMMAND)
                 .add(new FormatCheck(server), EVERY_USE)
                 .add(script::checkDeclaration, SCRIPT)
                 // Does it belong on this node?
+                .add(HostedSessions.of(server).role(), COMMAND, BROADCAST)
                 .add(SlotCheck.of(call), COMMAND, BROADCAST, QUEUED, SCRIPT, RETRY, TIMEOUT)
                 .add(ClientChecks::redirect, COMMAND, QUEUED)
                 .add(demand, COMMAND) // for EXEC: admits each QUEUED command, and adds up what they need

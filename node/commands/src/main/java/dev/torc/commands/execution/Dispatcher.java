@@ -8,6 +8,7 @@ import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.Verdict;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.call.client.Transaction;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
@@ -130,6 +131,7 @@ public final class Dispatcher {
             }
             execution.reject(
                     spec == null ? Rejection.unknown(registry.table(), call) : Rejection.wrongArity(spec), spec);
+            client.ran(nowMs);
         } else {
             call.begin(client, spec, nowMs);
             if (!finish(client, admitAndRun(client, spec, handler, hash, nowMs), nowMs)) {
@@ -174,7 +176,13 @@ public final class Dispatcher {
     private boolean finish(Client client, Verdict verdict, long nowMs) {
         memory.release();
         if (verdict instanceof Verdict.Refuse refusal) {
-            refuse(client, refusal);
+            if (!(client.hosted() instanceof HostedClient hosted && HostedClient.isTemporary(refusal.error()))) {
+                refuse(client, refusal);
+            } else if (hosted.retryLater()) {
+                return false;
+            } else {
+                refuse(client, new Verdict.Refuse(HostedClient.withoutRedirect(refusal.error()), false));
+            }
         } else if (verdict instanceof Verdict.Wait || client.postponed()) {
             return false;
         }

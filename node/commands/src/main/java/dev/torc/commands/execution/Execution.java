@@ -10,6 +10,7 @@ import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.TextTooLongException;
 import dev.torc.commands.call.TurnWrites;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.call.environment.WriteLog;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.KeyPositions;
@@ -226,6 +227,10 @@ final class Execution {
 
     /** Ends a waiting command with an error. */
     void refuse(BlockedCommand command, String error) {
+        if (command.client.hosted() instanceof HostedClient hosted && HostedClient.isTemporary(error)) {
+            hosted.strand();
+            return;
+        }
         reply.error(error);
         stats.wentOn(command.spec, true, 0);
     }

@@ -50,7 +50,7 @@ final class ScriptRules {
         allowsOom = flags != null && flags.contains(ScriptFlag.ALLOW_OOM);
         wrote = false;
         SlotCheck.of(call).beginScript(flags == null || flags.contains(ScriptFlag.ALLOW_CROSS_SLOT_KEYS));
-        if (flags != null && flags.contains(ScriptFlag.NO_CLUSTER) && server.cluster() != null) {
+        if (flags != null && flags.contains(ScriptFlag.NO_CLUSTER) && call.showsCluster()) {
             return "ERR Can not run script on cluster, 'no-cluster' flag is set.";
         }
         return flags != null && onlyReads && !declaresNoWrites

@@ -208,7 +208,7 @@ final class SlotCheck implements AdmissionCheck {
         int last = call.spec().has(Trait.PUBLISHES) ? 1 : call.count() - 1;
         int slot = last == 0 ? 0 : Slots.of(call.address(1), call.length(1));
         for (int i = 2; i <= last; i++) {
-            if (Slots.of(call.address(i), call.length(i)) != slot) {
+            if (!mayBeTogether(slot, Slots.of(call.address(i), call.length(i)), view)) {
                 return CROSS_SLOT;
             }
         }

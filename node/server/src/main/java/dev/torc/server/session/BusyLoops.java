@@ -25,6 +25,8 @@ final class BusyLoops implements LongWait {
     /** One responder serves all long scripts, because its buffers and statistics are never freed. */
     private @Nullable BusyResponder sharedResponder;
 
+    private volatile @Nullable Thread attendant;
+
     /** @param loops all event loops, also those that come later */
     BusyLoops(ServerState server, Collection<EventLoop> loops) {
         this.server = server;
@@ -57,7 +59,14 @@ final class BusyLoops implements LongWait {
         return sharedResponder;
     }
 
+    /** Returns the responder if the caller stands in for a loop that is held up, and null on a loop's own thread. */
+    @Nullable
+    BusyResponder responderOfThisThread() {
+        return Thread.currentThread().equals(attendant) ? sharedResponder : null;
+    }
+
     private void attend() {
+        attendant = Thread.currentThread();
         BusyResponder responder = responder();
         try {
             while (goesOn(responder)) {

@@ -20,6 +20,7 @@ import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
+import dev.torc.server.hosting.SessionCarrier;
 import dev.torc.transport.BusyHandler;
 import dev.torc.transport.ConnectionHandler;
 import java.util.Queue;
@@ -64,6 +65,9 @@ final class BusyResponder implements BusyHandler {
 
     @Override
     public int answer(ConnectionHandler handler, long address, int length) {
+        if (handler instanceof SessionCarrier carrier) {
+            return giveTurn(carrier, address, length);
+        }
         if (!(handler instanceof Session session) || handler instanceof MemcachedSession || !session.isIdle()) {
             return 0;
         }
@@ -78,7 +82,11 @@ final class BusyResponder implements BusyHandler {
             }
             call.arguments(requests.addresses(), requests.lengths(), requests.first(0), requests.count(0));
             Output output = beginReply(session);
+            long before = client.commands();
             answer(client);
+            if (client.commands() == before) {
+                client.ran(server.wallMs());
+            }
             if (output.overflowed()) {
                 output = beginReply(session);
                 reply.error(RunningScripts.of(server).busyError());
@@ -91,6 +99,23 @@ final class BusyResponder implements BusyHandler {
             done += requests.end(0);
         }
         return done;
+    }
+
+    /** Stands in for the transport. The carrier's {@link HostedSession} comes back here with its requests. */
+    private int giveTurn(SessionCarrier carrier, long address, int length) {
+        if (!carrier.wantsRead()) {
+            return 0;
+        }
+        int bytes = Math.min(length, carrier.readCapacity());
+        Memory.copy(address, carrier.readAddress(), bytes);
+        carrier.received(bytes);
+        replyLength = Math.min(carrier.outputLength(), ROUND_BYTES + REPLY_BYTES);
+        if (replyLength > 0) {
+            Memory.copy(carrier.outputAddress(), replies.address(), replyLength);
+            carrier.sent(replyLength);
+        }
+        carrier.wakeLater();
+        return bytes;
     }
 
     private Output beginReply(Session session) {

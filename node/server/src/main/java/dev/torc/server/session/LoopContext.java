@@ -17,6 +17,7 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
+import dev.torc.server.hosting.FrameLink;
 import dev.torc.settings.NetworkSettings;
 import dev.torc.store.SsdTier;
 import dev.torc.store.ssd.Fetcher;
@@ -60,6 +61,7 @@ final class LoopContext {
 
     final Mailbox mailbox;
     final BusyLoops busyLoops;
+    final SessionFactory factory;
 
     private final LoopClock clock;
     final LoopLog log;
@@ -69,6 +71,7 @@ final class LoopContext {
     private RequestLimits limits = RequestLimits.DEFAULT;
     private @Nullable MemcachedRunner memcached;
     private @Nullable Fetcher fetcher;
+    private HostLink.@Nullable Buffers linkBuffers;
 
     LoopContext(
             EventLoop loop,
@@ -77,8 +80,9 @@ final class LoopContext {
             ClientEviction eviction,
             PageHeap pages,
             DiskPersistence persistence,
-            BusyLoops busyLoops) {
-        this.busyLoops = busyLoops;
+            SessionFactory factory) {
+        this.factory = factory;
+        this.busyLoops = factory.busyLoops;
         this.loop = loop;
         this.server = server;
         this.clock = new LoopClock(server::wallMs, System::nanoTime);
@@ -128,6 +132,13 @@ final class LoopContext {
             fetcher = own == null ? tier.threads() : own;
         }
         return fetcher;
+    }
+
+    HostLink.Buffers linkBuffers() {
+        if (linkBuffers == null) {
+            linkBuffers = new HostLink.Buffers(new NetworkMemory(factory.pages, budget), NativeBuffer.permanent(FrameLink.CHUNK_BYTES));
+        }
+        return linkBuffers;
     }
 
     private void collectReads() {

@@ -16,6 +16,7 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
+import dev.torc.server.hosting.FrameLink;
 import dev.torc.settings.BufferLimitsSetting;
 import dev.torc.store.SsdTier;
 import dev.torc.store.ssd.Fetcher;
@@ -53,7 +54,7 @@ class Session implements ConnectionHandler, ClientConnection {
     private static final int PENDING_BYTES_WHEN_TIGHT = 64 << 10;
 
     final LoopContext context;
-    private final Connection connection;
+    final Connection connection;
     final Client client;
     final Output output;
     private final PushWriter pushes;
@@ -82,6 +83,10 @@ class Session implements ConnectionHandler, ClientConnection {
 
     boolean moreToRun;
     boolean broken;
+
+    /** Whether further input is for a {@link HostLink}. */
+    boolean isSuperseded;
+
     private long softLimitSinceMs;
 
     /** Bytes that the transport held for this connection at the end of its last turn. */
@@ -95,11 +100,15 @@ class Session implements ConnectionHandler, ClientConnection {
     private boolean isOnProbation;
 
     Session(LoopContext context, Connection connection) {
+        this(context, connection, context.server.clients().nextId(), context.nowMs());
+    }
+
+    Session(LoopContext context, Connection connection, long id, long createdMs) {
         this.context = context;
         this.connection = connection;
         this.input = new Input(this, context);
         this.output = new Output(context.memory);
-        this.client = new Client(context.server.clients().nextId(), this, context.nowMs());
+        this.client = new Client(id, this, createdMs);
         this.pushes = new PushWriter(this, connection);
         client.authenticated(Users.of(context.server).gate().admitsEverybody());
     }
@@ -268,7 +277,7 @@ class Session implements ConnectionHandler, ClientConnection {
         }));
     }
 
-    private boolean holdsReplies() {
+    boolean holdsReplies() {
         return held || turnsForPrimary > 0;
     }
 
@@ -390,7 +399,7 @@ class Session implements ConnectionHandler, ClientConnection {
     @Override
     public boolean wantsRead() {
         boolean isBusy = moreToRun && !(client.postponedBy() instanceof Wait<?> wait && wait.wantsInput());
-        return !broken && !holdsReplies() && !client.closeAfterReply() && !isBusy && !mustReadFirst();
+        return !broken && !holdsReplies() && !client.closeAfterReply() && !isBusy && !mustReadFirst() && !isSuperseded;
     }
 
     /**
@@ -662,6 +671,15 @@ class Session implements ConnectionHandler, ClientConnection {
         } else {
             onLoop(connection::closeNow);
         }
+    }
+
+    @Override
+    public boolean hostSessions(int protocolVersion) {
+        if (protocolVersion != FrameLink.VERSION) {
+            return false;
+        }
+        HostLink.succeed(this);
+        return true;
     }
 
     @Override

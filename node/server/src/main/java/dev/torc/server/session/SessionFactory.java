@@ -2,10 +2,16 @@ package dev.torc.server.session;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
 import dev.torc.memory.PageHeap;
 import dev.torc.persistence.DiskPersistence;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
+import dev.torc.server.hosting.LocalHosting;
+import dev.torc.server.hosting.Opening;
+import dev.torc.server.hosting.SessionHost;
+import dev.torc.server.hosting.SessionPort;
 import dev.torc.settings.NetworkSettings;
 import dev.torc.storage.FileNames;
 import dev.torc.transport.Connection;
@@ -14,20 +20,22 @@ import dev.torc.transport.EventLoop;
 import dev.torc.transport.HandlerFactory;
 import dev.torc.transport.LoopTask;
 import dev.torc.transport.Transport;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which connections become sessions, and creates what the sessions of an event loop share. */
-public final class SessionFactory implements HandlerFactory {
+public final class SessionFactory implements HandlerFactory, LocalHosting {
     private final ServerState server;
     private final NetworkMemory.Budget budget;
     private final ClientEviction eviction;
-    private final PageHeap pages;
+    final PageHeap pages;
     private final DiskPersistence persistence;
-    private final BusyLoops busyLoops;
+    final BusyLoops busyLoops;
     private final ConnectionReserve reserve = new ConnectionReserve();
     private final ConcurrentHashMap<EventLoop, LoopContext> contexts = new ConcurrentHashMap<>();
+    private final Map<Integer, HandlerFactory> diverted = new ConcurrentHashMap<>();
 
     public SessionFactory(
             ServerState server,
@@ -59,29 +67,60 @@ public final class SessionFactory implements HandlerFactory {
 
     private LoopContext context(EventLoop loop) {
         return contexts.computeIfAbsent(
-                loop, l -> new LoopContext(l, server, budget, eviction, pages, persistence, busyLoops));
+                loop, l -> new LoopContext(l, server, budget, eviction, pages, persistence, this));
     }
 
     @Override
     public @Nullable ConnectionHandler open(Connection connection) {
-        long most = server.settings().network.maxClients.longValue() + reserve.size();
 
+        if (!diverted.isEmpty() && diverted.get(connection.socket().localPort()) instanceof HandlerFactory other) {
+            return other.open(connection);
+        }
         if (isProtected() && !connection.isLocal()) {
             return refuse(connection, Errors.PROTECTED_MODE);
         }
         LoopContext context = context(connection.loop());
         Session session =
                 isMemcached(connection) ? new MemcachedSession(context, connection) : new Session(context, connection);
-        if (connection.isNearTransportLimit() || !server.clients().add(session.client(), most)) {
-            if (isMemcached(connection)) {
-                return refuse(connection, Errors.MAX_CLIENTS);
+        return register(session) ? session : refuse(connection, Errors.MAX_CLIENTS);
+    }
+
+    @Override
+    public SessionHost open(Connection carrier, Opening opening, SessionPort port) {
+        return new HostedSession(context(carrier.loop()), carrier, opening, port);
+    }
+
+    @Override
+    public void divert(int port, HandlerFactory handlers) {
+        diverted.put(port, handlers);
+    }
+
+    @Override
+    public boolean isAt(String host, int port) {
+        return server.cluster() instanceof Cluster cluster
+                && cluster.view().myself() instanceof ClusterView.Node self
+                && self.host().equals(host)
+                && (self.port() == port || self.tlsPort() == port);
+    }
+
+    @Override
+    public boolean isStandingIn() {
+        return busyLoops.responderOfThisThread() != null;
+    }
+
+    /** Adds a new session to the server's, on probation if there are too many. Only memcached's can be refused. */
+    boolean register(Session session) {
+        long most = server.settings().network.maxClients.longValue() + reserve.size();
+        if (session.connection.isNearTransportLimit() || !server.clients().add(session.client(), most)) {
+            if (session instanceof MemcachedSession) {
+                return false;
             }
             server.clients().addBeyondLimit(session.client());
             session.beginProbation(reserve);
         }
-        context.sessions.add(session);
+        session.context.sessions.add(session);
         budget.count(Client.OBJECT_BYTES);
-        return session;
+        return true;
     }
 
     /** Whether the client connected to a port or Unix socket for memcached's protocol. */

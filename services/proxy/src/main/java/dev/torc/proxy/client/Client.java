@@ -15,6 +15,7 @@ import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.LoopMemory;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.tenant.Tenant;
+import dev.torc.server.hosting.LocalHosting;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ class Client implements ConnectionHandler {
     private final ClientState state = new ClientState();
     private final PartialRequest partial = new PartialRequest();
     private final Bytes input;
-    private final Bytes output;
+    final Bytes output;
     private final RequestQueue queue;
     private final Transaction transaction;
     private final Subscriptions subscriptions;
@@ -227,7 +228,7 @@ class Client implements ConnectionHandler {
         } else {
             input.added(bytes);
             if (input.length() >= needed) {
-                turn();
+                runWaiting();
             }
         }
         claimUnfinished();
@@ -280,8 +281,19 @@ class Client implements ConnectionHandler {
 
     @Override
     public void turn() {
-        input.drop(execute(input.first(), input.length()));
+        runWaiting();
         claimUnfinished();
+    }
+
+    private void runWaiting() {
+        input.drop(execute(input.first(), input.length()));
+    }
+
+    /** Puts requests in front of the input, between two turns. Returns false if there is no memory for them. */
+    final boolean unread(Bytes requests) {
+        partial.clear();
+        moreToRun = true;
+        return input.prepend(requests.first(), requests.length());
     }
 
     /** Runs the complete requests. Returns how many bytes of input are finished. */
@@ -340,8 +352,13 @@ class Client implements ConnectionHandler {
                     return length;
                 }
             }
-            done += requests.consumed();
             ran += commands;
+            if (outcome == Outcome.PROTOCOL_ERROR && mustWaitForSession()) {
+                partial.clear();
+                moreToRun = true;
+                return done + (commands == 0 ? 0 : requests.end(commands - 1));
+            }
+            done += requests.consumed();
             if (outcome == Outcome.PROTOCOL_ERROR) {
                 queue.answer(Answer.error("ERR " + requests.error()));
                 closing = true;
@@ -357,16 +374,41 @@ class Client implements ConnectionHandler {
 
     @Override
     public boolean wantsRead() {
+        if (broken || closing) {
+            return false;
+        }
         // A read that waits for a load must notice the next request, even if that cannot run yet.
-        return !broken
-                && !closing
-                && !moreToRun
-                && (!isHeldUp() || queue.loadWait().isOn());
+        return !moreToRun && (!isHeldUp() || queue.loadWait().isOn()) || readsAhead();
+    }
+
+    /** Many libraries write a whole pipeline before they read, so they would wait forever if the proxy did too. */
+    private boolean readsAhead() {
+        return hasUnreadReplies() && input.length() < loop.memory().free() / 4;
+    }
+
+    /** Whether no more requests run until the client reads. */
+    boolean hasUnreadReplies() {
+        return window() == 0;
+    }
+
+    /** Whether the client's own session owes output, which a reply of the proxy must wait for. */
+    boolean mustWaitForSession() {
+        return false;
+    }
+
+    /** Whether the current command gets no reply. */
+    boolean isMuted() {
+        return state.replies.isMuted();
+    }
+
+    /** Runs or forwards a parsed command. Returns false if it must be repeated later. */
+    boolean route(int command, long input) {
+        return loop.dispatcher().dispatch(this, command, input);
     }
 
     private boolean dispatch(int command, long input) {
-        queue.mute(state.replies.isMuted());
-        boolean taken = loop.dispatcher().dispatch(this, command, input);
+        queue.mute(isMuted());
+        boolean taken = route(command, input);
         if (taken) {
             state.replies = state.replies.next();
             forgetUsers();
@@ -418,7 +460,8 @@ class Client implements ConnectionHandler {
      * and the command must be repeated.
      */
     boolean knowsUsers() {
-        if (knowsUsers) {
+        // SCRIPT KILL needs a login while the node's script keeps any answer from arriving.
+        if (knowsUsers || loop.proxy().localNode() instanceof LocalHosting node && node.isStandingIn()) {
             return true;
         }
         waitForNode();

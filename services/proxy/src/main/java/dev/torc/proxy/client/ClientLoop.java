@@ -51,6 +51,7 @@ public final class ClientLoop {
     private final @Nullable HotKeys hotKeys;
     private final MemcachedDispatcher memcached;
     private final LoopStats stats;
+    private final SessionRoutes sessions;
     private final Set<Tracking> tracking = new LinkedHashSet<>();
     private final Set<Subscriptions> subscribers = new LinkedHashSet<>();
 
@@ -69,6 +70,7 @@ public final class ClientLoop {
         this.placement = proxy.placement();
         this.dispatcher = new Dispatcher(this);
         this.memcached = new MemcachedDispatcher(this);
+        this.sessions = new SessionRoutes(this);
         this.warmUp = new WarmUp(this);
         this.nodesPolicy = new NodesPolicy(this);
         int hot = proxy.settings().hotKeys();
@@ -87,7 +89,7 @@ public final class ClientLoop {
             return null;
         }
         long id = proxy.nextClientId();
-        Client client = speaksMemcached ? new MemcachedClient(this, connection, id) : new Client(this, connection, id);
+        Client client = speaksMemcached ? new MemcachedClient(this, connection, id) : settings().hostsSessions() ? new SessionClient(this, connection, id) : new Client(this, connection, id);
         if (!client.state().begin(proxy.settings().tenants())) {
             refuse(connection, speaksMemcached);
             proxy.clientLeaves();
@@ -110,6 +112,7 @@ public final class ClientLoop {
     /** Runs housekeeping. Returns after how many nanoseconds to run it again. */
     public long tick(long nowNs) {
         links.check(nowNs);
+        sessions.links.check(nowNs);
         if (hotKeys != null) {
             hotKeys.check();
         }
@@ -129,6 +132,7 @@ public final class ClientLoop {
     public void moveTo(Placement now) {
         recent.addLast(placement);
         placement = now;
+        sessions.update();
         if (hotKeys != null) {
             hotKeys.moveTo(now);
         }
@@ -152,6 +156,11 @@ public final class ClientLoop {
     /** Applies settings that have changed. */
     public void settingsChanged() {
         links.settings(proxy.settings().nodes());
+        sessions.update();
+    }
+
+    SessionRoutes sessions() {
+        return sessions;
     }
 
     LoopStats stats() {
@@ -198,7 +207,7 @@ public final class ClientLoop {
 
     /** Returns how many connections to nodes this loop has. May be called from any thread. */
     int connectionsToNodes() {
-        return links.size();
+        return links.size() + sessions.links.size();
     }
 
     /** Returns the figures of each node. May be called from any thread. */

@@ -16,6 +16,7 @@ import dev.torc.proxy.tenant.Tenants;
  * @param itemMax largest entry of memcached's clients in bytes; 0 for the default
  * @param redisVersion the version that INFO and HELLO tell
  * @param nodes settings of the connections to nodes
+ * @param hostsSessions whether each client has its own session at the primary while there is one shard
  */
 public record ClientSettings(
         Tenants tenants,
@@ -27,7 +28,13 @@ public record ClientSettings(
         boolean splitsMulti,
         long itemMax,
         String redisVersion,
-        LinkSettings nodes) {
+        LinkSettings nodes,
+        boolean hostsSessions) {
+    /** Creates settings for a proxy whose clients always share connections. */
+    public ClientSettings(Tenants tenants, int clientsMax, int requestsMax, long patienceMs, long slowMs, int hotKeys, boolean splitsMulti, long itemMax, String redisVersion, LinkSettings nodes) {
+        this(tenants, clientsMax, requestsMax, patienceMs, slowMs, hotKeys, splitsMulti, itemMax, redisVersion, nodes, false);
+    }
+
     /** Creates settings for a proxy that keeps no values of hot keys, and splits no transaction. */
     public ClientSettings(
             Tenants tenants, int clientsMax, int requestsMax, long patienceMs, long slowMs, LinkSettings nodes) {
@@ -46,6 +53,7 @@ public record ClientSettings(
                 splitsMulti,
                 itemMax,
                 redisVersion,
-                nodes);
+                nodes,
+ hostsSessions);
     }
 }

@@ -1,7 +1,10 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.users.User;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.tenant.Tenants;
+import dev.torc.server.hosting.Login;
+import dev.torc.server.hosting.SessionOptions;
 import org.jspecify.annotations.Nullable;
 
 /** The state that a client has set for its connection: user, name, protocol, database. */
@@ -22,6 +25,9 @@ final class ClientState {
 
     /** Whether it has asked to debug its next script. That one is refused, as a node does it. */
     boolean debugsNextScript;
+
+    /** Whether it has logged in as the default tenant with the password of the nodes' default user. */
+    boolean isAdministrator;
 
     private @Nullable Tenant tenant;
 
@@ -65,6 +71,27 @@ final class ClientState {
         Tenant open = tenants.get(Tenant.DEFAULT);
         leave();
         return open == null || open.needsPassword() || enter(open);
+    }
+
+    Login login() {
+        User user = tenant == null ? null : tenant.user();
+        return new Login(tenant != null, user == null ? User.DEFAULT : user.name(), user == null && !isAdministrator);
+    }
+
+    SessionOptions options(long id) {
+        return new SessionOptions(id, database, resp3 ? 3 : 2, name, library, libraryVersion, noEvict, noTouch, followsRedirects, confirmsDeletes);
+    }
+
+    void options(SessionOptions to) {
+        database = to.database();
+        resp3 = to.protocol() == 3;
+        name = to.name();
+        library = to.library();
+        libraryVersion = to.libraryVersion();
+        noEvict = to.noEvict();
+        noTouch = to.noTouch();
+        followsRedirects = to.followsRedirects();
+        confirmsDeletes = to.confirmsDeletes();
     }
 
     /** Returns to the state of a new connection. */

@@ -7,6 +7,7 @@ import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.tenant.NodeUsers;
 import dev.torc.proxy.tenant.Tenant;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Logs clients in, for AUTH and HELLO. */
@@ -57,12 +58,21 @@ final class Logins {
         return users.hasAnswer()
                 && (users.defaultUser() instanceof User user
                                 && loop.settings().nodes().password() instanceof String configured
-                        ? tenant.isRight(password, user, configured)
+                        ? tenant.isRight(password, user, configured) || isAdministrator(loop, tenant, password)
                         : tenant.isRight(password));
     }
 
+    private static boolean isAdministrator(ClientLoop loop, Tenant tenant, String password) {
+        return loop.settings().hostsSessions()
+                && actsAsDefaultUser(loop, tenant)
+                && loop.proxy().users().defaultUser() instanceof User user
+                && user.isEnabled()
+                && !user.needsNoPassword()
+                && user.accepts(password.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
     /** Returns the password's index in the last AUTH option, which is the one that counts, or 0 if there is none. */
-    private static int passwordOfHello(CommandWords words) {
+    static int passwordOfHello(CommandWords words) {
         int at = 0;
         for (int i = 2; i + 2 < words.count(); i += words.is(i, "auth") ? 3 : 2) {
             if (words.is(i, "auth")) {
@@ -108,6 +118,7 @@ final class Logins {
                     ? "ERR max number of clients reached for user '" + user + "'"
                     : "QUOTA user '" + user + "' has reached its connection limit";
         }
+        client.state().isAdministrator = isAdministrator(loop, tenant, password);
         if (changes) {
             client.tracking().restart();
         }

@@ -7,6 +7,7 @@ import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.server.KeylessProcess;
+import dev.torc.server.hosting.LocalHosting;
 import dev.torc.store.hashing.WholeDatabases;
 import java.util.List;
 import java.util.Map;
@@ -50,12 +51,23 @@ public final class ProxyState {
     private volatile ClientSettings settings;
     private volatile Placement placement;
     private volatile boolean isIsolated;
+    private volatile @Nullable LocalHosting localNode;
 
     /** @param topologyHint runs when a node behaves as if the topology had changed */
     public ProxyState(ClientSettings settings, Runnable topologyHint) {
         this.settings = settings;
         this.placement = ClusterPlacement.of(List.of());
         this.topologyHint = topologyHint;
+    }
+
+    /** Names the node on whose event loops the proxy runs, before the first client connects. */
+    public void localNode(LocalHosting node) {
+        localNode = node;
+    }
+
+    @Nullable
+    LocalHosting localNode() {
+        return localNode;
     }
 
     public Budgets budgets() {

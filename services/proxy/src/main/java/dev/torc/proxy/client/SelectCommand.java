@@ -88,6 +88,7 @@ final class SelectCommand {
         private final Client client;
         private final int database;
         private final NodeLink link;
+        private final boolean isMuted;
 
         /** The error that a cluster has replied to CLUSTER SLOTS, without which keys would go to the wrong nodes. */
         private @Nullable String refusal;
@@ -96,6 +97,7 @@ final class SelectCommand {
             this.client = client;
             this.database = database;
             this.link = link;
+            this.isMuted = client.isMuted();
         }
 
         @Override
@@ -133,7 +135,9 @@ final class SelectCommand {
 
         private void answer(byte[] reply) {
             if (!client.isEnding()) {
-                client.queue().answer(reply);
+                if (!isMuted) {
+ client.queue().answer(reply);
+}
                 client.nodeIsReady();
             }
         }

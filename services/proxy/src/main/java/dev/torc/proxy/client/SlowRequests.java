@@ -43,6 +43,11 @@ public final class SlowRequests {
         entries.addFirst(new Entry(tenant, new CommandLog.Entry(count++, micros, command), times));
     }
 
+    /** Counts a slow request of a hosted session, whose SLOWLOG is the node's. */
+    synchronized void countUnlogged() {
+        count++;
+    }
+
     /** Returns the number of slow requests since the start. */
     public synchronized long count() {
         return count;

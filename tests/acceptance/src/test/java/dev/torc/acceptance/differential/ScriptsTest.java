@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 @Large
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ScriptsTest {
-    private static final List<String> FILES = List.of(
+    static final List<String> FILES = List.of(
             "strings",
             "counters",
             "newer-strings",

@@ -362,6 +362,12 @@ final class EpollConnection implements Connection {
     }
 
     @Override
+    public void replaceHandler(ConnectionHandler next) {
+        handler = next;
+        wake();
+    }
+
+    @Override
     public void farewell(byte[] bytes) {
         try (NativeBuffer copy = NativeBuffer.copyOf(bytes)) {
             loop.libc().send(fd, copy.address(), bytes.length);

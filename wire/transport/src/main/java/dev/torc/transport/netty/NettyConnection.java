@@ -501,6 +501,12 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     @Override
+    public void replaceHandler(ConnectionHandler next) {
+        handler = next;
+        wake();
+    }
+
+    @Override
     public void farewell(byte[] bytes) {
         context().writeAndFlush(Unpooled.wrappedBuffer(bytes), channel.voidPromise());
     }

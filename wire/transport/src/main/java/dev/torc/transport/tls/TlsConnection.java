@@ -397,6 +397,12 @@ final class TlsConnection implements ConnectionHandler, Connection {
     }
 
     @Override
+    public void replaceHandler(ConnectionHandler next) {
+        handler = next;
+        wake();
+    }
+
+    @Override
     public void farewell(byte[] bytes) {
         // Nothing can be sent before the handshake.
     }

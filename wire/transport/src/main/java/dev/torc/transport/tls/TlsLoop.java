@@ -37,7 +37,7 @@ public final class TlsLoop {
 
     /** Returns a factory for accepted connections whose handlers see plaintext. */
     public HandlerFactory accepting(HandlerFactory handlers) {
-        return raw -> service.admit() instanceof RecordCodec codec ? open(raw, codec, handlers) : null;
+        return raw -> service.admit(raw.socket()) instanceof RecordCodec codec ? open(raw, codec, handlers) : null;
     }
 
     /**

@@ -2,11 +2,14 @@ package dev.torc.transport.tls;
 
 import dev.torc.heap.SharedHeap;
 import dev.torc.transport.Endpoint;
+import dev.torc.transport.SocketInfo;
 import dev.torc.transport.TlsConfig;
 import dev.torc.transport.TlsOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
@@ -29,6 +32,7 @@ public final class TlsService implements TlsOptions {
     private final long connectionsMax;
     private final AtomicLong connections = new AtomicLong();
     private volatile @Nullable ReloadingTls<TlsContext> incoming;
+    private final Map<Integer, ReloadingTls<TlsContext>> byPort = new ConcurrentHashMap<>();
     private volatile @Nullable SSLContext outgoing;
     private volatile @Nullable ReloadingTls<SSLContext> outgoingFiles;
     private volatile boolean isRefusing;
@@ -46,8 +50,18 @@ public final class TlsService implements TlsOptions {
 
     @Override
     public void serve(TlsConfig settings) throws IOException {
-        incoming = new ReloadingTls<>(ReloadingTls.paths(settings), () -> TlsContext.of(settings), System::nanoTime);
+        incoming = load(settings);
+    }
+
+    @Override
+    public void serve(int port, TlsConfig settings) throws IOException {
+        byPort.put(port, load(settings));
+    }
+
+    private ReloadingTls<TlsContext> load(TlsConfig settings) throws IOException {
+        var files = new ReloadingTls<>(ReloadingTls.paths(settings), () -> TlsContext.of(settings), System::nanoTime);
         watchFiles();
+        return files;
     }
 
     @Override
@@ -71,6 +85,7 @@ public final class TlsService implements TlsOptions {
                 while (!isClosed) {
                     LockSupport.parkNanos(this, ReloadingTls.PAUSE_NANOS);
                     reload(incoming);
+ byPort.values().forEach(TlsService::reload);
                     reload(outgoingFiles);
                 }
             });
@@ -91,13 +106,13 @@ public final class TlsService implements TlsOptions {
 
     /** @throws IllegalStateException if the endpoint needs TLS, which is not configured */
     public void check(Endpoint endpoint) {
-        if (endpoint.tls() && incoming == null) {
+        if (endpoint.tls() && incoming == null && !(endpoint instanceof Endpoint.Tcp tcp && byPort.containsKey(tcp.port()))) {
             throw new IllegalStateException("endpoint, " + endpoint + " (expected: TLS settings first)");
         }
     }
 
     /** Counts a new client until it is {@link #released}, and returns its codec. Returns null if there are too many. */
-    @Nullable RecordCodec admit() {
+    @Nullable RecordCodec admit(SocketInfo socket) {
         if (connections.get() >= connectionsMax) {
             if (!isRefusing) {
                 LOG.warn(
@@ -108,7 +123,8 @@ public final class TlsService implements TlsOptions {
             return null;
         }
         isRefusing = false;
-        RecordCodec codec = Objects.requireNonNull(incoming).current().newCodec();
+        ReloadingTls<TlsContext> own = byPort.isEmpty() ? null : byPort.get(socket.localPort());
+        RecordCodec codec = (own != null ? own : Objects.requireNonNull(incoming)).current().newCodec();
         connections.incrementAndGet();
         return codec;
     }

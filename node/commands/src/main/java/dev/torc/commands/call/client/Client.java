@@ -37,6 +37,7 @@ public final class Client {
     private boolean authenticated;
     private boolean member;
     private boolean proxied;
+    private @Nullable HostedClient hosted;
     private boolean noEvict;
     private boolean noTouch;
     private boolean monitor;
@@ -204,6 +205,25 @@ public final class Client {
 
     public void proxied(boolean to) {
         proxied = to;
+    }
+
+    /** Returns null unless this is the session of a single client of a proxy. */
+    public @Nullable HostedClient hosted() {
+        return hosted;
+    }
+
+    public void hosted(HostedClient to) {
+        hosted = to;
+    }
+
+    /** Whether another client exists for this one. Hosted clients see only each other, not the cluster's own links. */
+    public boolean sees(@Nullable Client other) {
+        return other != null && (hosted == null || other.hosted != null);
+    }
+
+    /** Returns how many requests it has finished, or is blocked in. */
+    public long commands() {
+        return commands;
     }
 
     /** Whether the client is kept when clients take too much memory (CLIENT NO-EVICT). */

@@ -62,6 +62,11 @@ public interface ClientConnection {
 
     default void turnGoesOn() {}
 
+    /** Ends the client after this turn, and serves hosted sessions instead. Returns false for an unknown version. */
+    default boolean hostSessions(int protocolVersion) {
+        return false;
+    }
+
     /** Continues a client that was postponed or whose command has waited, on its own loop. */
     void resume();
 

@@ -50,7 +50,7 @@ public final class Clients {
     }
 
     public void remove(Client client) {
-        byId.remove(client.id());
+        byId.remove(client.id(), client); // a hosted session passes its id to its successor
     }
 
     public @Nullable Client get(long id) {

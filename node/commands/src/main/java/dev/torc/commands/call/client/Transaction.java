@@ -87,7 +87,7 @@ public final class Transaction {
     }
 
     /** Returns the network memory that the queue takes. From any thread. */
-    long bytes() {
+    public long bytes() {
         return bytes;
     }
 

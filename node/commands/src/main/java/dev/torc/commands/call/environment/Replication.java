@@ -194,6 +194,11 @@ public interface Replication {
      */
     String position(Client client);
 
+    /** Whether a failover has lost the write that ended at a position of an epoch. */
+    default boolean isLost(long epoch, long position) {
+        return false;
+    }
+
     /** The result of waiting for a position. */
     enum Reached {
         YES,

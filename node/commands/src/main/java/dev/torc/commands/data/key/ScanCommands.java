@@ -3,6 +3,7 @@ package dev.torc.commands.data.key;
 import dev.torc.commands.call.Call;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.data.collection.ScanOptions;
+import dev.torc.commands.feature.hosting.ScanCursor;
 import dev.torc.heap.SharedHeap;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.Reply;
@@ -13,6 +14,7 @@ import dev.torc.store.Record;
 import dev.torc.store.hashing.Slots;
 import dev.torc.store.types.ValueType;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 
 /** SCAN, KEYS and RANDOMKEY. */
@@ -35,6 +37,12 @@ final class ScanCommands {
         ScanOptions options = ScanOptions.parse(call, 2, ScanOptions.KEYS);
         Found found = new Found(call, options);
         long left = options.count();
+        boolean isPortable = call.client().hosted() != null;
+        if (isPortable) {
+            ScanCursor portable = ScanCursor.of(cursor);
+            cursor = positionOf(portable, call);
+            left = Math.max(left, portable.isRounded() ? ScanCursor.COUNT_IF_ROUNDED : 0);
+        }
         do {
             long step = Math.min(left, WALKED_AT_ONCE);
             cursor = call.keyspace().walks().scan(call.db(), cursor, step, call.nowMs(), found);
@@ -45,8 +53,22 @@ final class ScanCommands {
                 && (found.bytes < SharedHeap.SMALL_BYTES || SharedHeap.PROCESS.hasRoom(0, found.bytes)));
         Reply reply = call.reply();
         reply.array(2);
-        reply.bulk(Long.toUnsignedString(cursor));
+        reply.bulk(Long.toUnsignedString(isPortable && cursor != 0 ? ScanCursor.number(true, shortProcess(call), cursor) : cursor));
         reply.bulks(found.keys);
+    }
+
+    /** Reads a proxy's cursor. Each process orders a slot's keys differently, so another's cursor repeats its slot. */
+    private static long positionOf(ScanCursor cursor, Call call) {
+        if (!cursor.bySlots()) {
+            return 0;
+        }
+        return cursor.node() == shortProcess(call)
+                ? cursor.position()
+                : KeyspaceWalks.cursorOfSlot((int) KeyspaceWalks.slotOfCursor(cursor.position()));
+    }
+
+    private static int shortProcess(Call call) {
+        return HexFormat.fromHexDigits(call.server().process().runId(), 0, 3);
     }
 
     /**

@@ -7,6 +7,9 @@ import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
 import dev.torc.values.stream.Stream;
 import dev.torc.values.stream.StreamId;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** XREAD: reads entries after an id from several streams, or with {@code +} the last one. It can wait for entries. */
 final class XreadCommand implements KeyWaiter {
@@ -14,6 +17,9 @@ final class XreadCommand implements KeyWaiter {
 
     /** For each key, the id after which entries are wanted. */
     private final StreamId[] after;
+
+    /** The keys whose id is {@code $}. */
+    private final BitSet fromEnd = new BitSet(0);
 
     private XreadCommand(ReadOptions options) {
         this.options = options;
@@ -38,7 +44,8 @@ final class XreadCommand implements KeyWaiter {
             Stream stream = call.openStream(call.key(options.firstKey + i), Access.READ);
             int argument = options.firstId() + i;
             if (call.is(argument, "$") || call.is(argument, "+")) {
-                after[i] = call.is(argument, "$") ? stream.lastId() : StreamId.MIN;
+                fromEnd.set(i, call.is(argument, "$"));
+                after[i] = fromEnd.get(i) ? stream.lastId() : StreamId.MIN;
             } else if (call.is(argument, ">")) {
                 throw new CommandException(StreamErrors.NEW_OF_XREAD);
             } else {
@@ -79,6 +86,11 @@ final class XreadCommand implements KeyWaiter {
             call.openStream(call.key(options.firstKey + i), Access.READ); // fails before the reply begins
         }
         return reply(call);
+    }
+
+    @Override
+    public Map<Integer, String> resolvedArguments() {
+        return fromEnd.stream().boxed().collect(Collectors.toMap(i -> options.firstId() + i, i -> after[i].toString()));
     }
 
     @Override

@@ -168,6 +168,11 @@ public final class WatchedKeys implements ClientState {
         return bytes;
     }
 
+    /** Makes EXEC fail, because keys were watched on another node. */
+    public void assumeChanged() {
+        changed = true;
+    }
+
     public boolean isChanged() {
         return changed;
     }

@@ -74,7 +74,7 @@ public final class ClusterCommands {
     private static CommandHandler inCluster(Handler handler) {
         return call -> {
             Cluster cluster = call.server().cluster();
-            if (cluster == null) {
+            if (cluster == null || !call.showsCluster()) {
                 call.reply().error(Errors.NO_CLUSTER);
             } else {
                 handler.run(call, cluster.view());
@@ -97,7 +97,7 @@ public final class ClusterCommands {
 
     /** Outside a cluster the mode matters only to clients that a replica would redirect. */
     private static void readOnly(Call call, boolean to) {
-        if (call.server().cluster() == null && !call.client().followsRedirects()) {
+        if (!call.showsCluster() && !call.client().followsRedirects()) {
             throw new CommandException(Errors.NO_CLUSTER);
         }
         call.client().readOnly(to);

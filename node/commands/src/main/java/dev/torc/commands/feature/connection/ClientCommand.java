@@ -66,7 +66,7 @@ final class ClientCommand {
         }
         Client client = call.server().clients().get(call.requireInteger(2));
         boolean withError = call.count() == 4 && call.is(3, "error");
-        boolean waited = client != null && client.unblock(withError);
+        boolean waited = client != null && call.client().sees(client) && client.unblock(withError);
         call.reply().integer(waited ? 1 : 0);
     }
 }

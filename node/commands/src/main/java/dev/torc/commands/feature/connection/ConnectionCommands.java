@@ -21,6 +21,7 @@ public final class ConnectionCommands {
                 .on("quit", ConnectionCommands::quit)
                 .on("reset", ConnectionCommands::reset)
                 .on("auth", Handshake::auth)
+                .on("torc|host", Handshake::host)
                 .on("hello", call -> Hello.run(new ServerCall(call)));
         ClientCommand.register(commands);
         MaintenanceCommand.register(commands);

@@ -1,6 +1,7 @@
 package dev.torc.commands.feature.connection;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.feature.users.User;
@@ -31,9 +32,24 @@ final class Handshake {
         }
     }
 
+    /** TORC HOST: turns a proxy's connection into a link for hosted sessions. */
+    static void host(Call call) {
+        if (!call.client().member()) {
+            throw new CommandException("NOPERM TORC HOST requires the cluster secret");
+        }
+        if (!call.client().connection().hostSessions(call.requireInt(2))) {
+            throw new CommandException("ERR this node does not know that version of the session protocol");
+        }
+        call.reply().ok();
+    }
+
     static boolean authenticate(Call call, String name, byte[] password) {
         Users users = Users.of(call.server());
         Client client = call.client();
+        if (client.hosted() != null) { // its proxy checks all other logins
+            call.reply().error(Errors.NOT_INSIDE_MULTI);
+            return false;
+        }
         if (isMemberOfCluster(call, name, password)) {
             client.user(Cluster.MEMBER);
             client.member(true);

@@ -49,12 +49,13 @@ record ServerCall(Call call) implements ConnectionCall {
     @Override
     public @Nullable ListedClient client(long id) {
         Client client = call.server().clients().get(id);
-        return client == null ? null : new ServerClient(client);
+        return client == null || !call.client().sees(client) ? null : new ServerClient(client);
     }
 
     @Override
     public List<ListedClient> clients() {
         return call.server().clients().all().stream()
+                .filter(call.client()::sees)
                 .<ListedClient>map(ServerClient::new)
                 .toList();
     }
@@ -75,7 +76,7 @@ record ServerCall(Call call) implements ConnectionCall {
         String role = server.replication().primary() == null ? "master" : "replica";
         return new Identity(
                 RedisVersion.toldBy(server.settings()),
-                server.mode(),
+                call.showsCluster() ? server.mode() : "standalone",
                 role,
                 server.settings().cluster.zone.value());
     }

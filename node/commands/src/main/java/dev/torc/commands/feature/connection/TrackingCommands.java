@@ -72,7 +72,7 @@ final class TrackingCommands {
                     throw new CommandException("ERR A client can only redirect to a single other client");
                 }
                 options.redirect = call.requireInteger(i);
-                if (call.server().clients().get(options.redirect) == null) {
+                if (!call.client().sees(call.server().clients().get(options.redirect))) {
                     throw new CommandException("ERR The client ID you want redirect to does not exist");
                 }
             } else if (call.is(i, "bcast")) {

@@ -1,6 +1,5 @@
 package dev.torc.commands.feature.scripting;
 
-import dev.torc.commands.call.ClusterChange;
 import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.DefinitionFormat;
 import dev.torc.commands.call.DefinitionStore;
@@ -92,14 +91,18 @@ public final class Libraries {
         }
     }
 
-    /** Turns a change of a draft into a change of the store. */
-    Definitions.Edit edit(LibraryDraft.Edit edit) {
-        return changes -> apply(edit, changes);
+    /**
+     * Turns a change of a draft into a change of the store.
+     *
+     * @param isForEachNode whether the client may send the same change to every node of a cluster
+     */
+    Definitions.Edit edit(LibraryDraft.Edit edit, boolean isForEachNode) {
+        return changes -> apply(edit, isForEachNode, changes);
     }
 
-    private synchronized ChangeResult apply(LibraryDraft.Edit edit, Map<Subject, String> changes) {
+    private synchronized ChangeResult apply(LibraryDraft.Edit edit, boolean isForEachNode, Map<Subject, String> changes) {
         LibraryDraft draft =
-                new LibraryDraft(loaded().all(), ClusterChange.isNeeded(server), deletedElsewhere::contains);
+                new LibraryDraft(loaded().all(), isForEachNode, deletedElsewhere::contains);
         try {
             ChangeResult result = edit.apply(draft);
             draft.deleted().forEach(name -> changes.put(new Subject(Kind.LIBRARY, name), Definitions.NONE));

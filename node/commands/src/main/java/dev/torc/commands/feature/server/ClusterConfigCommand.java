@@ -8,6 +8,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.users.PermissionCheck;
 import dev.torc.commands.feature.users.User;
 import dev.torc.commands.feature.users.Users;
+import dev.torc.settings.Settings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,14 +47,28 @@ final class ClusterConfigCommand {
         if (call.is(2, "unset")) {
             words.forEach(name -> changes.put(name, Optional.empty()));
         } else if (call.is(2, "set") && words.size() % 2 == 0) {
-            for (int i = 0; i < words.size(); i += 2) {
-                changes.put(words.get(i), Optional.of(words.get(i + 1)));
-            }
+            changes.putAll(pairs(words));
         }
         if (changes.isEmpty()) {
             throw new CommandException("ERR syntax error (expected: GET, SET name value ..., or UNSET name ...)");
         }
         return changes;
+    }
+
+    /** CONFIG SET of a client that sees the cluster as one server. Invalid values get a server's own errors. */
+    static void setForHostedClient(Call call) {
+        if (new Settings(".").set(call.texts(2), false) instanceof String error) {
+            throw new CommandException(error);
+        }
+        StoredSettings.of(call.server()).change(call, pairs(call.texts(2)));
+    }
+
+    private static Map<String, Optional<String>> pairs(List<String> words) {
+        Map<String, Optional<String>> values = new LinkedHashMap<>();
+        for (int i = 0; i < words.size(); i += 2) {
+            values.put(words.get(i), Optional.of(words.get(i + 1)));
+        }
+        return values;
     }
 
     /** Keeps this command from being a way around an ACL rule or a {@code rename-command} that restricts CONFIG. */

@@ -1,6 +1,8 @@
 package dev.torc.commands.feature.server;
 
 import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ClusterChange;
+import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.feature.server.info.Totals;
 import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.Settings;
@@ -12,6 +14,12 @@ final class ConfigCommand {
 
     static void get(Call call) {
         List<Settings.Pair> found = call.server().settings().get(call.texts(2));
+        if (call.client().hosted() instanceof HostedClient hosted) {
+            found = found.stream()
+                    .filter(pair -> !hosted.isApplication() || !call.server().settings().isSensitive(pair.name()))
+                    .map(pair -> pair.name().equals("cluster-enabled") ? new Settings.Pair(pair.name(), "no") : pair)
+                    .toList();
+        }
         Reply reply = call.reply();
         reply.map(found.size());
         for (Settings.Pair pair : found) {
@@ -30,6 +38,10 @@ final class ConfigCommand {
 
     static void set(Call call) {
         redactSecrets(call, 2);
+        if (call.client().hosted() != null) {
+            ClusterChange.around(ClusterConfigCommand::setForHostedClient).run(call);
+            return;
+        }
         boolean local = call.client().connection().isLocal();
         call.reply().okOrError(call.server().settings().set(call.texts(2), local));
     }
@@ -40,6 +52,7 @@ final class ConfigCommand {
     }
 
     static void rewrite(Call call) {
-        call.reply().okOrError(call.server().process().rewriteConfig());
+        // A hosted client's settings are stored when it sets them.
+        call.reply().okOrError(call.client().hosted() != null ? null : call.server().process().rewriteConfig());
     }
 }

@@ -49,7 +49,7 @@ public final class ControlCommands {
     }
 
     private static void swap(Call call) {
-        if (call.server().cluster() != null) {
+        if (call.showsCluster()) {
             throw new CommandException(Errors.notInCluster("SWAPDB"));
         }
         long a = Options.between(call, 1, Integer.MIN_VALUE, Integer.MAX_VALUE, ServerErrors.BAD_FIRST_DB);
@@ -57,6 +57,9 @@ public final class ControlCommands {
         long databases = call.keyspace().databases();
         if (a < 0 || b < 0 || a >= databases || b >= databases) {
             throw new CommandException(Errors.DB_OUT_OF_RANGE);
+        }
+        if (call.server().areApart((int) a, (int) b)) {
+            throw new CommandException(Errors.CROSS_SLOT);
         }
         if (a != b) {
             call.keyspace().swap((int) a, (int) b);

@@ -91,7 +91,7 @@ public final class StoredSettings {
                         new Subject(Kind.SETTING, setting.name()),
                         each.getValue().isEmpty()
                                 ? Definitions.NONE
-                                : String.join(" ", setting.name(), revision, setting.text()));
+                                : String.join(" ", setting.name(), revision, setting.exactText()));
             }
             return LocalRegion.faultOf(next.regions) instanceof String fault
                     ? failure("ERR " + fault)

@@ -5,9 +5,11 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.Options;
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.client.Client;
+import dev.torc.commands.call.client.HostedClient;
 import dev.torc.commands.call.client.Wait;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.WriteCopies;
+import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.protocol.reply.ErrorReply;
 import dev.torc.protocol.reply.Errors;
 import java.util.function.BooleanSupplier;
@@ -63,7 +65,8 @@ final class WaitCommands {
     }
 
     private static boolean isNewOnReplica(Call call) {
-        return Wait.find(call.client(), WaitCommands.class) == null
+        return call.client().hosted() == null
+ && Wait.find(call.client(), WaitCommands.class) == null
                 && call.server().replication().primary() != null;
     }
 
@@ -74,6 +77,7 @@ final class WaitCommands {
         Replication replication = server.replication();
         Wait<WriteCopies> wait = Wait.find(client, WaitCommands.class);
         if (wait == null) {
+            requireEarlierWrites(call);
             wait = Wait.begin(client, WaitCommands.class, replication.copies(client))
                     .blocking()
                     .timeout(timeoutMs, server::nanoTime);
@@ -86,10 +90,21 @@ final class WaitCommands {
         }
         wait.end();
         ErrorReply error = wait.interruption() == Wait.Interruption.ERROR ? Errors.UNBLOCKED : obstacle(server, wanted);
+        if (Errors.ROLE_CHANGED.equals(error) && call.mayWait() && client.hosted() instanceof HostedClient hosted && hosted.retryLater()) {
+            return null;
+        }
         if (error != null) {
             throw new CommandException(error);
         }
         return copies;
+    }
+
+    /** Tells a client once that a failover has lost its writes. Other than hosted clients lose their connection. */
+    private static void requireEarlierWrites(Call call) {
+        if (call.client().hosted() instanceof HostedClient hosted && HostedSessions.of(call.server()).hasLostWrites(hosted)) {
+            hosted.lastWrite(0, 0);
+            throw new CommandException("UNCERTAIN a failover has lost writes of this client");
+        }
     }
 
     /** Returns why the wanted copies will never be there, or null. */

@@ -58,7 +58,9 @@ public final class Monitors {
         }
         byte[] line = line(call, nowMs).getBytes(StandardCharsets.ISO_8859_1);
         for (Client client : watching) {
-            client.connection().push(line);
+            if (client.hosted() == null || !call.client().member()) {
+ client.connection().push(line);
+}
         }
     }
 

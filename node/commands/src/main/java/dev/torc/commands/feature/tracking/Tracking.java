@@ -380,7 +380,7 @@ public final class Tracking {
         broadcasts.clientsOf(prefix -> Glob.mayBeginWith(pattern, prefix)).forEach(this::invalidateAll);
     }
 
-    private void invalidateAll(Client client) {
+    public void invalidateAll(Client client) {
         if (ClientTracking.of(client) != null) {
             send(client, new PushText().nullValue(client.protocol()).toBytes());
         }

@@ -1,0 +1,133 @@
+package dev.torc.commands.feature.hosting;
+
+import dev.torc.commands.call.AdmissionCheck;
+import dev.torc.commands.call.Call;
+import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.Verdict;
+import dev.torc.commands.call.client.HostedClient;
+import dev.torc.commands.call.client.Transaction;
+import dev.torc.commands.call.environment.Cluster;
+import dev.torc.commands.call.environment.ClusterView;
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.call.spec.Trait;
+import dev.torc.commands.call.state.StateKey;
+import dev.torc.store.Keyspace;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What a node's hosted sessions share, and their admission checks. Thread-safe. */
+public final class HostedSessions {
+    private static final StateKey<ServerState, HostedSessions> KEY = new StateKey<>(HostedSessions::new);
+
+    private static final Verdict ELSEWHERE = Verdict.refuse("TRYAGAIN this node is not the only primary");
+    private static final Verdict UNCERTAIN = new Verdict.Refuse(
+            "UNCERTAIN the command may or may not have been executed: the connection to the primary was lost", true);
+
+    /** Groups and commands that are not flagged read-only, but change nothing outside of their session. */
+    private static final Set<String> REPEATABLE = Set.of(
+            "connection", "transactions", "info", "time", "role", "wait", "waitaof", "config|get", "script|load", "script|exists");
+
+    private final ServerState server;
+    private final AtomicLong lastId = new AtomicLong();
+    private final AtomicInteger subscribers = new AtomicInteger();
+    private volatile boolean isUsed;
+
+    private HostedSessions(ServerState server) {
+        this.server = server;
+    }
+
+    public static HostedSessions of(ServerState server) {
+        return server.states().get(KEY);
+    }
+
+    /** Turns the checks on, before the first session's first command. */
+    public synchronized void use() {
+        if (!isUsed) {
+            isUsed = true;
+            server.featureSwitched();
+        }
+    }
+
+    /** Returns a client id from the clock, so that a session can keep it on another node. It is below 2^53. */
+    public long nextId() {
+        return lastId.accumulateAndGet(server.wallMs() * 1000, (last, now) -> Math.max(last + 1, now));
+    }
+
+    /** Returns the number of hosted sessions with subscriptions. */
+    public AtomicInteger subscribers() {
+        return subscribers;
+    }
+
+    /** Whether sessions belong here: this node is the primary of its cluster's only shard. */
+    public boolean areAtHome() {
+        return server.cluster() instanceof Cluster cluster && isOnlyPrimary(cluster.view());
+    }
+
+    private static boolean isOnlyPrimary(ClusterView view) {
+        return view.isPrimary() && view.shards().size() == 1;
+    }
+
+    /** Whether a failover has lost a write that was acknowledged to a client. */
+    public boolean hasLostWrites(HostedClient client) {
+        return client.lastWriteEpoch() != client.epoch()
+                && server.replication().isLost(client.lastWriteEpoch(), client.lastWritePosition());
+    }
+
+    /** Returns the check that keeps even keyless commands from running on another node than the only primary. */
+    public AdmissionCheck role() {
+        return checking((call, hosted, _) -> {
+            ClusterView view = Objects.requireNonNull(server.cluster()).view();
+            // A subscriber that moves would get a message here, and again when it is relayed to the next primary.
+            if (!isOnlyPrimary(view)
+                    || call.spec().has(Trait.PUBLISHES) && server.keyspace().isHeld(Keyspace.Hold.HANDOVER)) {
+                return ELSEWHERE;
+            }
+            hosted.epoch(view.shards().getFirst().epoch());
+            return Verdict.RUN_REPEATS;
+        });
+    }
+
+    /** Returns the check that keeps a write from running twice after a session was lost. */
+    public AdmissionCheck repeats() {
+        return checking((call, hosted, context) ->
+                !hosted.isInDoubt() || isRepeatable(call, context) ? Verdict.RUN_REPEATS : UNCERTAIN);
+    }
+
+    private static boolean isRepeatable(Call call, AdmissionCheck.Context context) {
+        CommandSpec spec = call.spec();
+        if (context.isRequest() && call.client().transaction() instanceof Transaction transaction) {
+            return !spec.name().equals("exec") || !transaction.isAborted(); // its lost commands may have written
+        }
+        return spec.isReadonly()
+                || spec.changesSubscriptions()
+                || REPEATABLE.contains(spec.group())
+                || REPEATABLE.contains(spec.fullName());
+    }
+
+    /** Returns the check of {@link ApplicationCommands}. */
+    public AdmissionCheck applications() {
+        return checking((call, hosted, _) -> hosted.isApplication() ? ApplicationCommands.check(call) : Verdict.RUN_REPEATS);
+    }
+
+    private interface Rule {
+        Verdict check(Call call, HostedClient client, AdmissionCheck.Context context);
+    }
+
+    private AdmissionCheck checking(Rule rule) {
+        return new AdmissionCheck() {
+            @Override
+            public boolean isOn() {
+                return isUsed;
+            }
+
+            @Override
+            public Verdict check(Call call, long hash, Context context) {
+                return call.client().hosted() instanceof HostedClient hosted
+                        ? rule.check(call, hosted, context)
+                        : Verdict.RUN_REPEATS;
+            }
+        };
+    }
+}

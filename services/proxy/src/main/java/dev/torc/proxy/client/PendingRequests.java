@@ -1,0 +1,115 @@
+package dev.torc.proxy.client;
+
+import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.BufferPool;
+import dev.torc.proxy.link.Bytes;
+import java.util.Objects;
+
+/** The requests that a client's session has not answered, kept so that another session can run them. */
+final class PendingRequests {
+    /** Most unanswered bytes that a node gets, unless one request is larger. */
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    private static final int ENTRY_BYTES = 2 * Long.BYTES;
+
+    private final Bytes bytes;
+
+    /** For each request, its length and its time of arrival. */
+    private final Bytes entries;
+
+    private int sentBytes;
+    private int doubtful;
+
+    PendingRequests(BufferPool pool) {
+        bytes = new Bytes(pool);
+        entries = new Bytes(pool);
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    boolean isFull() {
+        return bytes.length() >= WINDOW_BYTES;
+    }
+
+    int count() {
+        return entries.length() / ENTRY_BYTES;
+    }
+
+    Bytes bytes() {
+        return bytes;
+    }
+
+    /** Returns false if there is no memory for the request. */
+    boolean add(long address, int length, long nowNs) {
+        if (!entries.reserve(ENTRY_BYTES) || !bytes.append(address, length)) {
+            return false;
+        }
+        Memory.putLong(entries.room(), length);
+        Memory.putLong(entries.room() + Long.BYTES, nowNs);
+        entries.added(ENTRY_BYTES);
+        return true;
+    }
+
+    private int length(int index) {
+        return Memory.getInt(entries.first() + (long) Objects.checkIndex(index, count()) * ENTRY_BYTES);
+    }
+
+    long firstArrivalNs() {
+        Objects.checkIndex(0, count());
+        return Memory.getLong(entries.first() + Long.BYTES);
+    }
+
+    void removeFirst() {
+        int length = length(0);
+        bytes.drop(length);
+        entries.drop(ENTRY_BYTES);
+        sentBytes = Math.max(0, sentBytes - length);
+        doubtful = Math.max(0, doubtful - 1);
+    }
+
+    /** Replaces the first request while none is sent. Returns false if there is no memory. */
+    boolean replaceFirst(byte[] request) {
+        bytes.drop(length(0));
+        Memory.putLong(entries.first(), request.length);
+        return bytes.prepend(request);
+    }
+
+    long unsentAddress() {
+        return bytes.first() + sentBytes;
+    }
+
+    int unsentBytes() {
+        return bytes.length() - sentBytes;
+    }
+
+    void sent(int length) {
+        sentBytes += length;
+    }
+
+    boolean isAnySent() {
+        return sentBytes > 0;
+    }
+
+    /** Returns how many of the first requests a lost session may have run. */
+    int doubtful() {
+        return doubtful;
+    }
+
+    /** Makes all requests unsent again. */
+    void rewind(boolean mayHaveRun) {
+        for (int i = 0; mayHaveRun && i < count() && sentBytes >= length(i); i++) {
+            sentBytes -= length(i);
+            doubtful = Math.max(doubtful, i + 1);
+        }
+        sentBytes = 0;
+    }
+
+    void clear() {
+        bytes.release();
+        entries.release();
+        sentBytes = 0;
+        doubtful = 0;
+    }
+}

@@ -1,0 +1,296 @@
+package dev.torc.proxy.client;
+
+import dev.torc.commands.call.spec.CommandSpec;
+import dev.torc.commands.feature.connection.Hello;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Encoder;
+import dev.torc.server.hosting.Modes;
+import dev.torc.server.hosting.Opening;
+import dev.torc.server.hosting.SessionCarrier;
+import dev.torc.transport.Connection;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that gets a {@link MovingSession} of its own whenever the cluster has one shard. Before its login, and with
+ * more shards, it is served like any other.
+ */
+final class SessionClient extends Client implements SessionCarrier {
+    private final SessionRoutes routes;
+    private @Nullable MovingSession session;
+    private boolean waitsForSession;
+
+    /** The session whose state is being rebuilt on shared connections, by the next {@link #replayed} commands. */
+    private @Nullable MovingSession ending;
+
+    private int replayed;
+
+    /** Whether the client watched keys in a session that has ended. */
+    private boolean hasLostWatch;
+
+    SessionClient(ClientLoop loop, Connection connection, long id) {
+        super(loop, connection, id);
+        routes = loop.sessions();
+    }
+
+    Opening opening(long id) {
+        Connection from = connection();
+        return new Opening(from.remoteAddress(), from.localAddress(), from.isTls(), activity().createdMs, loop().settings().patienceMs(), state().login(), state().options(id));
+    }
+
+    // ---- routing
+
+    @Override
+    boolean route(int command, long input) {
+        if (replayed > 0) {
+            boolean isTaken = super.route(command, input);
+            replayed -= isTaken ? 1 : 0;
+            return isTaken;
+        }
+        endReplay();
+        if (session == null && !hasLostWatch && !mayBeginSession()) {
+            return super.route(command, input);
+        }
+        CommandWords words = routes.words;
+        words.turnTo(command, input);
+        CommandSpec spec = loop().proxy().commands().resolve(words);
+        String name = spec == null || !spec.allowsArguments(words.count()) ? "" : spec.fullName();
+        if (hasLostWatch) {
+            return failsLostWatch(name) || super.route(command, input);
+        }
+        if (mustWaitForAll()) {
+            return false;
+        }
+        if (name.equals("auth") || name.equals("hello") && Logins.passwordOfHello(words) > 0) {
+            return !mustWaitForSession() && logIn(words, name);
+        }
+        if (!state().isAuthenticated() || isForProxy(words, name)) {
+            return !mustWaitForSession() && (isInMulti() ? forward(words) : super.route(command, input));
+        }
+        if (spec != null && loop().proxy().pause().holds(spec)) {
+            waitForPause();
+            return false;
+        }
+        return name.equals("reset") ? !mustWaitForSession() && reset(words) : forward(words);
+    }
+
+    @Override
+    boolean isMuted() {
+        return replayed > 0 || super.isMuted();
+    }
+
+    private boolean mayBeginSession() {
+        return (routes.home() != null || routes.former() != null)
+                && !transaction().isOpen()
+                && !transaction().isWatching()
+                && !subscriptions().areThere()
+                && !tracking().isOn()
+                && state().replies == ReplyMode.ON;
+    }
+
+    private boolean isInMulti() {
+        return session != null && session.is(Modes.IN_MULTI);
+    }
+
+    /** At the node, an application's pause would also stop the managers' requests, and cause a failover. */
+    private boolean isForProxy(CommandWords words, String name) {
+        return switch (name) {
+            case "client|pause", "client|unpause" -> state().login().isApplication();
+            case "info" -> words.count() == 2 && (words.is(1, "proxy") || words.is(1, "nodes"));
+            default -> false;
+        };
+    }
+
+    private boolean logIn(CommandWords words, String name) {
+        if (isInMulti() || session != null && session.is(Modes.SUBSCRIBED) && !state().resp3) {
+            return forward(words); // for the node's error
+        }
+        if (!Logins.isReady(this, words)) {
+            return false;
+        }
+        byte[] reply = name.equals("auth") ? Logins.auth(this, words) : ProxyCall.run(this, words, Hello::run);
+        if (reply[0] != '-') {
+            session().loginChanged();
+        }
+        if (reply[0] == '-' || name.equals("auth")) {
+            return session != null && session.is(Modes.MUTED) || answer(reply);
+        }
+        // Only the node knows the id in the reply.
+        return forward(routes.encoder.command(4).words(words, 0, 2).word("SETNAME").word(state().name));
+    }
+
+    private boolean reset(CommandWords words) {
+        forward(words);
+        state().leave();
+        return true;
+    }
+
+    private boolean forward(CommandWords words) {
+        if (session().pending().isFull()) {
+            return !mustWaitForSession();
+        }
+        return words.isEncoded() ? forward(words.start(), words.encodedLength()) : forward(routes.encoder.all(words));
+    }
+
+    private boolean forward(Encoder request) {
+        requireMemory(request.isComplete() && forward(request.address(), request.length()));
+        request.clear();
+        return true;
+    }
+
+    private boolean forward(long address, int length) {
+        requireMemory(session().pending().add(address, length, loop().nowNs()));
+        return true;
+    }
+
+    private void requireMemory(boolean hadRoom) {
+        if (!hadRoom) {
+            breakOff("there is no memory for its requests or replies");
+        }
+    }
+
+    private MovingSession session() {
+        if (session == null) {
+            session = new MovingSession(loop(), this);
+        }
+        return session;
+    }
+
+    @Override
+    boolean mustWaitForSession() {
+        waitsForSession = session != null && !session.isIdle();
+        if (waitsForSession) {
+            waitForNode();
+        }
+        return waitsForSession;
+    }
+
+    // ---- what the session reports
+
+    void sessionAdvanced() {
+        if (waitsForSession) {
+            waitsForSession = false;
+            nodeIsReady();
+        }
+    }
+
+    void relay(long address, int length) {
+        requireMemory(output.append(address, length));
+    }
+
+    void countAnswer(long ns) {
+        loop().stats().requests++;
+        loop().stats().answered(ns);
+        long slowMs = loop().settings().slowMs();
+        if (slowMs >= 0 && ns >= slowMs * 1_000_000) {
+            loop().proxy().slow().countUnlogged();
+        }
+    }
+
+    // ---- back to shared connections
+
+    /** Puts a session's state and unanswered requests back in front of the input. */
+    void shareConnections(MovingSession from, SessionReplay replay) {
+        // SELECT makes the proxy find out whether the database is pinned.
+        requireMemory(replay.error() == null
+                && replay.unsent.prepend(("SELECT " + state().database + "\r\n").getBytes(StandardCharsets.US_ASCII))
+                && unread(from.pending().bytes())
+                && unread(replay.unsent));
+        replay.unsent.release();
+        session = null;
+        ending = from;
+        replayed = 1 + replay.commands;
+        hasLostWatch = from.is(Modes.WATCHING);
+        sessionAdvanced();
+    }
+
+    private boolean isReplayOver() {
+        return ending != null && replayed == 0 && !isHeldUp();
+    }
+
+    private void endReplay() {
+        if (ending instanceof MovingSession ended) {
+            ending = null;
+            ended.close();
+            if (ended.is(Modes.SUBSCRIBED) && !subscriptions().areThere()) {
+                breakOff("its subscriptions cannot be restored");
+            }
+        }
+    }
+
+    /** Hides the confirmations of replayed subscriptions. */
+    @Override
+    void message(byte[] message) {
+        if (ending == null) {
+            super.message(message);
+        } else if (message[0] == '-') {
+            breakOff("its subscriptions cannot be restored");
+        }
+    }
+
+    private boolean failsLostWatch(String name) {
+        boolean isOpen = transaction().isOpen();
+        boolean isExec = isOpen && name.equals("exec");
+        hasLostWatch = !isExec && !name.equals("reset") && !name.equals(isOpen ? "discard" : "unwatch");
+        if (isExec) {
+            transaction().discard();
+            answer(new Answer(state().resp3).nullArray().bytes());
+        }
+        return isExec;
+    }
+
+    // ---- turns
+
+    @Override
+    public void received(int bytes) {
+        super.received(bytes);
+        work();
+    }
+
+    @Override
+    public boolean wantsTurn() {
+        return super.wantsTurn() || !isEnding() && (session != null ? session.hasWork() : isReplayOver());
+    }
+
+    @Override
+    public void turn() {
+        if (super.wantsTurn()) {
+            super.turn();
+        }
+        work();
+    }
+
+    private void work() {
+        if (isReplayOver()) {
+            endReplay();
+        }
+        if (session != null && !isEnding()) {
+            session.work();
+        }
+    }
+
+    @Override
+    public void wakeLater() {
+        loop().eventLoop().execute(this::wake);
+    }
+
+    @Override
+    boolean hasUnreadReplies() {
+        return super.hasUnreadReplies() || session != null && !session.wantsOutput();
+    }
+
+    @Override
+    public boolean owesReply(boolean ended) {
+        return session == null || session.pending().isEmpty() ? super.owesReply(ended) : !(ended && session.is(Modes.BLOCKED));
+    }
+
+    @Override
+    public void closed() {
+        super.closed();
+        endReplay();
+        if (session != null) {
+            session.close();
+        }
+    }
+}

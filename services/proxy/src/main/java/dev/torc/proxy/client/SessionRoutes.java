@@ -1,0 +1,89 @@
+package dev.torc.proxy.client;
+
+import dev.torc.proxy.link.SessionLinks;
+import dev.torc.proxy.link.SessionUser;
+import dev.torc.proxy.resp.CommandWords;
+import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.Placement;
+import dev.torc.server.hosting.LocalHosting;
+import dev.torc.server.hosting.Opening;
+import dev.torc.server.hosting.SessionHost;
+import dev.torc.transport.Connection;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides where the sessions of one event loop's clients belong, and tells them when that changes. */
+final class SessionRoutes {
+    private final ClientLoop loop;
+    final SessionLinks links;
+    final CommandWords words;
+    final Encoder encoder;
+    final Set<MovingSession> sessions = new LinkedHashSet<>();
+
+    private @Nullable NodeAddress primary;
+    private @Nullable NodeAddress former;
+    private long movedNs;
+
+    SessionRoutes(ClientLoop loop) {
+        this.loop = loop;
+        this.links = new SessionLinks(loop.eventLoop(), loop.links(), () -> loop.settings().nodes());
+        this.words = new CommandWords(loop.requests());
+        this.encoder = new Encoder(loop.memory().pool());
+        this.primary = onlyPrimary();
+    }
+
+    private @Nullable NodeAddress onlyPrimary() {
+        Placement placement = loop.placement();
+        return loop.settings().hostsSessions() && placement.isCluster() && placement.areTogether(0, 1)
+                ? placement.shards().getFirst().primary()
+                : null;
+    }
+
+    /** Recalls all sessions if the topology or the settings have moved their home. */
+    void update() {
+        NodeAddress now = onlyPrimary();
+        if (!Objects.equals(now, primary)) {
+            former = primary;
+            primary = now;
+            movedNs = loop.nowNs();
+            sessions.forEach(MovingSession::retry);
+        }
+    }
+
+    /** Opens a session, or returns null if the user has to wait for a link. */
+    @Nullable
+    SessionHost open(NodeAddress node, Connection client, Opening opening, SessionUser user) {
+        if (loop.proxy().localNode() instanceof LocalHosting local && local.isAt(node.host(), node.port())) {
+            links.forget(user);
+            return local.open(client, opening, user);
+        }
+        return links.open(node, opening, user);
+    }
+
+    boolean isHome(NodeAddress node) {
+        return node.equals(primary);
+    }
+
+    /** Returns the node for a new session, or null if clients must share connections. */
+    @Nullable
+    NodeAddress home() {
+        return primary == null || links.isRefusedBy(primary) || loop.proxy().isIsolated() ? null : primary;
+    }
+
+    /**
+     * Returns the last home while subscribers may still be leaving it. A new client goes there first, only to depart
+     * behind them like all others.
+     */
+    @Nullable
+    NodeAddress former() {
+        return former != null && loop.nowNs() - movedNs < SessionHost.BARRIER_NS && !links.isRefusedBy(former) ? former : null;
+    }
+
+    /** Notes that a node has no more subscribers to wait for, or is lost. */
+    void vacated(NodeAddress node) {
+        former = node.equals(former) ? null : former;
+    }
+}

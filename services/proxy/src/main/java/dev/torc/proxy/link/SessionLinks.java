@@ -1,0 +1,163 @@
+package dev.torc.proxy.link;
+
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.server.hosting.Opening;
+import dev.torc.server.hosting.SessionHost;
+import dev.torc.transport.EventLoop;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One event loop's pool of links for hosted sessions. A link outlives its session, so a client that connects for each
+ * request causes no connection or TLS handshake with the node.
+ */
+public final class SessionLinks {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionLinks.class);
+
+    /** Most links that open at a time, so that thousands of moving clients do not overrun the next primary. */
+    private static final int OPENING_MAX = 64;
+
+    private static final long IDLE_NS = 10_000_000_000L;
+    private static final long REDIAL_NS = 20_000_000;
+    private static final long REFUSAL_NS = 30_000_000_000L;
+
+    private final class Pool {
+        final SequencedSet<SessionLink> free = new LinkedHashSet<>();
+
+        /** Links that will be free when the node has answered their greeting or their CLOSE. */
+        final Set<SessionLink> expected = new HashSet<>();
+
+        final SequencedSet<SessionUser> waiting = new LinkedHashSet<>();
+        long redialNs = loop.turnStartNs();
+        long refusesUntilNs = redialNs;
+    }
+
+    private final EventLoop loop;
+    private final LinkTable table;
+    private final Supplier<LinkSettings> settings;
+    private final Map<NodeAddress, Pool> pools = new HashMap<>();
+    private int size;
+
+    public SessionLinks(EventLoop loop, LinkTable table, Supplier<LinkSettings> settings) {
+        this.loop = loop;
+        this.table = table;
+        this.settings = settings;
+    }
+
+    /** Returns the number of links. Other threads may get a slightly old one. */
+    public int size() {
+        return size;
+    }
+
+    private Pool pool(NodeAddress node) {
+        return pools.computeIfAbsent(node, _ -> new Pool());
+    }
+
+    /** Opens a session on a free link. Without one it returns null, and the user is told when to retry. */
+    public @Nullable SessionHost open(NodeAddress node, Opening opening, SessionUser user) {
+        Pool pool = pool(node);
+        SessionLink link = pool.free.isEmpty() ? null : pool.free.removeLast();
+        if (link == null) {
+            pool.waiting.add(user);
+        } else {
+            forget(user);
+            link.open(opening, user);
+        }
+        if (pool.expected.size() < Math.min(OPENING_MAX, pool.waiting.size()) && loop.turnStartNs() - pool.redialNs >= 0) {
+            dial(node, pool);
+        }
+        return link;
+    }
+
+    private void dial(NodeAddress node, Pool pool) {
+        node.refresh();
+        if (!(node.resolved() instanceof InetSocketAddress address && settings.get().secret() instanceof String secret)) {
+            return;
+        }
+        try {
+            loop.connect(address, settings.get().tls(), connection -> {
+                SessionLink link = new SessionLink(this, node, connection, table.memory());
+                size++;
+                pool.expected.add(link);
+                link.greet(secret);
+                return link;
+            });
+        } catch (IllegalStateException e) {
+            refused(node, String.valueOf(e.getMessage())); // shared links need fewer descriptors
+        }
+    }
+
+    /** Stops a user's wait for a link. */
+    public void forget(SessionUser user) {
+        pools.values().forEach(pool -> pool.waiting.remove(user));
+    }
+
+    /** Whether a node has lately refused to host sessions, for example because it is too old. */
+    public boolean isRefusedBy(NodeAddress node) {
+        return pools.get(node) instanceof Pool pool && loop.turnStartNs() - pool.refusesUntilNs < 0;
+    }
+
+    /** Returns what counts a node's answers, each by its latency in nanoseconds. */
+    public LongConsumer answersOf(NodeAddress node) {
+        return table.stats(node)::answered;
+    }
+
+    public void countLost(NodeAddress node, int requests) {
+        table.stats(node).lost(requests);
+    }
+
+    /** Closes the links that nobody has needed for a while, and those whose node does not answer. */
+    public void check(long nowNs) {
+        long answerNs = settings.get().answerMs() * 1_000_000;
+        for (Pool pool : pools.values()) {
+            while (!pool.free.isEmpty() && nowNs - pool.free.getFirst().sinceNs > IDLE_NS) {
+                pool.free.removeFirst().breakOff();
+            }
+            pool.expected.stream().filter(link -> nowNs - link.sinceNs > answerNs).toList().forEach(SessionLink::breakOff);
+        }
+    }
+
+    // ---- what links report
+
+    void expect(SessionLink link) {
+        pool(link.node).expected.add(link);
+    }
+
+    void free(SessionLink link) {
+        Pool pool = pool(link.node);
+        pool.expected.remove(link);
+        pool.free.add(link);
+        if (!pool.waiting.isEmpty()) {
+            pool.waiting.removeFirst().retry();
+        }
+    }
+
+    void refused(NodeAddress node, String error) {
+        if (!isRefusedBy(node)) {
+            LOG.warn("Clients share their connections to {}, which cannot host their sessions: {}", node, error);
+        }
+        Pool pool = pool(node);
+        pool.refusesUntilNs = loop.turnStartNs() + REFUSAL_NS;
+        pool.waiting.forEach(SessionUser::retry);
+    }
+
+    void closed(SessionLink link, boolean wasGreeted) {
+        Pool pool = pool(link.node);
+        size--;
+        pool.free.remove(link);
+        pool.expected.remove(link);
+        if (!wasGreeted) {
+            pool.redialNs = loop.turnStartNs() + REDIAL_NS;
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package dev.torc.proxy.link;
+
+import dev.torc.server.hosting.SessionPort;
+
+/** A client that has a session through {@link SessionLinks}, or waits for one. */
+public interface SessionUser extends SessionPort {
+    /** Gives the client a turn soon. */
+    void wake();
+
+    /** Says that a link may be free now, or that its node refuses sessions. */
+    void retry();
+
+    /** Says that the link has broken, so that unanswered requests may or may not have run. It is the last call. */
+    void lost();
+}

@@ -1,0 +1,144 @@
+package dev.torc.acceptance.sessions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.app.process.ReplicatedServer;
+import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.coordination.ClusterSecret;
+import dev.torc.coordination.CoordinationSettings;
+import dev.torc.coordination.Managers;
+import dev.torc.manager.ClusterObserver;
+import dev.torc.manager.ClusterReport;
+import dev.torc.manager.ManagerProcess;
+import dev.torc.manager.ManagerSettings;
+import dev.torc.peers.Forwarder;
+import dev.torc.peers.FreePort;
+import dev.torc.peers.Patience;
+import dev.torc.proxy.ProxyServer;
+import dev.torc.proxy.ProxySettings;
+import dev.torc.proxy.client.ClientSettings;
+import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.tenant.Tenant;
+import dev.torc.proxy.tenant.Tenants;
+import dev.torc.proxy.topology.WatchedManagers;
+import dev.torc.server.RunningServer;
+import dev.torc.topology.Request;
+import dev.torc.topology.Shard;
+import dev.torc.topology.Size;
+import dev.torc.topology.Timing;
+import dev.torc.topology.manager.Plan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** A manager and one shard of two nodes in this process. Each node runs a proxy, and is reached through a forwarder. */
+public final class SessionCluster implements AutoCloseable {
+    public static final String HOST = "127.0.0.1";
+    public static final String ADMIN_PASSWORD = "admin-password";
+    static final String APPLICATION_PASSWORD = "application-password";
+
+    private static final String MANAGER_PASSWORD = "manager-password";
+
+    /** A busy machine must not cause a failover. */
+    private static final int TIMEOUT_MS = 10_000;
+
+    record Machine(RunningServer node, Forwarder network, int port, int adminPort) {}
+
+    private final Path home;
+    private final String settings;
+    private final CoordinationSettings managers;
+    private final ManagerProcess manager;
+    private final ClusterObserver observer;
+    private final List<Machine> machines = new ArrayList<>();
+    private final List<ProxyServer> proxies = new ArrayList<>();
+
+    public SessionCluster(Path home, String... settings) throws IOException {
+        this.home = home;
+        this.settings = String.join("\n", settings);
+        String address = HOST + ":" + FreePort.find();
+        managers = new CoordinationSettings(address, "torc", MANAGER_PASSWORD, null, TIMEOUT_MS);
+        manager = ManagerProcess.start(new ManagerSettings(1, Managers.parse(address + ":" + FreePort.find() + ":" + FreePort.find()), home.resolve("manager"), null, "torc", MANAGER_PASSWORD, null, null, new Plan(1, 1, Plan.NobodyLeft.REVIEW, true), Timing.of(TIMEOUT_MS)));
+        observer = new ClusterObserver(managers, null);
+        startNode();
+        startNode();
+        awaitReplica();
+        for (Machine machine : machines) {
+            startProxy(machine);
+        }
+    }
+
+    private void startNode() throws IOException {
+        int port = FreePort.find();
+        Forwarder network = new Forwarder(port);
+        RunningServer node = new RunningServer(home.resolve("node-" + port), new ReplicatedServer(), "port " + port, "cluster-announce-port " + network.port(), "cluster-managers " + managers.servers(), "cluster-password " + MANAGER_PASSWORD, "requirepass " + ADMIN_PASSWORD, "cluster-multi-slot-commands yes", "cluster-databases 16", settings);
+        machines.add(new Machine(node, network, FreePort.find(), FreePort.find()));
+    }
+
+    private void startProxy(Machine machine) throws IOException {
+        LinkSettings links = new LinkSettings(null, ADMIN_PASSWORD, false, TIMEOUT_MS, TIMEOUT_MS, ClusterSecret.of(MANAGER_PASSWORD, "torc"), false);
+        Tenants tenants = new Tenants(List.of(new Tenant.Settings(Tenant.DEFAULT, APPLICATION_PASSWORD, 0, 0)));
+        ClientSettings clients = new ClientSettings(tenants, 1_000, 0, 3 * TIMEOUT_MS, -1, 0, false, 0, RedisVersion.TEXT, links, true);
+        proxies.add(new ProxyServer("test", new ProxySettings(HOST, machine.port, 0, 0, machine.adminPort, 1, 64 << 20, null, null, clients), listener -> new WatchedManagers(managers, false, null, true, listener), machine.node.server()));
+    }
+
+    public int port(int machine) {
+        return machines.get(machine).port;
+    }
+
+    Machine primary() {
+        return machine(true);
+    }
+
+    Machine replica() {
+        return machine(false);
+    }
+
+    private Machine machine(boolean isPrimary) {
+        return machines.stream().filter(machine -> leads(machine) == isPrimary).findFirst().orElseThrow();
+    }
+
+    private static boolean leads(Machine machine) {
+        return Objects.requireNonNull(machine.node.server().state().cluster()).view().isPrimary();
+    }
+
+    /** Returns when the nodes have changed roles. */
+    public void failOver() throws IOException {
+        ClusterReport report = awaitReplica();
+        Machine former = primary();
+        Machine next = replica();
+        Shard shard = report.topology().shards().getFirst();
+        observer.request(shard.id(), new Request(Request.Kind.FAILOVER, shard.replicas().getFirst()));
+        await().until(() -> leads(next) && !leads(former));
+        assertThat(observer.awaitRequest(shard.id(), Patience.FOR_PROCESSES.toNanos())).isTrue();
+    }
+
+    private ClusterReport awaitReplica() {
+        return await().ignoreExceptions().until(observer::look, report -> report.members(report.topology().shards().getFirst()).stream().anyMatch(node -> report.state(node) == ClusterReport.NodeState.REPLICA));
+    }
+
+    /** Returns when a second shard has its slots. */
+    void addShard() throws IOException {
+        startNode();
+        await().until(() -> !observer.look().spares().isEmpty());
+        observer.resize(new Size(2, 0, Size.ALL_NODES, 0, Size.State.WANTED));
+        await().until(() -> observer.look().topology(), topology -> topology.shards().size() == 2 && topology.isBalanced());
+    }
+
+    static ConditionFactory await() {
+        return Awaitility.await().atMost(Patience.FOR_PROCESSES).pollInterval(Duration.ofMillis(20)).dontCatchUncaughtExceptions();
+    }
+
+    @Override
+    public void close() {
+        observer.close();
+        machines.forEach(machine -> machine.node.close());
+        proxies.forEach(ProxyServer::close);
+        machines.forEach(machine -> machine.network.close());
+        manager.close();
+    }
+}

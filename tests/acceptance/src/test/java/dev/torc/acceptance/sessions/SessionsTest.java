@@ -1,0 +1,301 @@
+package dev.torc.acceptance.sessions;
+
+import static dev.torc.acceptance.sessions.SessionCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.torc.peers.Effort;
+import dev.torc.peers.Forwarder;
+import dev.torc.peers.Large;
+import dev.torc.peers.RespConnection;
+import dev.torc.peers.RespReply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each test has clients on the primary's machine and on another, or moves them between the two by a failover. */
+@Large
+class SessionsTest {
+    private static final String SETTINGS = "busy-reply-threshold 50\ncluster-whole-databases 4";
+
+    private static SessionCluster cluster;
+
+    private final List<RespConnection> connections = new CopyOnWriteArrayList<>();
+
+    @BeforeAll
+    static void start(@TempDir Path home) throws IOException {
+        cluster = new SessionCluster(home, SETTINGS);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @AfterEach
+    void disconnect() {
+        connections.forEach(RespConnection::close);
+    }
+
+    private RespConnection connect(int port, String password) throws IOException {
+        RespConnection connection = new RespConnection(SessionCluster.HOST, port, 15_000);
+        connections.add(connection);
+        connection.expect("AUTH", password);
+        return connection;
+    }
+
+    private RespConnection connect(int port) throws IOException {
+        return connect(port, SessionCluster.APPLICATION_PASSWORD);
+    }
+
+    private static int port(boolean isLocal) {
+        return (isLocal ? cluster.primary() : cluster.replica()).port();
+    }
+
+    /** Sends commands that are separated by semicolons, and returns their replies with blanks for line ends. */
+    private static String say(RespConnection connection, String commands) {
+        post(connection, commands);
+        return read(connection, commands.split(";", -1).length);
+    }
+
+    private static void post(RespConnection connection, String commands) {
+        connection.send(commands.replace(";", "\r\n") + "\r\n");
+    }
+
+    private static String read(RespConnection connection, int replies) {
+        return Stream.generate(() -> connection.read().wire().replace("\r\n", " ")).limit(replies).collect(Collectors.joining()).strip();
+    }
+
+    private static void awaitBlocked(RespConnection observer, int clients) {
+        await().until(() -> say(observer, "INFO clients").contains(" blocked_clients:" + clients + " "));
+    }
+
+    @Test
+    void clientsOfAllMachinesSeeOneStandaloneServer() throws IOException {
+        RespConnection near = connect(port(true));
+        RespConnection far = connect(port(false));
+        assertThat(say(far, "CLIENT SETNAME far; MULTI; SELECT 9; SET k v; EXEC")).endsWith("*2 +OK +OK");
+        assertThat(say(near, "CLIENT LIST")).contains("addr=" + far.localAddress(), "name=far").doesNotContain("torc-cluster");
+        assertThat(say(near, "INFO")).contains("redis_mode:standalone", "cluster_enabled:0", "db9:keys=1");
+        assertThat(say(near, "INFO proxy")).contains("# Proxy");
+        assertThat(say(near, "CLUSTER SLOTS")).contains("cluster support disabled");
+        String hello = say(far, "HELLO 3 AUTH default " + SessionCluster.APPLICATION_PASSWORD);
+        assertThat(hello).contains("standalone", say(far, "CLIENT ID"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyTheAdminPasswordAdministers(boolean isLocal) throws IOException {
+        RespConnection client = connect(port(isLocal));
+        for (String command : List.of("CONFIG SET maxmemory 1", "CONFIG SET notify-keyspace-events E maxmemory 1", "TORC CONFIG GET", "ACL LIST", "BGSAVE", "SYNC", "TORC HOST 1", "TORC AS default")) {
+            assertThat(say(client, command)).as(command).startsWith("-NOPERM");
+        }
+        assertThat(say(client, "CONFIG GET *")).contains("maxmemory-policy").doesNotContain("admin-password", "manager-password");
+        assertThat(say(client, "CONFIG SET notify-keyspace-events Egx")).isEqualTo("+OK");
+        assertThat(say(client, "RESET; GET k; AUTH wrong; GET k")).matches("\\+RESET -NOAUTH.* -WRONGPASS.* -NOAUTH.*");
+
+        int length = isLocal ? 77 : 78;
+        assertThat(say(client, "AUTH admin-password; CONFIG SET slowlog-max-len " + length)).isEqualTo("+OK +OK");
+        assertThat(say(connect(cluster.replica().node().port(), SessionCluster.ADMIN_PASSWORD), "CONFIG GET slowlog-max-len")).endsWith(" " + length);
+        assertThat(say(client, "ACL SETUSER reader on >pw +get ~*; AUTH reader pw; GET none; SET k v")).startsWith("+OK +OK $-1 -NOPERM");
+        assertThat(say(client, "AUTH application-password; ACL LIST")).startsWith("+OK -NOPERM");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailoverKeepsTheStateOfAConnection(boolean isLocal) throws IOException {
+        int port = port(isLocal);
+        RespConnection plain = connect(port);
+        String id = say(plain, "CLIENT ID");
+        say(plain, "FLUSHALL; HELLO 3 SETNAME plain; SELECT 2; SET k two");
+        RespConnection queuing = connect(port);
+        say(queuing, "MULTI; INCR n");
+        RespConnection aborted = connect(port);
+        say(aborted, "MULTI; INCR n; NOSUCH");
+        RespConnection watching = connect(port);
+        say(watching, "WATCH n");
+        RespConnection muted = connect(port);
+        post(muted, "CLIENT REPLY OFF; INCR quiet");
+        RespConnection popping = connect(port);
+        post(popping, "BLPOP list 0; ECHO next");
+        RespConnection reading = connect(port);
+        post(reading, "XREAD BLOCK 0 STREAMS stream $");
+        RespConnection listening = connect(port);
+        String target = listening.expect("CLIENT", "ID").text();
+        say(listening, "SUBSCRIBE __redis__:invalidate");
+        RespConnection tracking = connect(port(!isLocal));
+        say(tracking, "CLIENT TRACKING ON REDIRECT " + target + "; GET cached");
+        awaitBlocked(plain, 2);
+
+        cluster.failOver();
+
+        assertThat(say(plain, "CLIENT ID; CLIENT GETNAME; GET k; GET none; WAIT 1 0")).isEqualTo(id + " $5 plain $3 two _ :1");
+        assertThat(say(queuing, "INCR n; EXEC")).isEqualTo("+QUEUED *2 :1 :2");
+        assertThat(say(aborted, "EXEC")).startsWith("-EXECABORT");
+        assertThat(say(watching, "MULTI; INCR n; EXEC")).endsWith("*-1");
+        post(muted, "INCR quiet");
+        assertThat(say(muted, "CLIENT REPLY ON; GET quiet")).isEqualTo("+OK $1 2");
+        say(queuing, "RPUSH list job; XADD stream 1-1 f v");
+        assertThat(read(popping, 2)).isEqualTo("*2 $4 list $3 job $4 next");
+        assertThat(read(reading, 1)).contains("1-1");
+        assertThat(read(listening, 1)).as("drop all keys").endsWith("-1");
+        say(tracking, "GET cached; SET cached v");
+        await().until(() -> read(listening, 1).endsWith("cached"));
+    }
+
+    @Test
+    void failoversAndANewShardLoseAndRepeatNothing(@TempDir Path home) throws Exception {
+        try (SessionCluster own = new SessionCluster(home, SETTINGS); ExecutorService threads = Executors.newCachedThreadPool()) {
+            AtomicBoolean isOver = new AtomicBoolean();
+            List<Future<?>> loads = new ArrayList<>();
+            RespConnection scanner = connect(own.port(0));
+            say(scanner, "SELECT 5");
+            say(scanner, IntStream.range(0, 300).mapToObj(i -> "SET k" + i + " v").collect(Collectors.joining(";")));
+            Set<String> keys = new HashSet<>();
+            String cursor = "0";
+            RespConnection watching = connect(own.port(1));
+            say(watching, "SELECT 16; MSET a 1 b 2; WATCH a; MULTI; INCR a");
+            try {
+                for (int machine = 0; machine < 2; machine++) {
+                    String name = "load" + machine;
+                    RespConnection writer = connect(own.port(machine));
+                    RespConnection subscriber = connect(own.port(1 - machine));
+                    say(subscriber, "SUBSCRIBE " + name);
+                    loads.add(threads.submit(() -> countAndPublish(writer, subscriber, name, isOver)));
+                }
+                for (int i = 0; i < Effort.of(2, 20); i++) {
+                    cursor = scan(scanner, cursor, keys);
+                    own.failOver();
+                }
+                assertThat(say(scanner, "PUBSUB NUMSUB load0 load1")).isEqualTo("*4 $5 load0 :1 $5 load1 :1");
+                own.addShard();
+            } finally {
+                isOver.set(true);
+            }
+            for (Future<?> load : loads) {
+                load.get();
+            }
+            while (!cursor.equals("0")) {
+                cursor = scan(scanner, cursor, keys);
+            }
+            assertThat(keys).hasSize(300);
+            assertThat(say(scanner, "RENAME a b")).startsWith("-CROSSSLOT");
+            assertThat(say(watching, "EXEC; RENAME a b; GET b")).isEqualTo("*-1 +OK $1 1");
+        }
+    }
+
+    private static void countAndPublish(RespConnection writer, RespConnection subscriber, String name, AtomicBoolean isOver) {
+        for (int n = 1; n < 1_000_000 && !isOver.get(); n++) {
+            assertThat(say(writer, "MULTI; INCR " + name)).isEqualTo("+OK +QUEUED");
+            assertThat(say(writer, "EXEC; PUBLISH " + name + " " + n)).startsWith("*1 :" + n + " :");
+            assertThat(read(subscriber, 1)).endsWith(" " + n);
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    private static String scan(RespConnection client, String cursor, Set<String> keys) {
+        List<RespReply> page = client.expect("SCAN", cursor).items();
+        page.getLast().items().forEach(key -> keys.add(key.text()));
+        return page.getFirst().text();
+    }
+
+    @Test
+    void afterALostLinkReadsAreRepeatedAndWritesAreNot() throws IOException {
+        RespConnection near = connect(port(true));
+        RespConnection far = connect(port(false));
+        say(far, "SELECT 3; FLUSHALL; SET k v");
+        RespConnection queuing = connect(port(false));
+        say(queuing, "MULTI; INCR n");
+        RespConnection subscriber = connect(port(false));
+        say(subscriber, "SUBSCRIBE news");
+        RespConnection reading = connect(port(false));
+        post(reading, "XREAD BLOCK 0 STREAMS stream $");
+        post(far, "BLPOP list 0; GET k; INCR n; MULTI; INCR n; EXEC; MULTI; GET k; EXEC");
+        awaitBlocked(near, 2);
+        say(connect(port(false)), "PING");
+
+        Forwarder network = cluster.primary().network();
+        network.pause();
+        say(near, "XADD stream 1-1 f v");
+        network.cut();
+        network.resume();
+
+        assertThat(read(far, 9).replaceAll("UNCERTAIN.*?lost", "?")).isEqualTo("-? $1 v -? +OK +QUEUED -? +OK +QUEUED *1 $1 v");
+        assertThat(say(far, "INCR n")).isEqualTo(":1");
+        assertThat(read(reading, 1)).contains("1-1");
+        assertThat(subscriber.read()).isEqualTo(RespReply.END);
+        assertThat(say(queuing, "PING")).isEqualTo("+QUEUED");
+        assertThat(say(queuing, "EXEC; EXISTS n")).startsWith("-EXECABORT").endsWith(":0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPipelineMayBeWrittenBeforeAnyReplyIsRead(boolean isLocal) throws IOException {
+        RespConnection client = connect(port(isLocal));
+        String key = "k".repeat(400);
+        String value = "v".repeat(1_000);
+        client.expect("SET", key, value);
+        client.socket().setSendBufferSize(64 << 10);
+        client.send(("GET " + key + "\r\n").repeat(20_000) + "*1\r\nx");
+        assertThat(Stream.generate(client::read).limit(20_000)).allMatch(reply -> reply.text().equals(value));
+        client.send("\r\n");
+        assertThat(read(client, 1)).startsWith("-ERR Protocol error");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void largeValuesPass(boolean isLocal) throws IOException {
+        RespConnection client = connect(port(isLocal));
+        String value = "0123456".repeat(500_000);
+        client.expect("SET", "large", value);
+        assertThat(client.expect("GETDEL", "large").text().equals(value)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLongScriptCanBeKilled(boolean isLocal) throws IOException {
+        List<RespConnection> others = List.of(connect(port(isLocal)), connect(port(isLocal)));
+        others.forEach(other -> say(other, "PING"));
+        RespConnection runner = connect(port(isLocal));
+        post(runner, "EVAL \"while true do end\" 0");
+        for (RespConnection other : others) {
+            await().until(() -> say(other, "PING").startsWith("-BUSY"));
+        }
+        for (int i = 0; i < 20; i++) { // more than there are free links
+            assertThat(say(connect(port(isLocal)), "GET k")).startsWith("-BUSY");
+        }
+        assertThat(say(connect(port(isLocal)), "SCRIPT KILL")).isEqualTo("+OK");
+        assertThat(read(runner, 1)).contains("killed");
+        others.forEach(other -> assertThat(say(other, "ECHO again")).isEqualTo("$5 again"));
+    }
+
+    @Test
+    void clientsThatConnectForEachRequestReuseLinksButNoState() throws IOException {
+        RespConnection observer = connect(port(true));
+        say(connect(port(true), SessionCluster.ADMIN_PASSWORD), "CONFIG RESETSTAT");
+        for (int i = 0; i < 100; i++) {
+            RespConnection client = connect(port(false));
+            assertThat(say(client, "CLIENT INFO; SELECT 4; CLIENT SETNAME used; QUIT")).contains(" name= ", " db=0 ");
+            assertThat(client.read()).isEqualTo(RespReply.END);
+        }
+        assertThat(say(observer, "INFO commandstats")).doesNotContainPattern("torc\\|host:calls=\\d\\d");
+    }
+}
