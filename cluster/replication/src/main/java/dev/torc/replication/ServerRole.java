@@ -1,10 +1,12 @@
 package dev.torc.replication;
 
 import dev.torc.commands.call.ServerState;
+import dev.torc.commands.call.StepDown;
 import dev.torc.commands.call.environment.Replication.Link;
 import dev.torc.commands.feature.blocking.Leases;
 import dev.torc.commands.feature.shield.Shield;
 import dev.torc.journal.Epoch;
+import dev.torc.journal.Journal;
 import dev.torc.links.Connector;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.ConnectedReplicas;
@@ -52,6 +54,9 @@ final class ServerRole {
 
     /** Opens the connections of a link to {@link #target} that must still be started; null if none is due. */
     private @Nullable Connector linkDue;
+
+    /** Whether this server was promoted, and has not recorded its {@link StepDown} since. */
+    private boolean hasLed;
 
     private long divergedBefore;
     private long receivedBefore;
@@ -179,6 +184,12 @@ final class ServerRole {
             return;
         }
         linkDue = null;
+        if (hasLed && log.journal() instanceof Journal journal) {
+            StepDown.of(server)
+                    .position(
+                            Position.of(journal.epochs(), journal.endPosition()).toString());
+        }
+        hasLed = false;
         if (!wanted.isNobody()) {
             startLink(wanted, through);
         }
@@ -220,6 +231,8 @@ final class ServerRole {
         stopLink();
         linkDue = null;
         log.lead(epoch);
+        hasLed = true;
+        StepDown.of(server).position(null);
         preparation.run();
         replaceLink(null);
         gate.reset();

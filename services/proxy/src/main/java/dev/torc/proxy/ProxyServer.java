@@ -179,7 +179,7 @@ public final class ProxyServer implements AutoCloseable {
 
     private void moveTo(Placement placement) {
         state.placement(placement);
-        loops.forEach((loop, clients) -> loop.execute(() -> clients.moveTo(placement)));
+        loops.forEach((loop, clients) -> loop.execute(() -> ProxyState.move(clients, placement)));
     }
 
     /** Whether clients can be served. Load balancers ask for it at {@code /health}. */

@@ -3,6 +3,8 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.execution.CommandGroups;
+import dev.torc.proxy.topology.ClusterPlacement;
+import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.server.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +67,7 @@ class LikeAServerTest {
                     .as(section)
                     .isEqualTo(find("(?m)^\\w+(?=:)", server.port(), "INFO " + section));
         }
-        assertThat(ask(proxy.port(), "INFO")).doesNotContain("# Keyspace");
+        assertThat(ask(proxy.port(), "INFO")).contains("# Keyspace").doesNotContain("# Commandstats");
     }
 
     @ParameterizedTest
@@ -162,5 +164,39 @@ class LikeAServerTest {
             assertThat(ask(proxy.port(), "CLIENT KILL NAME listener DB 3")).isEqualTo(":1 ");
             assertThat(ask(proxy.port(), "CLIENT LIST TYPE pubsub")).isEqualTo("$0  ");
         }
+    }
+
+    @Test
+    void infoSumsUpThePrimaries() throws IOException {
+        try (RunningServer first = new RunningServer("maxmemory 100mb");
+                RunningServer second = new RunningServer("maxmemory 50mb");
+                ProxyServer both = TestProxy.to(ClusterPlacement.of(List.of(
+                        new ClusterPlacement.Range(0, 8191, NodeAddress.parse(first.address()), List.of()),
+                        new ClusterPlacement.Range(8192, 16_383, NodeAddress.parse(second.address()), List.of()))));
+                TestClient client = new TestClient(both.port())) {
+            List.of("SET a 1", "SET b 1 EX 1000", "GET a", "GET b", "GET c", "SELECT 2", "SET a 1")
+                    .forEach(client::say);
+            assertThat(client.say("INFO all keyspace"))
+                    .contains("\nkeyspace_hits:2\r", "\nkeyspace_misses:1\r", "\nmaxmemory_human:150.00M\r")
+                    .contains("\ncmdstat_get:calls=3,", "\ndb2:keys=1,expires=0,avg_ttl=0\r", "# Proxy\r\nshards:2\r")
+                    .containsPattern("\ndb0:keys=2,expires=1,avg_ttl=(9\\d{5}|1000000)\r");
+
+            second.stop();
+            assertThat(client.say("INFO stats keyspace"))
+                    .contains("\nkeyspace_hits:2\r")
+                    .doesNotContain("# Keyspace");
+        }
+    }
+
+    @Test
+    void keyspaceEventsAreTheOnlySettingThatClientsChange() {
+        assertThat(ask(proxy.port(), "config set NOTIFY-keyspace-events Eg")).isEqualTo("+OK ");
+        for (String settings :
+                List.of("timeout 9", "notify-keyspace-events K timeout 9", "timeout notify-keyspace-events")) {
+            assertThat(ask(proxy.port(), "CONFIG SET " + settings)).contains("not served");
+        }
+        assertThat(ask(proxy.port(), "TORC CONFIG SET notify-keyspace-events K"))
+                .contains("not served");
+        assertThat(ask(server.port(), "CONFIG GET notify-keyspace-events")).endsWith(" gE ");
     }
 }

@@ -3,6 +3,9 @@ package dev.torc.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.proxy.ScriptedCluster.Peer;
+import dev.torc.proxy.topology.ClusterPlacement;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.store.hashing.Slots;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,5 +151,86 @@ class PlannedMovesTest {
         assertThat(cluster.asked("UNSUBSCRIBE a")).isSameAs(node);
         node.push("unsubscribe", "a", "0");
         assertThat(client.replies()).isEqualTo("*3 $9 subscribe $1 a :1 *3 $11 unsubscribe $1 a :0 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "s"})
+    void aNewPrimaryCountsASubscriberWhoseMessagesStillComeFromTheOldOne(String prefix) {
+        String subscribe = prefix + "subscribe";
+        client.say(subscribe + " c");
+        Peer old = cluster.asked("S?SUBSCRIBE c").push(subscribe, "c", "1");
+        client.replies();
+
+        failOver(1, 2);
+        Peer promoted = cluster.asked("S?SUBSCRIBE c").push(subscribe, "c", "1");
+        assertThat(promoted.port()).isEqualTo(2);
+        promoted.push(prefix + "message", "c", "second");
+        assertThat(client.replies()).isEmpty();
+        old.push(prefix + "message", "c", "first").push(prefix + "message", "c", "second");
+        assertThat(client.replies()).containsSubsequence("first", "second").containsOnlyOnce("second");
+
+        failOver(2, 1);
+        assertThat(cluster.allAsked("S?UNSUBSCRIBE c|TORC ASK handover"))
+                .contains(promoted)
+                .doesNotContain(old);
+    }
+
+    private void failOver(int from, int to) {
+        cluster.place(ClusterPlacement.of(List.of(new ClusterPlacement.Range(
+                0, Slots.COUNT - 1, NodeAddress.of("127.0.0.1", to), List.of(NodeAddress.of("127.0.0.1", from))))));
+    }
+
+    private void write() {
+        failOver(2, 1);
+        client.say("SET k v");
+        cluster.asked("SET k v").send("+OK\r\n");
+        assertThat(client.replies()).isEqualTo("+OK ");
+    }
+
+    private void handOver(int from, int to, String verdict) {
+        failOver(from, to);
+        cluster.asked("TORC ASK handover").send("$-1\r\n");
+        assertThat(cluster.asked("TORC ASK handover").send("+1-99\r\n").port()).isEqualTo(from);
+        assertThat(cluster.asked("TORC AWAIT 1-99 1").send(verdict + "\r\n").port())
+                .isEqualTo(to);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UNBLOCKED force unblock, instance state changed",
+                "ERR WAIT cannot be used with replica instances."
+            })
+    void waitFollowsTheWritesToTheNewPrimary(String error) {
+        write();
+        client.say("WAIT 1 0");
+        Peer old = cluster.asked("WAIT 1 0");
+        cluster.pass(3 * ScriptedCluster.PATIENCE_MS);
+        old.send("-" + error + "\r\n");
+        handOver(1, 2, ":1");
+        assertThat(cluster.asked("WAIT 1 0").send(":1\r\n").port()).isEqualTo(2);
+        assertThat(client.replies()).isEqualTo(":1 ");
+    }
+
+    @Test
+    void waitIsUncertainOnceIfAnyFailoverHasLostWrites() {
+        write();
+        handOver(1, 2, "-ERR the position was lost");
+        assertThat(client.replies()).isEmpty();
+        handOver(2, 1, ":1");
+        client.say("WAIT 1 0");
+        assertThat(client.replies()).startsWith("-UNCERTAIN ");
+        client.say("WAIT 1 0");
+        assertThat(cluster.asked("WAIT 1 0").port()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-ERR unknown question\r\n", "$-1\r\n", ""})
+    void waitIsUncertainIfTheOldPrimaryCannotTellWhereItStopped(String reply) {
+        write();
+        failOver(1, 2);
+        client.say("WAIT 1 0");
+        cluster.refuseAll(reply, 6_000);
+        assertThat(client.replies()).startsWith("-UNCERTAIN ");
     }
 }

@@ -37,6 +37,9 @@ final class ScriptedCluster {
 
     final NetworkMemory.Budget budget = new NetworkMemory.Budget(64L << 20);
 
+    /** The nodes' reply to PING. */
+    String pong = "+PONG\r\n";
+
     /** Starts with all slots at the node of port 1. */
     ScriptedCluster() {
         this(-1);
@@ -44,7 +47,10 @@ final class ScriptedCluster {
 
     /** @param slowMs time from which a request is kept for SLOWLOG */
     ScriptedCluster(long slowMs) {
-        LinkSettings links = new LinkSettings(null, null, false, 3_600_000, 3_600_000);
+        this(slowMs, new LinkSettings(null, null, false, 3_600_000, 3_600_000));
+    }
+
+    ScriptedCluster(long slowMs, LinkSettings links) {
         ProxyState state =
                 new ProxyState(new ClientSettings(Tenants.open(), 100, 0, PATIENCE_MS, slowMs, links), () -> {});
         proxy = new ClientLoop(loop, state, new LoopMemory(PAGES, budget));
@@ -119,7 +125,7 @@ final class ScriptedCluster {
             for (int end; (end = SimulatedNode.parse(input, 0, words)) >= 0; words.clear()) {
                 input = input.substring(end);
                 switch (words.getFirst()) {
-                    case "PING" -> owed += words.size() == 1 ? "+PONG\r\n" : "$13\r\n" + words.get(1) + "\r\n";
+                    case "PING" -> owed += words.size() == 1 ? pong : "$13\r\n" + words.get(1) + "\r\n";
                     case "CLIENT" -> {
                         owed += ":1\r\n";
                         capability = words.get(1).equals("CAPA") ? words.get(2) : capability;
@@ -152,7 +158,7 @@ final class ScriptedCluster {
     }
 
     void place(Placement placement) {
-        proxy.moveTo(placement);
+        ProxyState.move(proxy, placement);
     }
 
     /** Returns the connection on which a node has got commands that match a pattern. Commas separate them. */
@@ -193,6 +199,16 @@ final class ScriptedCluster {
         run();
         pass(ms);
         proxy.tick(loop.turnStartNs());
+    }
+
+    /** Lets time pass, with housekeeping as often as in a real loop. */
+    void tickFor(long ms) {
+        for (long endNs = loop.turnStartNs() + ms * 1_000_000; loop.turnStartNs() < endNs; ) {
+            long nextNs = loop.turnStartNs() + proxy.tick(loop.turnStartNs());
+            while (loop.turnStartNs() < nextNs) {
+                step();
+            }
+        }
     }
 
     private void run() {

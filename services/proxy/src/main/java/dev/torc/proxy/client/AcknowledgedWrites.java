@@ -4,33 +4,35 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.link.Term;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.merge.Merges;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers which nodes have acknowledged writes of one client, and lets WAIT and WAITAOF count their replicas.
  *
  * <p>WAIT goes to each of these nodes on a connection of its own, since it may block. There it counts the replicas that
- * have everything that the node had written by then. If a node was lost since, nobody knows whether another one has the
- * writes. WAIT then returns an error. Without a proxy, the client would see a lost connection.
+ * have everything that the node had written by then. After a planned failover it goes to the successor, which has
+ * inherited the {@link Term}. If the writes may be lost, WAIT returns an error. Without a proxy, the client would see a
+ * lost connection.
  */
 final class AcknowledgedWrites {
+    static final String UNCERTAIN =
+            "UNCERTAIN a node that had writes of this client was lost or demoted, and its replicas may not have them";
+
     private final ClientLoop loop;
     private final Client client;
 
-    /** Nodes that acknowledged writes, each with the number of lost connections at that time. */
-    private final Map<NodeAddress, Integer> nodes = new LinkedHashMap<>(4);
-
-    private @Nullable NodeAddress latest;
-    private int latestBreaks;
+    private final Set<Term> terms = new LinkedHashSet<>(4);
+    private @Nullable Term latest;
 
     AcknowledgedWrites(ClientLoop loop, Client client) {
         this.loop = loop;
@@ -39,11 +41,20 @@ final class AcknowledgedWrites {
 
     /** Records that a node has answered a command that may write. */
     void acknowledged(NodeLink by) {
-        if (by.node() != latest || by.breaks() != latestBreaks) {
-            latest = by.node();
-            latestBreaks = by.breaks();
-            nodes.putIfAbsent(latest, latestBreaks);
+        Term term = by.term();
+        if (term != latest && !terms.contains(term)) {
+            compact();
+            terms.add(term);
         }
+        latest = term;
+    }
+
+    /** Replaces each term by its heir. One lost term stands for all. */
+    private void compact() {
+        List<Term> heirs = terms.stream().map(Term::latest).toList();
+        forget();
+        heirs.stream().filter(Term::isLost).findAny().ifPresent(terms::add);
+        heirs.stream().filter(term -> !term.isLost()).forEach(terms::add);
     }
 
     /** Runs WAIT or WAITAOF. Returns false if the command must first wait for earlier replies. */
@@ -56,24 +67,21 @@ final class AcknowledgedWrites {
         if (primaries.isEmpty()) {
             return client.refuse(Errors.CLUSTER_DOWN);
         }
-        boolean lost = nodes.entrySet().stream()
-                .anyMatch(each ->
-                        !primaries.contains(each.getKey()) || client.links().breaks(each.getKey()) != each.getValue());
-        if (lost) {
+        compact();
+        if (terms.stream().anyMatch(Term::isLost)) {
             forget();
-            return client.refuse("UNCERTAIN a node that had writes of this client was lost or demoted, and its replicas"
-                    + " may not have them");
+            return client.refuse(UNCERTAIN);
         }
-        List<NodeAddress> asked = nodes.isEmpty()
-                ? List.of(primaries.get((int) (client.id() % primaries.size())))
-                : List.copyOf(nodes.keySet());
+        List<Term> asked = terms.isEmpty()
+                ? List.of(client.links().term(primaries.get((int) (client.id() % primaries.size()))))
+                : List.copyOf(terms);
         Merge merge = Merges.of(spec, loop.memory().pool(), asked.size());
         Encoder encoder = new Encoder(loop.memory().pool());
-        for (NodeAddress node : asked) {
+        for (Term term : asked) {
             ClientRequest request = new ClientRequest(client.queue());
-            request.redirect = node;
+            request.term = term;
             request.alone = true;
-            request.once = true;
+
             request.written = WrittenKeys.NONE;
             request.merge = merge;
             request.repliesBefore = 1;
@@ -85,8 +93,9 @@ final class AcknowledgedWrites {
         return true;
     }
 
-    private void forget() {
-        nodes.clear();
+    /** Called when the client is told that its writes may be lost. */
+    void forget() {
+        terms.clear();
         latest = null;
     }
 }

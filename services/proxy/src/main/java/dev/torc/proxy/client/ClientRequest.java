@@ -7,6 +7,8 @@ import dev.torc.proxy.hotkeys.Freshness;
 import dev.torc.proxy.hotkeys.WrittenKeys;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
+import dev.torc.proxy.link.Request.Fate;
+import dev.torc.proxy.link.Term;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.resp.Resp;
 import dev.torc.proxy.topology.NodeAddress;
@@ -61,6 +63,9 @@ final class ClientRequest extends Request {
     /** Node that a redirect named. If null, the request goes to its group's node. */
     @Nullable NodeAddress redirect;
 
+    /** The writes that a WAIT counts, which decide its node. */
+    @Nullable Term term;
+
     /** Whether the client wants no reply. */
     boolean muted;
 
@@ -90,6 +95,9 @@ final class ClientRequest extends Request {
 
     /** Whether the request is a command of search, which takes one of the {@link SearchTurns}. */
     boolean isSearch;
+
+    /** Whether the request controls a node, on a connection of its own that selects no database. */
+    boolean isControl;
 
     /** The command if it waits for a key; otherwise null. */
     @Nullable BlockingCommand blocking;
@@ -137,7 +145,7 @@ final class ClientRequest extends Request {
 
     /** Whether the request may wait on a node for a key or for replicas. */
     boolean mayBlock() {
-        return alone && !isSearch;
+        return alone && !isSearch && !isControl;
     }
 
     /** Sends the bytes that the request has kept. */

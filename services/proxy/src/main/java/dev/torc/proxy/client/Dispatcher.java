@@ -12,6 +12,7 @@ import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
+import dev.torc.proxy.link.Term;
 import dev.torc.proxy.merge.Merges;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
@@ -180,7 +181,7 @@ final class Dispatcher {
             case ANY, SETTINGS ->
                 isForEachServer(spec)
                         ? splitter.toAll(client, spec, words)
-                        : send(client, spec, ClientRequest.ANY_GROUP, null);
+                        : send(client, spec, groupOfKeyless(spec), null);
             case SPLIT -> {
                 if (loop.placement().hasFormer() && MultiFetch.standsForGet(spec, words)) {
                     yield client.answer(MultiFetch.askAlone(words, client.state().resp3));
@@ -190,11 +191,17 @@ final class Dispatcher {
                         ? splitter.split(client, spec, words, keys)
                         : send(client, spec, group, null);
             }
-            case ALL -> splitter.toAll(client, spec, words);
+            case ALL ->
+                spec.isAllowBusy() ? splitter.control(client, spec, words) : splitter.toAll(client, spec, words);
             case READERS -> splitter.toReaders(client, spec, words);
             case SEARCH -> search(client, spec);
             case SCAN -> scans.send(client, words);
             case SUBSCRIBE, USERS, REFUSED -> {
+                if (spec.fullName().equals("config|set")
+                        && words.count() == 4
+                        && words.is(2, "notify-keyspace-events")) {
+                    yield splitter.configure(client, spec, words);
+                }
                 if (spec.fullName().equals("script|debug")) {
                     client.state().debugsNextScript = !words.is(2, "no"); // redis-cli --ldb ignores the error
                 }
@@ -210,6 +217,12 @@ final class Dispatcher {
      */
     private boolean isForEachServer(CommandSpec spec) {
         return Merges.isPubSub(spec) || Merges.isPassedOn(spec) && hasUnconnectedServers();
+    }
+
+    private int groupOfKeyless(CommandSpec spec) {
+        return spec.name().equals("publish") && loop.placement().channelShard() instanceof Shard shard
+                ? shard.group()
+                : ClientRequest.ANY_GROUP;
     }
 
     private boolean hasUnconnectedServers() {
@@ -430,7 +443,11 @@ final class Dispatcher {
             loop.searches().await(request);
             return null;
         }
-        NodeAddress node = request.redirect;
+        Term term = request.term == null ? null : request.term.latest();
+        if (term != null && term.isHandingOver()) {
+            return "its node is handing over";
+        }
+        NodeAddress node = term == null ? request.redirect : term.node();
         boolean fromReplica = false;
         if (node == null) {
             Shard shard = shard(client, request.group);
@@ -446,7 +463,7 @@ final class Dispatcher {
             }
         }
         request.replica = fromReplica ? node : null;
-        int kind = client.linkKind(fromReplica);
+        int kind = request.isControl ? LinkKind.of(false, false, 0) : client.linkKind(fromReplica);
         if (request.reads != null) {
             kind = LinkKind.reading(kind, request.reads);
         }
@@ -456,6 +473,9 @@ final class Dispatcher {
         }
         if (link == null) {
             return client.links().problem(node);
+        }
+        if (link.busyError() instanceof String busy) {
+            return busy;
         }
         request.own = request.alone ? link : request.own;
         if (link.send(request, address, length, request.repliesBefore)) {

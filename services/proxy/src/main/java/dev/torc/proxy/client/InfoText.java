@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.client.Shortage;
 import dev.torc.commands.feature.server.info.InfoCommand;
+import dev.torc.proxy.merge.InfoTotals;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.topology.Shard;
@@ -12,43 +13,71 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Writes the reply to INFO, which describes the proxy, not its nodes. It has a server's fields, and one more section.
- *
- * <p>The fields are those of an empty server, but for the {@link NodesPolicy}. The section {@code keyspace} is left
- * out, because tools would take an empty one for an empty cluster.
+ * Writes the reply to INFO, which describes the proxy's process and clients, and the data of all primaries together.
+ * The section {@code keyspace} is left out unless every primary has answered, because tools rely on its counts.
  */
 record InfoText(ClientLoop loop) {
 
-    private static final Set<String> WITH_POLICY = Set.of("memory", "default", "all", "everything");
+    private static final Set<String> WITH_COUNTERS = Set.of("stats", "commandstats", "default", "all", "everything");
 
-    /** Answers INFO. Returns true, since the command need not be repeated. */
+    /** In a larger cluster recent counters are reused, because some libraries send INFO on each new connection. */
+    private static final int ALWAYS_ASKED_MAX = 8;
+
+    /** Answers INFO. Returns false if the command must first wait for earlier replies. */
     boolean answer(Client client, CommandWords words) {
         Set<String> wanted = InfoCommand.wanted(
                 IntStream.range(1, words.count()).mapToObj(words::text).toList());
         Answer answer = new Answer(client.state().resp3);
-        if (Collections.disjoint(wanted, WITH_POLICY) || !loop.nodesPolicy().isOld()) {
+        if (!mustAsk(wanted)) {
             return client.answer(answer.verbatim(text(wanted)).bytes());
+        }
+        if (client.mustWaitForAll()) {
+            return false;
         }
         Consumer<byte[]> later = client.queue().answerLater();
         loop.nodesPolicy().ask(() -> later.accept(answer.verbatim(text(wanted)).bytes()));
         return true;
     }
 
-    private String text(Set<String> wanted) {
-        String text = loop.proxy().info(wanted, ownFields());
-        if (Collections.disjoint(wanted, Set.of("proxy", "default", "all", "everything"))) {
-            return text;
+    private boolean mustAsk(Set<String> wanted) {
+        if (loop.placement().isMemcached()) {
+            return false;
         }
-        return (text.isEmpty() ? "" : text + "\r\n") + proxySection();
+        NodesPolicy nodes = loop.nodesPolicy();
+        boolean isCheap = nodes.isComplete() && loop.placement().shards().size() <= ALWAYS_ASKED_MAX;
+        return wanted.contains("keyspace")
+                || wanted.contains("memory") && nodes.isOld()
+                || !Collections.disjoint(wanted, WITH_COUNTERS) && (isCheap || nodes.isOld());
     }
 
-    private Map<String, Object> ownFields() {
+    private String text(Set<String> wanted) {
+        boolean all = wanted.contains("all") || wanted.contains("everything");
+        boolean byDefault = all || wanted.contains("default");
+        InfoTotals totals = loop.nodesPolicy().totals();
+        return Stream.of(
+                        loop.proxy().info(wanted, fields(totals)),
+                        (all || wanted.contains("commandstats"))
+                                        && !totals.primaries().isEmpty()
+                                ? totals.commandStats()
+                                : "",
+                        (byDefault || wanted.contains("keyspace"))
+                                        && loop.nodesPolicy().isComplete()
+                                ? totals.keyspace()
+                                : "",
+                        byDefault || wanted.contains("proxy") ? proxySection() : "")
+                .filter(section -> !section.isEmpty())
+                .collect(Collectors.joining("\r\n"));
+    }
+
+    private Map<String, Object> fields(InfoTotals totals) {
         ProxyState proxy = loop.proxy();
         Collection<Client> clients = proxy.byId().values();
-        Map<String, Object> fields = new HashMap<>();
+        Map<String, Object> fields = new HashMap<>(totals.fields());
         fields.put("redis_version", loop.settings().redisVersion());
         fields.put("connected_clients", proxy.clients());
         fields.put("maxclients", loop.settings().clientsMax());
@@ -71,9 +100,7 @@ record InfoText(ClientLoop loop) {
         fields.put(
                 Shortage.REJECTED_SUBSCRIBERS.field(),
                 proxy.budgets().rejectedSubscribers.sum());
-        fields.put("maxmemory", 0);
-        fields.put("maxmemory_human", "0B");
-        fields.put("maxmemory_policy", loop.nodesPolicy().policy());
+
         return fields;
     }
 

@@ -3,80 +3,98 @@ package dev.torc.proxy.client;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.proxy.link.LinkKind;
 import dev.torc.proxy.link.NodeLink;
+import dev.torc.proxy.merge.InfoTotals;
+import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.proxy.topology.Shard;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/**
- * The nodes' maxmemory-policy, for INFO. Frameworks read it to learn whether their keys can be evicted. So of several
- * policies it is the one that spares the fewest keys. One object serves a loop.
- */
+/** Fetches the primaries' INFO for one loop, whose clients share each round of questions. */
 final class NodesPolicy {
-    /** How long an answer is used. Some frameworks ask once for each web request. */
+    /** How long an answer may be reused. Some frameworks ask once for each web request. */
     private static final long KEPT_NS = 1_000_000_000;
 
     /** How long INFO waits for the nodes. It must also work while they are away. */
     private static final long PATIENCE_NS = 1_000_000_000;
 
-    private static final List<String> FROM_SPARING_TO_EVICTING = List.of("noeviction", "volatile", "allkeys");
+    /** Servers before Redis 7 take only one section at a time. */
+    private static final List<List<String>> QUESTIONS = List.of(List.of("INFO"), List.of("INFO", "commandstats"));
 
     private final ClientLoop loop;
-    private String policy = "unknown";
-    private long oldFromNs;
 
-    /** What runs when the nodes have answered. Empty while they are not being asked. */
-    private List<Runnable> waiting = new ArrayList<>();
+    /** A silent primary keeps its last answer, because a sum that drops looks like a counter reset. */
+    private final Map<NodeAddress, InfoReply> answers = new HashMap<>();
+
+    /** Those who wait for the next round. A running one may have missed their writes. */
+    private final List<Runnable> waiting = new ArrayList<>();
+
+    private boolean isAsking;
+    private boolean isComplete;
+    private long oldFromNs;
 
     NodesPolicy(ClientLoop loop) {
         this.loop = loop;
         this.oldFromNs = loop.nowNs();
     }
 
-    /** Returns what the nodes have told last. */
-    String policy() {
-        return policy;
+    InfoTotals totals() {
+        return new InfoTotals(List.copyOf(answers.values()));
+    }
+
+    /** Whether every primary has answered in the last round. */
+    boolean isComplete() {
+        return isComplete;
     }
 
     boolean isOld() {
-        return loop.nowNs() - oldFromNs >= 0 && !loop.placement().isMemcached();
+        return loop.nowNs() - oldFromNs >= 0;
     }
 
     /** Asks the primaries, and runs an action when all have answered or the time is over. */
     void ask(Runnable then) {
         waiting.add(then);
-        if (waiting.size() == 1) {
-            new Round().begin(loop.placement().shards());
+        if (!isAsking) {
+            new Round().begin();
         }
     }
 
-    private static int evictsHowMuch(String policy) {
-        int rank = FROM_SPARING_TO_EVICTING.indexOf(policy.split("-", 2)[0]);
-        return rank < 0 ? FROM_SPARING_TO_EVICTING.size() : rank;
-    }
-
-    /** One question to all primaries. */
     private final class Round {
-        private final List<String> told = new ArrayList<>();
-        private int unanswered;
+        private final List<Runnable> served = new ArrayList<>(waiting);
+        private final Set<NodeAddress> primaries =
+                loop.placement().shards().stream().map(Shard::primary).collect(Collectors.toSet());
+        private final Map<NodeAddress, String> texts = new HashMap<>();
+        private int unanswered = primaries.size() * QUESTIONS.size();
+        private boolean hasFailed = primaries.isEmpty();
         private boolean isOver;
 
-        void begin(List<Shard> shards) {
-            unanswered = shards.size() + 1;
-            for (Shard shard : shards) {
-                NodeLink link = loop.links().shared(shard.primary(), LinkKind.of(false, false, 0));
-                if (link == null || !link.ask(List.of("INFO", "memory"), this::answered, _ -> answered(""))) {
-                    answered("");
+        void begin() {
+            isAsking = true;
+            waiting.clear();
+            loop.later(hasFailed ? 0 : PATIENCE_NS, this::end);
+            for (NodeAddress node : primaries) {
+                NodeLink link = loop.links().shared(node, LinkKind.of(false, false, 0));
+                for (List<String> question : QUESTIONS) {
+                    if (link == null
+                            || link.busyError() != null
+                            || !link.ask(question, reply -> answered(node, reply), _ -> answered(node, ""))) {
+                        answered(node, "");
+                    }
                 }
             }
-            loop.later(PATIENCE_NS, this::end);
-            answered("");
         }
 
-        private void answered(String info) {
-            String one = InfoReply.parse(info).text("maxmemory_policy");
-            if (!one.isEmpty()) {
-                told.add(one);
+        private void answered(NodeAddress node, String reply) {
+            if (!reply.startsWith("$")) {
+                hasFailed = true;
+            } else if (texts.remove(node) instanceof String first) {
+                answers.put(node, InfoReply.parse(first + reply));
+            } else {
+                texts.put(node, reply);
             }
             if (--unanswered == 0) {
                 end();
@@ -87,14 +105,22 @@ final class NodesPolicy {
             if (isOver) {
                 return;
             }
+            if (!Collections.disjoint(primaries, answers.keySet())) {
+                answers.keySet().retainAll(primaries);
+            }
             isOver = true;
-            policy = told.stream()
-                    .max(Comparator.comparingInt(NodesPolicy::evictsHowMuch))
-                    .orElse(policy);
+            isAsking = false;
+            isComplete = unanswered == 0 && !hasFailed;
             oldFromNs = loop.nowNs() + KEPT_NS;
-            List<Runnable> ready = waiting;
-            waiting = new ArrayList<>();
-            ready.forEach(Runnable::run);
+            if (!isComplete) { // another round would only double the wait
+                served.addAll(waiting);
+                waiting.clear();
+            }
+            served.forEach(Runnable::run);
+            served.clear();
+            if (!waiting.isEmpty()) {
+                new Round().begin();
+            }
         }
     }
 }

@@ -23,7 +23,7 @@ record PassingError(String text, @Nullable NodeAddress elsewhere, boolean asking
      */
     static @Nullable PassingError of(long address, int length, boolean cluster) {
         int second = Memory.getByte(address + 1);
-        if (length > LENGTH_MAX || length < 8 || "MACTLRU".indexOf(second) < 0) {
+        if (length > LENGTH_MAX || length < 8 || "MACTLRUE".indexOf(second) < 0) {
             return null;
         }
         String text = Memory.toLatin1(address + 1, length - 3);
@@ -32,6 +32,10 @@ record PassingError(String text, @Nullable NodeAddress elsewhere, boolean asking
             case "MOVED", "ASK" -> words.length < 3 ? null : redirect(text, words[2], words[0].equals("ASK"));
             case "CLUSTERDOWN", "TRYAGAIN", "LOADING", "MASTERDOWN" -> new PassingError(text, null, false);
             case "READONLY" -> cluster ? new PassingError(text, null, false) : null;
+            case "ERR" ->
+                cluster && text.startsWith("ERR WAIT") && text.contains("with replica instances")
+                        ? new PassingError(text, null, false)
+                        : null;
             case "UNBLOCKED" -> text.contains("state changed") ? new PassingError(text, null, false) : null;
             default -> null;
         };

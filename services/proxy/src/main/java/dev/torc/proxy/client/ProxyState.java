@@ -2,6 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandTable;
 import dev.torc.proxy.hotkeys.WrittenKeys;
+import dev.torc.proxy.link.Handover;
 import dev.torc.proxy.tenant.NodeUsers;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.topology.ClusterPlacement;
@@ -176,6 +177,12 @@ public final class ProxyState {
 
     public void placement(Placement now) {
         placement = now;
+    }
+
+    /** Applies a new placement to an event loop, on that loop's thread. */
+    public static void move(ClientLoop loop, Placement now) {
+        Handover.follow(loop.links(), loop.placement(), now);
+        loop.moveTo(now);
     }
 
     public boolean isIsolated() {

@@ -370,6 +370,9 @@ final class RequestQueue {
             request.redirect = error.elsewhere();
             request.asking = error.asking();
             repeat(request, error.forClient());
+        } else if (request.term != null) {
+            endWait(request);
+            goOn();
         } else {
             loop.stats().notExecuted++;
             finish(request, request.once && request.blocking != null ? PLACE_UNKNOWN : error.forClient());
@@ -377,13 +380,18 @@ final class RequestQueue {
         }
     }
 
+    private void endWait(ClientRequest request) {
+        client.writes().forget();
+        finish(request, AcknowledgedWrites.UNCERTAIN);
+    }
+
     /** Renews the patience with a request that has waited for a key at its node, since that time was no trouble. */
     private void noteWait(ClientRequest request) {
         BlockingCommand command = request.blocking;
-        if (command != null && loop.nowNs() - request.attemptNs > PAUSE_MAX_NS) {
+        if ((command != null || request.term != null) && loop.nowNs() - request.attemptNs > PAUSE_MAX_NS) {
             request.patientSinceNs = loop.nowNs();
             request.attempts = Math.min(request.attempts, 1);
-            request.once |= command.hasLostItsPlace();
+            request.once |= command != null && command.hasLostItsPlace();
         }
     }
 
@@ -414,6 +422,9 @@ final class RequestQueue {
             goOn();
         } else if (request.keepsOwn || request.watched && fate == Fate.NOT_EXECUTED) {
             endWatch(request);
+        } else if (fate == Fate.NOT_EXECUTED && why.startsWith("BUSY ") && request.replica == null) {
+            finish(request, why);
+            goOn();
         } else if ((fate == Fate.NOT_EXECUTED || request.readOnly) && wantsRepeat(request)) {
             repeat(request, "ERR not executed: " + why);
         } else if (fate == Fate.NOT_EXECUTED) {
@@ -586,6 +597,10 @@ final class RequestQueue {
         boolean movedAway = !groupsHold();
         placement = loop.placement();
         for (ClientRequest request : all) {
+            if (request.term != null && (request.term.latest().isLost() || !wantsRepeat(request))) {
+                endWait(request);
+                continue;
+            }
             if (movedAway || !wantsRepeat(request) || !request.readOnly && wasOvertaken(request)) {
                 loop.stats().notExecuted++;
                 finish(request, request.problem);

@@ -9,9 +9,11 @@ import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.merge.Merges;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
+import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.Shard;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends commands in parts to several nodes. */
@@ -122,6 +124,48 @@ final class Splitter {
         if (waits && !client.queue().isEmpty()) {
             client.waitForAll();
         }
+        return true;
+    }
+
+    /** Sends SCRIPT KILL or the like to every shard, past the shared connections that a script may hold up. */
+    boolean control(Client client, CommandSpec spec, CommandWords words) {
+        return control(client, spec, loop.placement().shards(), () -> encoder.all(words));
+    }
+
+    /** Applies CONFIG SET to a whole cluster, or to each independent server. */
+    boolean configure(Client client, CommandSpec spec, CommandWords words) {
+        Placement placement = loop.placement();
+        if (!placement.isCluster()) {
+            return control(client, spec, words);
+        }
+        if (placement.connected().size() < placement.shards().size()) {
+            return client.refuse(
+                    "ERR 'config set' is not served by a proxy for both a cluster and pools; send it to the nodes");
+        }
+        return control(
+                client,
+                spec,
+                placement.shards().stream().limit(1).toList(),
+                () -> encoder.command(1 + words.count()).word("TORC").words(words, 0, words.count()));
+    }
+
+    private boolean control(Client client, CommandSpec spec, List<Shard> shards, Supplier<Encoder> command) {
+        if (client.mustWaitForAll()) {
+            return false;
+        }
+        if (shards.isEmpty()) {
+            return client.refuse(Errors.CLUSTER_DOWN);
+        }
+        Merge merge = Merges.of(spec, pool, shards.size());
+        for (Shard shard : shards) {
+            ClientRequest request = new ClientRequest(client.queue());
+            request.group = shard.group();
+            request.alone = true;
+            request.isControl = true;
+            request.merge = merge;
+            dispatcher.send(client, request, command.get());
+        }
+        client.waitForAll();
         return true;
     }
 

@@ -27,6 +27,7 @@ final class SubscriberLink {
     private final Subscriptions owner;
     private final NodeLink link;
     private final Set<Subscription> held = new HashSet<>();
+    private final Set<Subscription> muted = new HashSet<>();
     private final Queue<Subscription> asked = new ArrayDeque<>();
 
     SubscriberLink(Subscriptions owner, NodeLink link) {
@@ -44,6 +45,23 @@ final class SubscriberLink {
     /** Returns the subscriptions that the node has confirmed. */
     Set<Subscription> held() {
         return held;
+    }
+
+    /** Sets whether a subscription is here only to be counted, so that its messages are dropped. */
+    void mute(Subscription subscription, boolean isMuted) {
+        if (isMuted) {
+            muted.add(subscription);
+        } else {
+            muted.remove(subscription);
+        }
+    }
+
+    boolean isMuted(Subscription subscription) {
+        return muted.contains(subscription);
+    }
+
+    boolean hasMuted() {
+        return !muted.isEmpty();
     }
 
     /** Whether the node owes an answer. */
@@ -70,6 +88,9 @@ final class SubscriberLink {
         } else if (Memory.getByte(address) == '-') {
             Subscription refused = asked.peek();
             if (refused != null) {
+                if (!held.contains(refused)) {
+                    muted.remove(refused);
+                }
                 owner.refused(refused, address, length);
             }
         } else if (beginsWithStrings(address, 3)) {
@@ -103,6 +124,7 @@ final class SubscriberLink {
             held.add(subscription);
             owner.confirm();
         } else if (held.remove(subscription)) {
+            muted.remove(subscription);
             owner.ended(subscription);
         }
     }

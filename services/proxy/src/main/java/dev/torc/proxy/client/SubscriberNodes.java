@@ -9,6 +9,7 @@ import dev.torc.proxy.topology.Shard;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *       the same when it becomes a replica, so that no message is lost or doubled.
  *   <li>Those that hear key-space events are also at every primary.
  *   <li>A shard channel stays at its node until that node ends it. Then it goes to the primary of its slot.
+ *   <li>A subscription at a replica has a muted twin at its primary, where PUBLISH and PUBSUB count subscribers.
  * </ul>
  */
 final class SubscriberNodes {
@@ -37,16 +39,32 @@ final class SubscriberNodes {
         this.owner = owner;
     }
 
-    /** Returns the nodes that must have a subscription. None if the cluster has no node for it at the moment. */
-    private Set<NodeAddress> nodesOf(Subscription subscription) {
+    /** Returns the nodes that must have a subscription: its sources, and their primaries. */
+    private Set<NodeAddress> withPrimaries(Set<NodeAddress> sources) {
+        Set<NodeAddress> nodes = new LinkedHashSet<>(sources);
+        for (Shard shard : client.loop().placement().shards()) {
+            if (!Collections.disjoint(sources, shard.replicas())) {
+                nodes.add(shard.primary());
+            }
+        }
+        return nodes;
+    }
+
+    /**
+     * Returns the nodes that deliver a subscription's messages. None if the cluster has no node for it at the moment.
+     */
+    private Set<NodeAddress> sourcesOf(Subscription subscription) {
         Placement placement = client.loop().placement();
         Set<NodeAddress> nodes = new LinkedHashSet<>();
         if (subscription.kind() == Subscription.Kind.SHARD_CHANNEL) {
-            holders(subscription).forEach(link -> nodes.add(link.node()));
+            holders(subscription).stream()
+                    .filter(link -> !link.isMuted(subscription))
+                    .forEach(link -> nodes.add(link.node()));
             Shard shard = nodes.isEmpty() ? placement.shard(group(subscription.name(), placement)) : null;
             return shard == null ? nodes : Set.of(shard.primary());
         }
-        List<Shard> connected = placement.connected();
+        List<Shard> connected =
+                placement.channelShard() instanceof Shard shard ? List.of(shard) : placement.connected();
         if (!links.containsKey(home)) {
             home = connected.isEmpty()
                     ? null
@@ -75,14 +93,19 @@ final class SubscriberNodes {
 
     /** Whether the nodes have confirmed that a subscription has begun, or has ended. */
     boolean isSettled(Subscription subscription, boolean isWanted) {
-        List<NodeAddress> has =
-                holders(subscription).stream().map(SubscriberLink::node).toList();
-        return isWanted ? !has.isEmpty() && has.containsAll(nodesOf(subscription)) : has.isEmpty();
+        List<SubscriberLink> holders = holders(subscription);
+        if (!isWanted) {
+            return holders.isEmpty();
+        }
+        Set<NodeAddress> nodes = withPrimaries(sourcesOf(subscription));
+        return holders.stream().anyMatch(link -> !link.isMuted(subscription))
+                && holders.stream().map(SubscriberLink::node).toList().containsAll(nodes);
     }
 
     /** Tells the nodes what differs from where a subscription must be. */
     void settle(Subscription subscription, boolean isWanted, Encoder encoder) {
-        Set<NodeAddress> nodes = isWanted ? nodesOf(subscription) : Set.of();
+        Set<NodeAddress> sources = isWanted ? sourcesOf(subscription) : Set.of();
+        Set<NodeAddress> nodes = withPrimaries(sources);
         for (SubscriberLink link : holders(subscription)) {
             if (!nodes.contains(link.node())) {
                 link.change(subscription, false, encoder);
@@ -90,8 +113,11 @@ final class SubscriberNodes {
         }
         for (NodeAddress node : nodes) {
             SubscriberLink link = link(node);
-            if (link != null && !link.held().contains(subscription)) {
-                link.change(subscription, true, encoder);
+            if (link != null) {
+                link.mute(subscription, !sources.contains(node));
+                if (!link.held().contains(subscription)) {
+                    link.change(subscription, true, encoder);
+                }
             }
         }
     }

@@ -256,12 +256,12 @@ final class Subscriptions {
 
     /** Passes a message on, unless it comes before its confirmation, or the client gets it from another node. */
     void message(SubscriberLink from, long address, int length) {
-        if (hearingEvents > 0 || !unsettled.isEmpty()) {
+        if (hearingEvents > 0 || from.hasMuted() || !unsettled.isEmpty()) {
             long type = Resp.firstElement(address);
             long name = Resp.next(type);
             Subscription by = new Subscription(Kind.of(Resp.text(type)), Resp.text(name));
             String channel = by.kind() == Kind.PATTERN ? Resp.text(Resp.next(name)) : by.name();
-            if (!confirmed.contains(by) || by.hearsEvents() && !nodes.isSourceOf(channel, from)) {
+            if (!confirmed.contains(by) || from.isMuted(by) || by.hearsEvents() && !nodes.isSourceOf(channel, from)) {
                 return;
             }
         }

@@ -71,6 +71,10 @@ public final class LinkKind {
         return READS_CAPAS.stream().anyMatch(capa -> Arrays.equals(capa, command));
     }
 
+    static boolean isForPrimary(int kind) {
+        return (kind & (MEMCACHED | REPLICA)) == 0;
+    }
+
     static boolean isMemcached(int kind) {
         return (kind & MEMCACHED) != 0;
     }

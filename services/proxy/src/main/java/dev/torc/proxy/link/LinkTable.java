@@ -46,6 +46,8 @@ public final class LinkTable {
     /** Time at which nodes were last probed. */
     private long probedNs;
 
+    private final BusyProbes busyProbes = new BusyProbes(this);
+
     private record Idle(NodeLink link, long sinceNs) {}
 
     /** Connections that clients have returned, the longest unused first. */
@@ -162,9 +164,13 @@ public final class LinkTable {
         return lacksMemoryFor(node) ? NO_MEMORY : node + " cannot be reached";
     }
 
-    /** Returns how often connections to a node were lost, see {@link NodeLink#breaks}. */
-    public int breaks(NodeAddress node) {
-        return stats(node).breaks();
+    /** Returns the term to which a node's next acknowledgement belongs. */
+    public Term term(NodeAddress node) {
+        return stats(node).term(node);
+    }
+
+    void later(long delayNs, Runnable action) {
+        loop.schedule(action, delayNs);
     }
 
     /** Whether the last attempt to reach a node failed. */
@@ -210,9 +216,11 @@ public final class LinkTable {
         while (!idle.isEmpty() && nowNs - idle.getFirst().sinceNs > IDLE_NS) {
             idle.removeFirst().link.close();
         }
-        for (NodeLink link : copy()) {
+        List<NodeLink> links = copy();
+        for (NodeLink link : links) {
             link.check(nowNs, settings);
         }
+        busyProbes.check(links, nowNs, settings);
         if (nowNs - probedNs > settings.answerMs() * 500_000) {
             probedNs = nowNs;
             probe(nowNs);
@@ -226,14 +234,14 @@ public final class LinkTable {
     private void probe(long nowNs) {
         Set<NodeAddress> asked = new HashSet<>();
         for (NodeLink link : copy()) {
-            if (isShared(link)) {
+            if (isShared(link) || link.isBusyProbe()) {
                 continue;
             }
             NodeLink shared = asked.add(link.node()) ? shared(link.node(), link.kind()) : null;
             if (shared != null) {
                 shared.probe();
             }
-            if (stats(link.node()).isLostFor(settings.answerMs() * 1_000_000, nowNs)) {
+            if (stats(link.node()).isLostFor(link.silenceMaxNs(settings), nowNs)) {
                 link.close("it gives no answer");
             }
         }

@@ -64,6 +64,7 @@ public final class NodeLink implements ConnectionHandler {
     private @Nullable MemberLogin login;
     private boolean onlyMessages;
     private boolean watchful;
+    private boolean isBusyProbe;
     private boolean reusable = true;
 
     /** The node's reply to CLIENT ID, without its line end; null if there is none yet. */
@@ -166,6 +167,10 @@ public final class NodeLink implements ConnectionHandler {
         protected void passed(long address, int replyLength) {
             String reply = Memory.toLatin1(address, replyLength - 2);
             byte[] command = commands.next();
+            if (noteBusy(reply) && (Arrays.equals(command, PING) || Arrays.equals(command, LinkKind.CLIENT_ID))) {
+                reusable = false; // it may lack its ID
+                return;
+            }
             if (Arrays.equals(command, LinkKind.CLIENT_ID)) {
                 idReply = reply; // a node that refuses CLIENT still serves all other commands
                 return;
@@ -174,7 +179,7 @@ public final class NodeLink implements ConnectionHandler {
                     ? login.refusal(reply)
                     : LinkKind.tellsReads(command) ? null : LinkKind.refusal(kind, reply);
             if (refusal != null && !Arrays.equals(command, LinkKind.CLIENT_CAPA)) {
-                close("it refuses the proxy: " + refusal);
+                close(BusyProbes.isBusy(refusal) ? refusal : "it refuses the proxy: " + refusal);
             } else if (refusal != null) {
                 stats.refusesConfirmedDeletes(node, refusal);
             }
@@ -200,6 +205,32 @@ public final class NodeLink implements ConnectionHandler {
         if (unanswered == 0) {
             ping();
         }
+    }
+
+    /** Dedicates this connection to {@link BusyProbes}, and sends a PING unless a reply is pending. */
+    void askIfBusy() {
+        isBusyProbe = true;
+        watchful = true;
+        if (unanswered == 0) {
+            ask(List.of("PING"), this::noteBusy, _ -> {});
+        }
+    }
+
+    boolean isBusyProbe() {
+        return isBusyProbe;
+    }
+
+    private boolean noteBusy(String reply) {
+        boolean isBusy = reply.startsWith("-BUSY ");
+        if (isBusy) {
+            stats.busy(reply.substring(1).strip(), table.nowNs());
+        }
+        return isBusy;
+    }
+
+    /** Returns the node's BUSY error while a script holds up this connection, or else null. */
+    public @Nullable String busyError() {
+        return unanswered > 0 && state == State.OPEN ? stats.busySince(aliveNs) : null;
     }
 
     /** Sends a PING whose reply only shows that the node is there. */
@@ -240,11 +271,9 @@ public final class NodeLink implements ConnectionHandler {
         return idReply;
     }
 
-    /**
-     * Returns how often connections to this node were lost. Writes that the node acknowledged before may be lost too.
-     */
-    public int breaks() {
-        return stats.breaks();
+    /** Returns the term to which the node's next acknowledgement belongs. */
+    public Term term() {
+        return stats.term(node);
     }
 
     /** Runs an action once the connection is closed, no matter who closes it. */
@@ -523,15 +552,26 @@ public final class NodeLink implements ConnectionHandler {
     /** Closes the connection if the node has been silent for too long. */
     void check(long nowNs, LinkSettings settings) {
         boolean opening = state == State.OPENING;
-        long patienceMs = opening ? settings.connectMs() : settings.answerMs();
-        if (unanswered > 0
-                && (opening || watchful || table.isShared(this))
-                && nowNs - aliveNs > patienceMs * 1_000_000) {
-            problem = "it gives no answer";
-            stats.failed(aliveNs, nowNs);
-            stats.broke();
-            close();
+        long sinceNs = nowNs - (opening ? settings.connectMs() * 1_000_000 : silenceMaxNs(settings));
+        if (opening ? sinceNs - aliveNs > 0 : isStalledSince(sinceNs) && stats.busySince(sinceNs) == null) {
+            if (!isBusyProbe) {
+                stats.failed(aliveNs, nowNs);
+            }
+            if (!isBusyProbe && !opening) {
+                stats.broke();
+            }
+            close("it gives no answer");
         }
+    }
+
+    long silenceMaxNs(LinkSettings settings) {
+        boolean runsScripts = stats.isPrimary() && LinkKind.isForPrimary(kind);
+        return (runsScripts ? BusyProbes.withMargin(settings.answerMs()) : settings.answerMs()) * 1_000_000;
+    }
+
+    /** Whether the node has been silent since a given time, although it owes a reply that cannot block. */
+    boolean isStalledSince(long sinceNs) {
+        return state == State.OPEN && unanswered > 0 && sinceNs - aliveNs > 0 && (watchful || table.isShared(this));
     }
 
     /** Closes the connection. The clients of its requests are told why. */
@@ -542,10 +582,10 @@ public final class NodeLink implements ConnectionHandler {
 
     @Override
     public void closed() {
-        if (state == State.OPENING) {
+        if (state == State.OPENING && !isBusyProbe) {
             stats.failed(table.nowNs(), table.nowNs());
         }
-        if (state != State.CLOSED) {
+        if (state != State.CLOSED && !isBusyProbe) {
             stats.broke();
         }
         state = State.CLOSED;
@@ -559,7 +599,9 @@ public final class NodeLink implements ConnectionHandler {
         while (request != null) {
             Request following = request.next;
             request.next = null;
-            request.failed(request.isSent() ? Fate.UNKNOWN : Fate.NOT_EXECUTED, node + ": " + problem);
+            request.failed(
+                    request.isSent() ? Fate.UNKNOWN : Fate.NOT_EXECUTED,
+                    BusyProbes.isBusy(problem) ? problem : node + ": " + problem);
             request = following;
         }
         log.close();

@@ -1,6 +1,7 @@
 package dev.torc.proxy.link;
 
 import dev.torc.proxy.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +15,10 @@ public final class NodeStats {
     private long requests;
     private long nanoseconds;
     private long lost;
-    private int breaks;
+    private @Nullable Term term;
+    private boolean isPrimary = true;
+    private @Nullable String busyError;
+    private long busyNs;
 
     private boolean doubtful;
     private long doubtfulSinceNs;
@@ -67,13 +71,42 @@ public final class NodeStats {
         nanoseconds += ns;
     }
 
-    /** Counts a connection that ended although the proxy had not closed it, or whose node was silent. */
+    /** Records a connection that ended although the proxy had not closed it, or whose node was silent. */
     void broke() {
-        breaks++;
+        if (term != null && !term.isHandingOver()) {
+            term.lose();
+        }
     }
 
-    int breaks() {
-        return breaks;
+    Term term(NodeAddress node) {
+        if (term == null || term.isOver()) {
+            term = new Term(node);
+        }
+        return term;
+    }
+
+    /** Returns true also before the first change of the topology. */
+    boolean isPrimary() {
+        return isPrimary;
+    }
+
+    void isPrimary(boolean now) {
+        isPrimary = now;
+        if (now && term != null && term.isHandingOver()) {
+            term.lose(); // a node forgets its step-down when it is promoted again
+        }
+    }
+
+    /** Records a BUSY reply, which shows that the node is alive. */
+    void busy(String error, long nowNs) {
+        busyError = error;
+        busyNs = nowNs;
+        works();
+    }
+
+    /** Returns the node's last BUSY error if it came after a given time, or else null. */
+    @Nullable String busySince(long sinceNs) {
+        return busyNs - sinceNs > 0 ? busyError : null;
     }
 
     void lost(int unanswered) {

@@ -74,7 +74,7 @@ public final class Merges {
         if (spec.name().equals("randomkey")) {
             return Merges::oneOf;
         }
-        if (isPassedOn(spec)) {
+        if (isPassedOn(spec) || spec.fullName().equals("config|set")) {
             return orError(true, Merges::first);
         }
         if (isPubSub(spec)) {
@@ -143,13 +143,18 @@ public final class Merges {
         return replies.writePart(part, output);
     }
 
+    /** Returns a success if there is one. Of the errors, UNKILLABLE says more than another shard's NOTBUSY. */
     private static boolean oneSucceeded(PartReplies replies, Bytes output) {
+        int error = 0;
         for (int i = 0; i < replies.parts(); i++) {
             if (!replies.isError(i)) {
                 return replies.writePart(i, output);
             }
+            if (!Memory.toLatin1(replies.address(i), replies.length(i)).startsWith("-NOTBUSY")) {
+                error = i;
+            }
         }
-        return replies.writePart(0, output);
+        return replies.writePart(error, output);
     }
 
     /** Returns any reply that is not null. */

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The placement in a Redis Cluster or a Torc cluster, by slots. */
@@ -14,8 +15,11 @@ public final class ClusterPlacement implements Placement {
     private final @Nullable Shard[] bySlot;
     private final List<Shard> shards;
     private final boolean isUndivided;
+    private final @Nullable Shard channelShard;
 
-    private ClusterPlacement(@Nullable Shard[] bySlot, List<Shard> shards, boolean isUndivided) {
+    private ClusterPlacement(
+            @Nullable Shard[] bySlot, List<Shard> shards, boolean isUndivided, @Nullable Shard channelShard) {
+        this.channelShard = channelShard;
         this.isUndivided = isUndivided;
         this.bySlot = bySlot;
         this.shards = shards;
@@ -43,12 +47,29 @@ public final class ClusterPlacement implements Placement {
                     range.primary, primary -> new Shard(range.first, primary, range.replicas, range.reader));
             Arrays.fill(bySlot, range.first, range.last + 1, shard);
         }
-        return new ClusterPlacement(bySlot, List.copyOf(byPrimary.values()), false);
+        return new ClusterPlacement(bySlot, List.copyOf(byPrimary.values()), false, null);
     }
 
     /** Returns this placement for a cluster whose only shard accepts keys of any slots together. */
     ClusterPlacement undivided() {
-        return new ClusterPlacement(bySlot, shards, true);
+        return new ClusterPlacement(bySlot, shards, true, channelShard);
+    }
+
+    /** Returns this placement with the channels at a primary, if that has slots. */
+    ClusterPlacement withChannelsAt(NodeAddress primary) {
+        return new ClusterPlacement(
+                bySlot,
+                shards,
+                isUndivided,
+                shards.stream()
+                        .filter(shard -> shard.primary().equals(primary))
+                        .findAny()
+                        .orElse(null));
+    }
+
+    @Override
+    public @Nullable Shard channelShard() {
+        return channelShard;
     }
 
     @Override
@@ -85,6 +106,7 @@ public final class ClusterPlacement implements Placement {
     public boolean equals(@Nullable Object other) {
         return other instanceof ClusterPlacement that
                 && isUndivided == that.isUndivided
+                && Objects.equals(channelShard, that.channelShard)
                 && Arrays.equals(bySlot, that.bySlot);
     }
 

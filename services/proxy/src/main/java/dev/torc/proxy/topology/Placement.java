@@ -52,6 +52,11 @@ public interface Placement {
         return null;
     }
 
+    /** Returns the shard that all proxies use for channels and patterns, or null if they spread their clients. */
+    default @Nullable Shard channelShard() {
+        return null;
+    }
+
     /** Whether any key can have a {@link #former} server. */
     default boolean hasFormer() {
         return false;

@@ -165,4 +165,9 @@ public final class RoutedPlacement implements Placement {
     public int hashCode() {
         return targets.hashCode();
     }
+
+    @Override
+    public @Nullable Shard channelShard() {
+        return targets.getFirst().channelShard();
+    }
 }

@@ -29,6 +29,11 @@ public final class WatchedManagers implements TopologySource {
 
     private static final long FIRST_MS = 5_000;
 
+    /**
+     * Up to this many shards, the first has all subscribers, so PUBLISH counts them all. More shards share the load.
+     */
+    private static final int COUNTED_SHARDS_MAX = 4;
+
     private final ExecutorService answers = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("topology").daemon().factory());
     private final ZooKeeperCoordination coordination;
@@ -121,8 +126,11 @@ public final class WatchedManagers implements TopologySource {
                 ranges.add(new ClusterPlacement.Range(slots.first(), slots.last(), primary, replicas, reader));
             }
         }
-        // A second shard counts before it owns a slot, so MGET is split again before any key moves.
         ClusterPlacement found = ClusterPlacement.of(ranges);
+        if (!ranges.isEmpty() && found.shards().size() <= COUNTED_SHARDS_MAX) {
+            found = found.withChannelsAt(ranges.getFirst().primary());
+        }
+        // A second shard counts before it owns a slot, so MGET is split again before any key moves.
         return allowsMultiSlot && topology.shards().size() == 1 ? found.undivided() : found;
     }
 

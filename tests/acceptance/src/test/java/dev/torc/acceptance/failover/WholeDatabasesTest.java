@@ -6,6 +6,7 @@ import dev.torc.acceptance.TorcProcess;
 import dev.torc.backup.BackupCommand;
 import dev.torc.backup.RestoreCommand;
 import dev.torc.coordination.CoordinationSettings;
+import dev.torc.peers.Effort;
 import dev.torc.peers.Large;
 import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
@@ -51,7 +52,7 @@ class WholeDatabasesTest {
 
     @BeforeAll
     static void start() throws IOException {
-        String[] settings = {"--cluster-whole-databases", "6", "--notify-keyspace-events", "Egx"};
+        String[] settings = {"--cluster-whole-databases", "6"};
         cluster = TestCluster.calm(home, 2, 1, settings);
         proxy = proxy();
     }
@@ -153,6 +154,40 @@ class WholeDatabasesTest {
             assertThat(client.expect("KEYS", "key*").items()).hasSize(KEYS);
             assertThat(spread.expect("KEYS", "key*").items()).hasSize(KEYS);
             cluster.awaitEqualData();
+        }
+    }
+
+    @Test
+    void subscribersWaitAndKeyspaceEventsOutlastPlannedFailovers() throws IOException {
+        try (RespConnection client = connect(proxy.port(), 3);
+                RespConnection first = connect(proxy.port(), 0);
+                RespConnection second = connect(proxy.port(), 0)) {
+            first.expect("SUBSCRIBE", "news");
+            second.expect("PSUBSCRIBE", "new?");
+            client.expect("CONFIG", "SET", "notify-keyspace-events", "Kl");
+            for (int round = 0; round < Effort.of(1, 4); round++) {
+                fill(client);
+                cluster.failOver(0);
+                cluster.awaitComplete();
+                assertThat(client.call("WAIT", "1", "0").text()).isEqualTo("1");
+                TestCluster.await("the new primary counts both")
+                        .until(() -> client.call("PUBSUB", "NUMSUB", "news")
+                                        .wire()
+                                        .endsWith(":1\r\n")
+                                && client.call("PUBSUB", "NUMPAT").text().equals("1"));
+                for (String text : List.of("one", "two")) {
+                    assertThat(client.call("PUBLISH", "news", text).text()).isEqualTo("2");
+                    assertThat(List.of(first.read(), second.read()))
+                            .allMatch(message -> message.wire().contains(text));
+                }
+            }
+            for (int i = 0; i < cluster.shape().nodes(); i++) {
+                try (RespConnection node = cluster.connect(i)) {
+                    assertThat(node.call("CONFIG", "GET", "notify-keyspace-events")
+                                    .wire())
+                            .contains("lK");
+                }
+            }
         }
     }
 

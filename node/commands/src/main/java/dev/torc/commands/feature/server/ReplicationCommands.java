@@ -5,6 +5,7 @@ import dev.torc.commands.call.CommandException;
 import dev.torc.commands.call.CommandRegistry;
 import dev.torc.commands.call.Locking;
 import dev.torc.commands.call.Options;
+import dev.torc.commands.call.StepDown;
 import dev.torc.commands.call.environment.Cluster;
 import dev.torc.commands.call.environment.Replication;
 import dev.torc.commands.call.environment.Replication.Acknowledgement;
@@ -194,6 +195,14 @@ public final class ReplicationCommands {
 
     /** TORC ASK question: reports this node's state to a manager of the cluster. */
     private static void answer(Call call) {
+        if (call.is(2, "handover")) {
+            if (StepDown.of(call.server()).position() instanceof String position) {
+                call.reply().simple(position);
+            } else {
+                call.reply().nullValue();
+            }
+            return;
+        }
         if (call.is(2, "formats")) {
             call.reply().simple(Integer.toString(FormatLevel.CURRENT));
             return;
