@@ -22,7 +22,7 @@ class SessionScriptsTest {
     private static final long SEED = Long.getLong("torc.seed", 1);
 
     /** The files about connections. The others only run commands on keys, as the random sequences do. */
-    private static final List<String> FILES = Effort.isBrief() ? List.of("connection", "client", "protocol", "scan", "transactions", "pubsub", "newer-events", "tracking", "blocking") : ScriptsTest.FILES;
+    private static final List<String> FILES = Effort.of(List.of("connection", "client", "protocol", "scan", "transactions", "pubsub", "newer-events", "tracking", "blocking"), ScriptsTest.FILES);
 
     /** Finds the steps that {@code docs/differences.md} lists for sessions, or that assume a server without replicas. */
     private static final Pattern DIFFERENT = Pattern.compile(
