@@ -1,5 +1,6 @@
 package dev.torc.app;
 
+import dev.torc.app.process.Reloader;
 import dev.torc.app.process.Signals;
 import dev.torc.app.warmup.Priorities;
 import dev.torc.coordination.CoordinationSettings;
@@ -148,8 +149,7 @@ final class ManagerCommand extends TerminalCommand {
         Priorities.favourDeciding();
         try (ManagerProcess manager = ManagerProcess.start(UsageException.checking("", this::settings));
                 AdminServer _ = metrics.serve(manager, LOG)) {
-            Signals.on("HUP", () -> reload(manager));
-            reload(manager); // a signal during the start was ignored
+            Reloader.install(() -> reload(manager), LOG).run(); // a signal during the start was ignored
             LOG.info(
                     "Manager {} of cluster {} runs, pid {}",
                     id,
@@ -165,17 +165,13 @@ final class ManagerCommand extends TerminalCommand {
         return Managers.parse(Objects.requireNonNullElse(NodeAccess.firstLine(managersFile), managers));
     }
 
-    private synchronized void reload(ManagerProcess manager) {
-        try {
+    private synchronized void reload(ManagerProcess manager) throws IOException {
             if (passwordFile != null && Files.isRegularFile(passwordFile)) { // a pipe can be read only once
                 readPasswords();
             }
             if (managersFile != null) {
                 manager.readdress(managers());
             }
-        } catch (IOException | IllegalArgumentException e) {
-            LOG.error("Keeping the previous configuration: {}", e.getMessage());
-        }
     }
 
     private void readPasswords() throws IOException {

@@ -20,6 +20,9 @@ public final class MachineProblems {
     /** Begins the problem that puts the cluster at risk, although its nodes and managers may all work. */
     public static final String NOT_SERVING = "These machines serve no applications: ";
 
+    /** Begins the problem that an operator must choose between clusters, which also counts as a risk. */
+    public static final String RIVALS = "The machines have the data of different clusters. ";
+
     private static final String SEPARATOR = "\n\n";
 
     @Option(names = "--problems-file", hidden = true)
@@ -34,7 +37,7 @@ public final class MachineProblems {
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
         return lacksManagers
-                        || read().stream().anyMatch(problem -> problem.startsWith(NOT_SERVING))
+                        || read().stream().anyMatch(problem -> problem.startsWith(NOT_SERVING) || problem.startsWith(RIVALS))
                         || report.topology().shards().stream()
                                 .anyMatch(shard -> shard.replicas().size() < wanted)
                 ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))

@@ -11,7 +11,7 @@ public final class Lifeline {
     /** How long a child may take to stop. */
     static final Duration GRACE = Duration.ofSeconds(30);
 
-    /** The byte by which the parent asks for a SIGHUP. */
+    /** The byte by which the parent calls the {@link Reloader}. */
     static final int RELOAD = 'H';
 
     /** The byte by which the parent's {@link Heartbeat} asks for the line {@link #ECHO}. */
@@ -41,7 +41,7 @@ public final class Lifeline {
         try {
             for (int next = System.in.read(); next >= 0; next = System.in.read()) {
                 if (next == RELOAD) {
-                    Signals.raise("HUP");
+                    Reloader.request();
                 } else if (next == BEAT) {
                     System.out.println(ECHO);
                 }

@@ -61,17 +61,6 @@ public final class Supervisor implements AutoCloseable {
         persists = true;
     }
 
-    /** Has the child handle a SIGHUP, which Java cannot send. */
-    public void reload() {
-        try {
-            OutputStream input = process.getOutputStream();
-            input.write(Lifeline.RELOAD);
-            input.flush();
-        } catch (IOException _) {
-            // It has exited, and reads its files when it restarts.
-        }
-    }
-
     private void run() {
         Backoff pauseMs = new Backoff(FIRST_PAUSE_MS, MAX_PAUSE_MS);
         int failures = 0;

@@ -1,5 +1,6 @@
 package dev.torc.app.proxy;
 
+import dev.torc.app.process.Reloader;
 import dev.torc.app.process.ArgumentFiles;
 import dev.torc.app.process.Signals;
 import dev.torc.app.process.Version;
@@ -98,7 +99,7 @@ public final class ProxyCommand extends TerminalCommand {
         Path config = file == null ? this.config : file;
         // A signal during the start must not be lost, because the files may have changed after they were read.
         CompletableFuture<ProxyServer> started = new CompletableFuture<>();
-        Signals.on("HUP", () -> reload(started.join(), config));
+        Reloader.install(() -> reload(started.join(), config), LOG);
         options = UsageException.checking("", () -> ProxyFile.read(config, arguments()));
         ProxySettings settings = UsageException.checking("", options::settings);
         requirePort("--port", settings.port());
@@ -129,8 +130,7 @@ public final class ProxyCommand extends TerminalCommand {
     }
 
     /** Reads the configuration file and each {@code @FILE} again. If one has an error, nothing changes. */
-    private synchronized void reload(ProxyServer proxy, @Nullable Path config) {
-        try {
+    private synchronized void reload(ProxyServer proxy, @Nullable Path config) throws IOException {
             ProxyOptions now = ProxyFile.read(config, arguments());
             ProxySettings settings = now.settings();
             Function<Consumer<Placement>, TopologySource> source = now.source(settings);
@@ -138,8 +138,5 @@ public final class ProxyCommand extends TerminalCommand {
             proxy.reload(settings, next.equals(backends) ? null : source);
             backends = next;
             LOG.info("Configuration reloaded");
-        } catch (IOException | IllegalArgumentException e) {
-            LOG.error("Keeping the previous configuration: {}", ServerAddress.withoutLogins(Problem.of(e)));
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import java.util.Collection;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,12 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Reads the operator's secret and password files, and keeps their {@link RotationHistory}. Not thread-safe. */
+/**
+ * Reads the operator's secret and password files, and keeps their {@link RotationHistory}. Not thread-safe.
+ *
+ * <p>Version 1.1 ignored all lines but the first. A further line therefore becomes a value only if this machine has seen
+ * it being added, or another machine accepts it.
+ */
 final class CredentialFiles {
     private final UpOptions options;
     private final Path historyFile;
@@ -22,32 +28,20 @@ final class CredentialFiles {
     private final Set<String> retired;
     private RotationHistory history;
 
+    /** False on a new, wiped or upgraded machine, until its processes start. */
+    private boolean hasHistory;
+
     CredentialFiles(UpOptions options, UpDirectory directory) throws IOException {
         this.options = options;
         historyFile = directory.root().resolve("rotation");
         Secret.requireFile(options.secretFile);
         Optional<RotationHistory> stored = RotationHistory.read(historyFile);
-        history = stored.isEmpty() && Files.exists(directory.adminPassword())
-                ? ofEarlierRelease(directory)
-                : stored.orElse(RotationHistory.NONE);
+        hasHistory = stored.isPresent();
+        history = stored.orElse(RotationHistory.NONE);
         retired = new LinkedHashSet<>(history.retired());
-    }
-
-    /** An upgrade must not turn a line that has been ignored into a password. */
-    private RotationHistory ofEarlierRelease(UpDirectory directory) throws IOException {
-        String secret =
-                RotationHistory.digestOfSecret(lines(options.secretFile).lines().getFirst());
-        String password = options.passwordFile == null
-                ? ""
-                : RotationHistory.digest(lines(options.passwordFile).lines().getFirst());
-        return new RotationHistory(
-                Rotation.NONE.with(List.of(secret)),
-                Rotation.NONE.with(List.of(password)),
-                contents.values().stream()
-                        .flatMap(file -> file.lines().stream().skip(1))
-                        .map(RotationHistory::digest)
-                        .toList(),
-                List.of(RotationHistory.digest(TextFile.password(directory.adminPassword()))));
+        if (!hasHistory && Files.exists(directory.adminPassword())) {
+            retired.add(RotationHistory.digest(TextFile.password(directory.adminPassword())));
+        }
     }
 
     /** A pipe can be read only once, and a file may be deleted after the start. */
@@ -61,9 +55,12 @@ final class CredentialFiles {
     }
 
     /** @throws IOException if a file is unreadable or invalid */
-    Keyring read() throws IOException {
-        List<String> keys =
-                values(options.secretFile, history.secrets(), RotationHistory::digestOfSecret, Secret::isLongEnough)
+    Keyring read(Collection<Greeting.Holdings> otherMachines) throws IOException {
+        ValueLines secretLines = lines(options.secretFile);
+        ValueLines passwordLines = options.passwordFile == null ? new ValueLines(List.of()) : lines(options.passwordFile);
+        List<Keyring> others = decode(otherMachines, secretLines, passwordLines);
+        List<String> keys = values(secretLines, history.secrets(), RotationHistory::digestOfSecret, Secret::isLongEnough,
+                        line -> others.stream().anyMatch(other -> other.secrets().accepted().contains(line.strip())))
                         .stream()
                         .map(String::strip)
                         .toList();
@@ -74,7 +71,7 @@ final class CredentialFiles {
                 history.secrets().reveal(keys, RotationHistory::digestOfSecret).with(keys);
         List<String> passwords = options.passwordFile == null
                 ? secrets.map(key -> new Secret(key).applicationPassword()).accepted()
-                : values(options.passwordFile, history.passwords(), RotationHistory::digest, _ -> true);
+                : values(passwordLines, history.passwords(), RotationHistory::digest, _ -> true, line -> others.stream().anyMatch(other -> other.passwords().accepted().contains(line)));
         if (passwords.stream().anyMatch(password -> password.isBlank() || keys.contains(password.strip()))) {
             throw new IOException("the applications' password must be neither empty nor the secret");
         }
@@ -84,12 +81,20 @@ final class CredentialFiles {
                 false);
     }
 
-    private List<String> values(Path file, Rotation known, UnaryOperator<String> digest, Predicate<String> isValid)
-            throws IOException {
-        return lines(file)
-                .values(
-                        line -> !line.isBlank() && known.accepted().contains(digest.apply(line)),
-                        line -> isValid.test(line) && !isComment(line));
+    /** Returns the machines' keyrings, in which any line of the files is recognized. */
+    private static List<Keyring> decode(Collection<Greeting.Holdings> machines, ValueLines secrets, ValueLines passwords) {
+        List<String> keys = secrets.lines().stream().filter(Secret::isLongEnough).map(String::strip).toList();
+        Keyring candidates = new Keyring(new Rotation(keys, ""), new Rotation(passwords.lines(), ""), false);
+        return keys.isEmpty() ? List.of() : machines.stream().map(candidates::decode).toList();
+    }
+
+    private List<String> values(ValueLines file, Rotation known, UnaryOperator<String> digest, Predicate<String> isValid, Predicate<String> isAcceptedElsewhere) {
+        if (!hasHistory) {
+            return file.values(isAcceptedElsewhere, _ -> false).stream().limit(2).toList();
+        }
+        return file.values(
+                line -> !line.isBlank() && known.accepted().contains(digest.apply(line)),
+                line -> isValid.test(line) && (!isComment(line) || isAcceptedElsewhere.test(line)));
     }
 
     private boolean isComment(String line) {
@@ -103,7 +108,7 @@ final class CredentialFiles {
         retired.removeAll(secrets.accepted());
         List<String> comments = contents.values().stream()
                 .flatMap(file -> ignored(file, keyring))
-                .filter(line -> isComment(line) || !ValueLines.isWord(line))
+                .filter(line -> !hasHistory || isComment(line) || !ValueLines.isWord(line))
                 .map(RotationHistory::digest)
                 .toList();
         history = new RotationHistory(
@@ -126,7 +131,7 @@ final class CredentialFiles {
                 notices.once(
                         "ignored " + path,
                         "Ignoring these lines of " + path + ": " + numbers
-                                + ". A rotation adds one new line without spaces, of at least 16 characters for a secret.");
+                                + ". To rotate, add one new line while the cluster runs: without spaces, and of at least 16 characters for a secret.");
             }
         });
     }
@@ -142,5 +147,6 @@ final class CredentialFiles {
 
     void store() throws IOException {
         history.write(historyFile);
+        hasHistory = true;
     }
 }

@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import dev.torc.app.up.Greeting.Holdings;
+import java.util.Collection;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,15 +24,9 @@ import org.jspecify.annotations.Nullable;
  * {@link Rotation}. The machine's thread changes this object, and any may read the current values.
  */
 final class Credentials {
-    /** A machine outside the peer list is forgotten when it has not called for so long. */
-    private static final long CALLER_MS = 20_000;
-
-    private record Caller(String host, Greeting.Holdings holdings, long heardNs) {}
-
     private final UpOptions options;
     private final UpDirectory directory;
     private final CredentialFiles files;
-    private final Map<String, Caller> callersByProcess = new ConcurrentHashMap<>();
 
     /** The secrets that the processes may have, which includes removed ones until {@link #confirm}. */
     private final Set<String> handedOut = new CopyOnWriteArraySet<>();
@@ -41,7 +37,7 @@ final class Credentials {
         this.options = options;
         this.directory = directory;
         files = new CredentialFiles(options, directory);
-        Keyring read = files.read();
+        Keyring read = files.read(List.of());
         files.remember(read);
         // The processes start with these values, but the cluster's default user may need an update.
         keyring = new Keyring(
@@ -102,18 +98,14 @@ final class Credentials {
                         || secret.hasSigned(secret.adminPassword(), secret.sign(given)));
     }
 
-    /** Notes a caller, because a rotation must also wait for machines that are not in the peer list. */
-    void hear(String host, Greeting caller) {
-        callersByProcess.put(caller.process(), new Caller(host, caller.holdings(), System.nanoTime()));
-    }
-
     /**
      * Reads the files, and compares them with the peers'. Returns whether the processes must reload their passwords.
      */
     boolean refresh(RollCall roll, Notices notices) {
         Keyring before = keyring;
-        Keyring read = reread(notices);
-        PeerKeyrings peers = peers(roll, read);
+        Map<String, Holdings> others = others(roll);
+        Keyring read = reread(others.values(), notices);
+        PeerKeyrings peers = peers(roll, others, read);
         Keyring now = peers.advance(read);
         files.remember(now);
         keyring = now;
@@ -123,6 +115,10 @@ final class Credentials {
             notices.problem(
                     "reload", hasChanged ? "This machine's processes have yet to load the changed passwords." : null);
         }
+        String loading = peers.names(other -> !other.isLoaded());
+        notices.quietProblem(
+                "reload elsewhere",
+                loading.isEmpty() ? null : "The previous passwords may still work on " + loading + ". If that lasts, run 'torc cluster status' there.");
         report("secret", now.secrets(), peers.obstacle(now, Keyring::secrets), notices);
         if (options.passwordFile != null) {
             report("application password", now.passwords(), peers.obstacle(now, Keyring::passwords), notices);
@@ -135,9 +131,9 @@ final class Credentials {
         return hasChanged;
     }
 
-    private Keyring reread(Notices notices) {
+    private Keyring reread(Collection<Holdings> others, Notices notices) {
         try {
-            Keyring read = files.read();
+            Keyring read = files.read(others);
             if (!handedOut.isEmpty()
                     && Collections.disjoint(
                             read.secrets().accepted(), keyring.secrets().accepted())) {
@@ -154,26 +150,26 @@ final class Credentials {
         }
     }
 
-    private PeerKeyrings peers(RollCall roll, Keyring own) {
-        Map<String, Keyring> heard = new HashMap<>();
-        List<String> silent = new ArrayList<>();
-        Map<String, Caller> unlisted = new HashMap<>(callersByProcess);
-        unlisted.remove(roll.own().process());
+    /** Includes the unlisted machines, because a rotation must wait for them too. */
+    private static Map<String, Holdings> others(RollCall roll) {
+        Map<String, Holdings> byName = new HashMap<>();
+        roll.unlisted().forEach(caller -> byName.put(caller.name(), caller.greeting().holdings()));
         for (GreetingPort.Answer answer : roll.answers()) {
-            if (!(answer.greeting() instanceof Greeting other)) {
-                silent.add(answer.peer().toString());
-            } else if (!roll.isOwn(answer)) {
-                unlisted.remove(other.process());
-                heard.put(answer.peer().toString(), own.decode(other.holdings()));
+            if (answer.greeting() instanceof Greeting other && !roll.isOwn(answer)) {
+                byName.put(answer.peer().toString(), other.holdings());
             }
         }
-        unlisted.values()
-                .forEach(caller ->
-                        heard.put(caller.host + " (" + caller.holdings.directory() + ")", own.decode(caller.holdings)));
-        callersByProcess
-                .values()
-                .removeIf(caller -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - caller.heardNs) > CALLER_MS);
-        return new PeerKeyrings(heard, silent, roll.answers().stream().anyMatch(roll::isOwn));
+        return byName;
+    }
+
+    private static PeerKeyrings peers(RollCall roll, Map<String, Holdings> others, Keyring own) {
+        Map<String, Keyring> heard = new HashMap<>();
+        others.forEach((name, holdings) -> heard.put(name, own.decode(holdings)));
+        List<String> silent = roll.answers().stream()
+                .filter(answer -> answer.greeting() == null)
+                .map(answer -> answer.peer().toString())
+                .toList();
+        return new PeerKeyrings(heard, silent, roll.isListed());
     }
 
     private static void report(String what, Rotation rotation, @Nullable String obstacle, Notices notices) {

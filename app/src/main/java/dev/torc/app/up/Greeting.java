@@ -10,9 +10,10 @@ import java.nio.charset.StandardCharsets;
  *
  * @param process a random ID, by which a machine behind NAT recognizes itself
  * @param isServing whether its proxy has been ready, and still runs
+ * @param seesRivals whether it knows machines of different clusters, which may be unable to see each other
  */
 record Greeting(
-        String process, long wallMs, PeerList peers, Generation generation, Holdings holdings, boolean isServing) {
+        String process, long wallMs, PeerList peers, Generation generation, Holdings holdings, boolean isServing, boolean seesRivals) {
     /**
      * What a machine has in its files.
      *
@@ -40,7 +41,8 @@ record Greeting(
                                 words[2],
                                 words[6],
                                 URLDecoder.decode(words[7], StandardCharsets.UTF_8)),
-                isOld || Boolean.parseBoolean(words[8]));
+                isOld || Boolean.parseBoolean(words[8]),
+ words.length > 9 && Boolean.parseBoolean(words[9]));
     }
 
     String encode() {
@@ -54,7 +56,7 @@ record Greeting(
                 cluster().encode(),
                 holdings.secretMarks,
                 URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8),
-                Boolean.toString(isServing));
+                Boolean.toString(isServing), Boolean.toString(seesRivals));
     }
 
     ClusterIdentity cluster() {

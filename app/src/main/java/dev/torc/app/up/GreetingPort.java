@@ -48,6 +48,7 @@ final class GreetingPort implements AutoCloseable {
 
     private final Credentials credentials;
     private final @Nullable SSLContext tls;
+    private final Callers recentCallers = new Callers(System::nanoTime);
     private final ServerSocket listener = new ServerSocket();
 
     /** Oldest first. A new caller displaces the oldest, so idle connections cannot lock the peers out. */
@@ -63,6 +64,10 @@ final class GreetingPort implements AutoCloseable {
             listener.close();
             throw new IOException("cannot listen on port " + address.getPort() + ": " + e.getMessage(), e);
         }
+    }
+
+    Callers callers() {
+        return recentCallers;
     }
 
     /** Begins to answer callers. */
@@ -96,7 +101,7 @@ final class GreetingPort implements AutoCloseable {
             for (Secret secret : credentials.secrets()) {
                 if (secret.hasSigned("call " + nonces + text, signature)) {
                     Greeting heard = Greeting.decode(text);
-                    credentials.hear(caller.getInetAddress().getHostAddress(), heard);
+                    recentCallers.hear(caller.getInetAddress().getHostAddress(), heard);
                     sendSigned(socket, secret, "reply " + nonces, replies.apply(heard));
                     return;
                 }

@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.coordination.LinkProbe;
 import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
 import dev.torc.coordination.TlsFiles;
@@ -83,6 +84,9 @@ final class Machine {
         for (Order order : Order.values()) {
             order.refuse(directory, "'torc up' has restarted. Try again");
         }
+        for (Path dump : data.isInCluster() ? List.<Path>of() : data.otherDumps()) {
+            notices.log("Ignoring " + dump + " because of its name. 'torc restore " + dump + "' loads it into the running cluster.");
+        }
         Peer first = membership.peers().current().getFirst();
         Peer likely = listedSelf().orElse(new Peer(first.host(), options.port));
         InetAddress bind = likely.isLoopback() ? InetAddress.getByName(likely.host()) : null;
@@ -97,13 +101,11 @@ final class Machine {
             do {
                 RollCall roll = watch.greetAll();
                 boolean _ = credentials.refresh(roll, notices);
-                String reservation = membership.reservation(roll);
-                notices.problem("reservation", reservation);
                 if (hasOrder(roll)) {
                     obey(roll);
                 } else if (grows) {
                     grow(roll);
-                } else if (reservation == null && roll.mayStart() && join(watch, roll) instanceof Peer self) {
+                } else if (membership.reservation(roll) == null && roll.mayStart() && join(watch, roll) instanceof Peer self) {
                     serve(self, roll, watch, health);
                 }
             } while (goesOnAfter(WAITING_MS));
@@ -176,7 +178,7 @@ final class Machine {
         if (membership.peers().idOf(self) == 0) {
             throw new IOException("only a machine in --peers can adopt " + file + ". Move it to one of them, or away");
         }
-        if (!PeerWatch.isBlocked(new Peer(self.isLoopback() ? self.host() : "127.0.0.1", self.port()), self.port())) {
+        if (LinkProbe.of(self.isLoopback() ? self.host() : "127.0.0.1", self.port()) == LinkProbe.ACCEPTED) {
             throw new IOException("port " + self.port() + " is in use. Stop the server that owns " + file + " first");
         }
         refound(self);
@@ -205,9 +207,9 @@ final class Machine {
         if (Stream.of(Order.values()).noneMatch(order -> order.isPending(directory))) {
             return false;
         }
-        if (!roll.isContested()) {
+        if (!roll.mayRejoin()) {
             Order.REJOIN.refuse(
-                    directory, "no running peer belongs to another cluster, so this machine keeps its data");
+                    directory, "no running machine belongs to another cluster, so this machine keeps its data");
         }
         if (!data.isInCluster() || seat(roll).isEmpty()) {
             Order.RECOVER.refuse(directory, "run this on a machine that is in --peers and has the cluster's data");
@@ -218,7 +220,7 @@ final class Machine {
     }
 
     private void obey(RollCall roll) throws IOException {
-        boolean rejoins = roll.isContested() && Order.REJOIN.isPending(directory);
+        boolean rejoins = roll.mayRejoin() && Order.REJOIN.isPending(directory);
         String outcome;
         if (rejoins) {
             grows = false;

@@ -1,5 +1,8 @@
 package dev.torc.app.up;
 
+import dev.torc.app.up.Callers.Caller;
+import java.util.stream.Stream;
+import java.util.TreeSet;
 import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
 import java.util.Collections;
@@ -20,9 +23,13 @@ final class Membership {
     private PeerList peers;
     private Generation generation;
     private boolean isServing;
+    private boolean seesRivals;
 
     /** The peers that had data when they last answered. */
     private final Set<Peer> holders = new HashSet<>();
+
+    /** The unlisted machines that had data when they last called, while this one had none. */
+    private final Set<String> unlistedHolders = new TreeSet<>();
 
     /** The cluster that an operator has told this machine to leave. */
     private ClusterIdentity left = ClusterIdentity.NONE;
@@ -54,7 +61,7 @@ final class Membership {
     }
 
     synchronized Greeting greeting() {
-        return new Greeting(process, wallMs.getAsLong(), peers, generation, holdings.get(), isServing);
+        return new Greeting(process, wallMs.getAsLong(), peers, generation, holdings.get(), isServing, seesRivals);
     }
 
     /** Learns of replacements and recoveries from another machine, and returns the reply to it. */
@@ -80,34 +87,45 @@ final class Membership {
      * Takes a round of answers. A machine without data follows the cluster that it finds, even to an earlier
      * generation.
      */
-    synchronized RollCall hearAll(List<Answer> answers) {
+    synchronized RollCall hearAll(List<Answer> answers, List<Caller> unlisted) {
         for (Answer answer : answers) {
             if (answer.greeting() instanceof Greeting other) {
                 hear(other);
                 boolean _ = other.cluster().hasData() ? holders.add(answer.peer()) : holders.remove(answer.peer());
             }
         }
-        if (!holdings.get().cluster().hasData()) {
-            generation = new RollCall(greeting(), answers).clusterToJoin().orElse(generation);
+        RollCall roll = new RollCall(greeting(), answers, unlisted);
+        seesRivals = roll.seesRivals();
+        if (roll.own().cluster().hasData()) {
+            unlistedHolders.clear();
+        } else {
+            roll.unlistedMembers().forEach((name, other) -> {
+                boolean _ = other.cluster().hasData() ? unlistedHolders.add(name) : unlistedHolders.remove(name);
+            });
+            generation = roll.clusterToJoin().orElse(generation);
         }
-        return new RollCall(greeting(), answers);
+        return new RollCall(greeting(), answers, unlisted);
     }
 
     /** Returns why an empty machine must wait because of what it has seen earlier, or null. */
     synchronized @Nullable String reservation(RollCall roll) {
-        for (Answer answer : roll.own().cluster().hasData() ? List.<Answer>of() : roll.answers()) {
-            if (answer.greeting() instanceof Greeting other && other.cluster().matches(left)) {
-                return "Waiting for " + answer.peer()
-                        + " to rejoin too. To return to its cluster, restart 'torc up' here.";
-            }
-            if (answer.greeting() == null
-                    && holders.contains(answer.peer())
-                    && roll.clusterToJoin().isEmpty()) {
-                return "Waiting for " + answer.peer()
-                        + ", which has data. To start empty instead, restart 'torc up' here.";
-            }
+        if (roll.own().cluster().hasData()) {
+            return null;
         }
-        return null;
+        if (roll.holderOf(left) instanceof String holder) {
+            return "Waiting for " + holder + " to rejoin too. To return to its cluster, restart 'torc up' here.";
+        }
+        if (roll.clusterToJoin().isPresent()) {
+            return null;
+        }
+        return Stream.concat(
+                        roll.answers().stream()
+                                .filter(answer -> answer.greeting() == null && holders.contains(answer.peer()))
+                                .map(answer -> answer.peer().toString()),
+                        unlistedHolders.stream().filter(name -> !roll.unlistedMembers().containsKey(name)))
+                .findFirst()
+                .map(name -> "Waiting for " + name + ", which has data. To start empty instead, restart 'torc up' here.")
+                .orElse(null);
     }
 
     synchronized void announceServing(boolean serves) {

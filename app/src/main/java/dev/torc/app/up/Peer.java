@@ -1,5 +1,8 @@
 package dev.torc.app.up;
 
+import java.util.stream.IntStream;
+import java.util.List;
+import dev.torc.coordination.LinkProbe;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,13 +55,17 @@ record Peer(String host, int port) implements Comparable<Peer> {
         return port + 3;
     }
 
+    private int quorumPort() {
+        return port + 4;
+    }
+
     int electionPort() {
         return port + INTERNAL_PORTS;
     }
 
     /** Returns its entry in the managers' list. */
     String manager() {
-        return at(managerPort()) + ":" + (port + 4) + ":" + electionPort();
+        return at(managerPort()) + ":" + quorumPort() + ":" + electionPort();
     }
 
     String at(int anyPort) {
@@ -80,6 +87,18 @@ record Peer(String host, int port) implements Comparable<Peer> {
         } catch (IOException _) {
             return false; // the greeting reports a name that does not resolve
         }
+    }
+
+    boolean accepts(int anyPort) {
+        return LinkProbe.of(host, anyPort) == LinkProbe.ACCEPTED;
+    }
+
+    /** Probes the internal ports. The quorum port may refuse, because only ZooKeeper's leader listens there. */
+    List<Integer> blockedPorts() {
+        return IntStream.rangeClosed(nodePort(), electionPort())
+                .filter(each -> each == quorumPort() ? LinkProbe.of(host, each) == LinkProbe.UNREACHABLE : !accepts(each))
+                .boxed()
+                .toList();
     }
 
     boolean runs(Node node) {

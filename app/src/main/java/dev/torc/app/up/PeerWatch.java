@@ -12,8 +12,6 @@ import java.util.stream.IntStream;
 
 /** Greets the peers, and reports each problem with one of them when it appears and when it is gone. */
 final class PeerWatch {
-    private static final int PROBE_MS = 1_000;
-
     /** Machines that start together need no advice about lost ones. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -30,9 +28,10 @@ final class PeerWatch {
     }
 
     RollCall greetAll() {
-        RollCall roll = membership.hearAll(membership.peers().current().stream()
+        List<Answer> answers = membership.peers().current().stream()
                 .gather(Gatherers.mapConcurrent(PeerList.MAX_SEATS, peer -> port.call(peer, membership.greeting())))
-                .toList());
+                .toList();
+        RollCall roll = membership.hearAll(answers, port.callers().unlisted(membership.greeting().process(), answers));
         for (int seat = 0; seat < roll.answers().size(); seat++) {
             Answer answer = roll.answers().get(seat);
             String objection = roll.objection(answer);
@@ -50,6 +49,7 @@ final class PeerWatch {
         }
         notices.problem("recovery", System.nanoTime() - quorumAtNs > PATIENCE_NS ? roll.recovery() : null);
         notices.problem("rivals", roll.choice());
+        notices.problem("reservation", membership.reservation(roll));
         return roll;
     }
 
@@ -72,25 +72,12 @@ final class PeerWatch {
             Peer peer = answer.peer();
             List<Integer> blocked = answer.greeting() == null
                     ? List.of()
-                    : IntStream.rangeClosed(peer.nodePort(), peer.port() + Peer.INTERNAL_PORTS)
-                            .filter(each -> isBlocked(peer, each))
-                            .boxed()
-                            .toList();
+                    : peer.blockedPorts();
             if (!blocked.isEmpty()) {
                 notices.waitFor(
                         "ports " + peer,
                         peer + ": these ports are unreachable: " + blocked + ". Check its log and the firewall.");
             }
-        }
-    }
-
-    static boolean isBlocked(Peer peer, int port) {
-        try (Socket probe = new Socket()) {
-            probe.connect(new InetSocketAddress(peer.host(), port), PROBE_MS);
-            return false;
-        } catch (IOException e) {
-            boolean isLeadersPort = port == peer.managerPort() + 1; // the others do not listen there
-            return !(isLeadersPort && e instanceof ConnectException);
         }
     }
 }

@@ -107,7 +107,7 @@ public final class RecoverCommand extends MachineCommand {
         return report.nodes().stream()
                 .filter(node -> !reported.contains(node.address()))
                 .map(Peer::of)
-                .allMatch(machine -> PeerWatch.isBlocked(machine, machine.greetingPort()));
+                .noneMatch(machine -> machine.accepts(machine.greetingPort()));
     }
 
     /** Returns the last report, whether or not it meets the condition. The manager restarts when other peers join. */

@@ -1,5 +1,9 @@
 package dev.torc.app.up;
 
+import dev.torc.app.cluster.MachineProblems;
+import dev.torc.app.up.Callers.Caller;
+import java.util.TreeMap;
+import java.util.Map;
 import dev.torc.app.up.GreetingPort.Answer;
 import dev.torc.text.Plural;
 import java.util.ArrayList;
@@ -18,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A machine starts once a majority of the managers' machines agrees with it, so a mistyped option cannot found a
  * second cluster. Wiping a majority can. Then only the cluster with a majority serves, and no data is discarded until
  * an operator has chosen between the two.
+ *
+ * @param unlisted the machines outside the peer list, which may have data but have no vote
  */
-record RollCall(Greeting own, List<Answer> answers) {
+record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
     /** A promoted replica applies its own clock to all TTLs. */
     private static final long MAX_CLOCK_SKEW_MS = 30_000;
 
     /** A machine that has data. */
-    private record Holder(String name, Greeting greeting) {
+    private record Holder(String name, Greeting greeting, boolean isPeer) {
         String advice(String command) {
             return "\n    on " + name + ": " + greeting.command(command);
         }
@@ -70,7 +76,7 @@ record RollCall(Greeting own, List<Answer> answers) {
         if (!answers.stream().map(Answer::peer).toList().equals(own.peers().current()) || isOutvoted()) {
             return false;
         }
-        if (!own.cluster().hasData() && count(other -> other.cluster().hasData()) > 0) {
+        if (!own.cluster().hasData() && (count(other -> other.cluster().hasData()) > 0 || seesRivals())) {
             return clusterToJoin().isPresent() && hasQuorum();
         }
         boolean isUndecided = isContested() && !isMajority(own.cluster());
@@ -111,9 +117,46 @@ record RollCall(Greeting own, List<Answer> answers) {
                 >= voters.majority();
     }
 
-    /** Whether a peer has the data of another cluster than this machine. */
+    /** Whether another machine has the data of a different cluster than this one. */
     boolean isContested() {
         return holders().anyMatch(other -> own.cluster().conflictsWith(other.greeting.cluster()));
+    }
+
+    boolean seesRivals() {
+        return clusters().size() > 1;
+    }
+
+    /** Whether an operator may have chosen another cluster than this machine's. */
+    boolean mayRejoin() {
+        return isContested() || (own.cluster().hasData() && witnessOfRivals().isPresent());
+    }
+
+    /** Unlisted machines do not greet each other, so they rely on the peers to notice a conflict between them. */
+    private Optional<Peer> witnessOfRivals() {
+        return answers.stream()
+                .filter(answer -> !isListed() && answer.greeting() instanceof Greeting other && other.seesRivals())
+                .map(Answer::peer)
+                .findFirst();
+    }
+
+    boolean isListed() {
+        return answers.stream().anyMatch(this::isOwn);
+    }
+
+    /** Returns the name of a machine that has a cluster's data, or null. */
+    @Nullable String holderOf(ClusterIdentity cluster) {
+        return holders()
+                .filter(holder -> holder.greeting.cluster().matches(cluster))
+                .map(Holder::name)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the newest process of each unlisted machine that has the same peers, by the machine's name. */
+    Map<String, Greeting> unlistedMembers() {
+        return unlisted.stream()
+                .filter(caller -> hasSameMachines(caller.greeting()))
+                .collect(Collectors.toMap(Caller::name, Caller::greeting, (_, newer) -> newer, TreeMap::new));
     }
 
     /** Whether a majority of the peers belongs to one other cluster. */
@@ -128,7 +171,7 @@ record RollCall(Greeting own, List<Answer> answers) {
         List<List<Holder>> clusters = clusters();
         return clusters.stream()
                 .filter(cluster ->
-                        clusters.size() == 1 || cluster.size() >= own.peers().majority())
+                        clusters.size() == 1 || cluster.stream().filter(Holder::isPeer).count() >= own.peers().majority())
                 .flatMap(List::stream)
                 .filter(holder -> own.peers().hasSameFounders(holder.greeting.peers()))
                 .map(holder -> holder.greeting.generation())
@@ -139,9 +182,11 @@ record RollCall(Greeting own, List<Answer> answers) {
     @Nullable String choice() {
         List<List<Holder>> clusters = clusters();
         if (clusters.size() < 2) {
-            return null;
+            return witnessOfRivals()
+                    .map(peer -> MachineProblems.RIVALS + "Run 'torc cluster status' on " + peer + ".")
+                    .orElse(null);
         }
-        StringBuilder text = new StringBuilder("The machines have the data of different clusters. Choose one.");
+        StringBuilder text = new StringBuilder(MachineProblems.RIVALS + "Choose one.");
         for (List<Holder> kept : clusters) {
             text.append(kept.stream()
                     .map(Holder::name)
@@ -160,9 +205,11 @@ record RollCall(Greeting own, List<Answer> answers) {
         if (!hasLostQuorum() || clusters().size() != 1) {
             return null;
         }
-        return "The managers have no majority without " + missing
-                + ". If that loss is permanent, rebuild the cluster from the surviving data:"
-                + clusters().getFirst().getFirst().advice("recover");
+        Holder survivor = clusters().getFirst().getFirst();
+        return "The managers have no majority without " + missing + ". If that loss is permanent, "
+                + (survivor.isPeer
+                        ? "rebuild the cluster from the surviving data:" + survivor.advice("recover")
+                        : "start 'torc up' on empty machines at those addresses. They take over the data of " + survivor.name + ".");
     }
 
     /** Wiped machines know no history of replacements, so they take the current peers for the founders. */
@@ -188,12 +235,13 @@ record RollCall(Greeting own, List<Answer> answers) {
         List<Holder> all = new ArrayList<>();
         for (Answer answer : answers) {
             if (answer.greeting() instanceof Greeting other && hasSameMachines(other)) {
-                all.add(new Holder(answer.peer().toString(), isOwn(answer) ? own : other));
+                all.add(new Holder(answer.peer().toString(), isOwn(answer) ? own : other, true));
             }
         }
-        if (answers.stream().noneMatch(this::isOwn)) {
-            all.add(new Holder("this machine", own));
+        if (!isListed()) {
+            all.add(new Holder("this machine", own, false));
         }
+        unlistedMembers().forEach((name, other) -> all.add(new Holder(name, other, false)));
         return all.stream().filter(holder -> holder.greeting.cluster().hasData());
     }
 

@@ -25,9 +25,6 @@ final class RunningMachine implements AutoCloseable {
     /** Whether the configuration files lack a change. */
     private boolean isOutdated;
 
-    /** Whether the proxy may lack the last change, which it accepts only while the managers answer. */
-    private boolean isReaddressing;
-
     RunningMachine(
             Configuration configuration,
             @Nullable TlsFiles tls,
@@ -78,7 +75,7 @@ final class RunningMachine implements AutoCloseable {
         } catch (IOException e) {
             notices.problem("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
         }
-        if (!services.runs(Part.NODE) && arrival.isFormed()) {
+        if (!services.runs(Part.NODE) && (arrival.isFormed() || hasNothingToJoin(roll))) {
             services.startNodeAndProxy();
         }
         if (!isReady && arrival.isServing()) {
@@ -93,6 +90,11 @@ final class RunningMachine implements AutoCloseable {
         membership.announceServing(isReady && services.listens(Part.PROXY));
         List<Peer> idle = roll.idlePeers();
         notices.quietProblem("idle", idle.isEmpty() ? null : MachineProblems.NOT_SERVING + idle + ".");
+    }
+
+    /** Whether the machines whose data the node was waiting for have returned empty. */
+    private boolean hasNothingToJoin(RollCall roll) {
+        return roll.mayStart() && roll.clusterToJoin().isEmpty() && membership.reservation(roll) == null;
     }
 
     private void follow(RollCall roll) throws IOException {
@@ -113,20 +115,18 @@ final class RunningMachine implements AutoCloseable {
             arrival.close();
             arrival = new Arrival(view(), true, watch::probePorts, notices);
             isOutdated = false;
-            isReaddressing = true;
         }
         // The founder's manager must be first in the election, or the empty ones would elect each other.
         if (!generation.equals(membership.generation())
-                && !PeerWatch.isBlocked(
-                        configuration.self(), configuration.self().electionPort())) {
+                && configuration.self().accepts(configuration.self().electionPort())) {
             membership.advanceTo(generation);
         }
+        boolean hasReloaded = services.checkReloads();
         if (!configuration.credentials().isLoaded()) {
-            loadPasswords();
+            loadPasswords(hasReloaded);
         }
-        if (isReaddressing && arrival.isFormed()) {
+        if (arrival.isFormed()) { // the proxy accepts a change only while the managers answer
             services.reload();
-            isReaddressing = false;
         }
         notices.problem(
                 "sole",
@@ -137,11 +137,11 @@ final class RunningMachine implements AutoCloseable {
     }
 
     /** The node gets its passwords first, because it may need them to reach the managers. */
-    private void loadPasswords() throws IOException {
+    private void loadPasswords(boolean haveOthersReloaded) throws IOException {
         try (LocalView view = view()) {
             if (view.updatePasswords(what -> notices.waitFor("passwords", what))
                     && arrival.isServing()
-                    && !isReaddressing) {
+                    && haveOthersReloaded) {
                 configuration.credentials().confirm();
             }
         }

@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import dev.torc.app.process.ReloadRequests;
+import java.io.OutputStream;
 import dev.torc.app.process.Heartbeat;
 import dev.torc.app.process.Lifeline;
 import dev.torc.app.process.LocalPorts;
@@ -29,6 +31,7 @@ final class Service implements Supervisor.Child {
     private final Notices notices;
     private final Deque<String> lastLines = new ConcurrentLinkedDeque<>();
     private volatile @Nullable InetSocketAddress adminAddress;
+    private ReloadRequests reloads = new ReloadRequests(OutputStream.nullOutputStream());
 
     Service(Part part, List<String> arguments, Configuration configuration, Notices notices) {
         this.part = part;
@@ -47,8 +50,13 @@ final class Service implements Supervisor.Child {
         return adminAddress;
     }
 
+    /** Returns the current process's reloads. Waits for a launch, which may have read the files before a change. */
+    synchronized ReloadRequests reloads() {
+        return reloads;
+    }
+
     @Override
-    public Process launch() throws IOException {
+    public synchronized Process launch() throws IOException {
         String launcher = System.getenv(LAUNCHER);
         if (launcher == null) {
             throw new IOException("'up' must be started by the 'torc' script");
@@ -71,20 +79,25 @@ final class Service implements Supervisor.Child {
                         new MemoryPlan(configuration.options()).javaOptions(part),
                         (users, own) -> own + " " + users);
         Process process = builder.redirectErrorStream(true).start();
-        Thread.ofPlatform().name("log-" + part).daemon().start(() -> forward(process));
+        ReloadRequests requests = new ReloadRequests(process.getOutputStream());
+        reloads = requests;
+        Thread.ofPlatform().name("log-" + part).daemon().start(() -> forward(process, requests));
         return process;
     }
 
-    private void forward(Process process) {
+    private void forward(Process process, ReloadRequests requests) {
         try {
             new Heartbeat(process, Heartbeat.INTERVAL)
-                    .follow(this::forward, () -> notices.log("The " + part + " is frozen, and will be restarted."));
+                    .follow(line -> forward(line, requests), () -> notices.log("The " + part + " is frozen, and will be restarted."));
         } catch (IOException e) {
             notices.log("The " + part + "'s log was cut off: " + e.getMessage());
         }
     }
 
-    private void forward(String line) {
+    private void forward(String line, ReloadRequests requests) {
+        if (requests.consume(line)) {
+            return;
+        }
         lastLines.add(line);
         if (lastLines.size() > LINES_KEPT) {
             lastLines.poll();

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The child processes of a machine in one {@link Generation}. One thread changes this object, and any may read it. */
 final class Services implements AutoCloseable {
+    /** The node gets its changes as commands instead. */
+    private static final List<Part> RELOADING = List.of(Part.PROXY, Part.MANAGER);
+
     private record Child(Service service, Supervisor supervisor) {}
 
     private final Configuration configuration;
@@ -42,6 +45,11 @@ final class Services implements AutoCloseable {
         new NodeFile(configuration.options(), directory).write(configuration.node(voters));
         UpDirectory.write(directory.proxyOptions(), configuration.proxy(voters));
         directory.store(peers, generation);
+        for (Part part : RELOADING) {
+            if (running.get(part) instanceof Child child) {
+                child.service.reloads().filesChanged();
+            }
+        }
         if (id == 0 || runs(Part.MANAGER)) {
             reload();
         }
@@ -57,8 +65,21 @@ final class Services implements AutoCloseable {
         }
     }
 
+    /** Asks the processes that lack the current files to reload them. */
     void reload() {
-        running.values().forEach(child -> child.supervisor.reload());
+        running.values().forEach(child -> child.service.reloads().sendIfNeeded());
+    }
+
+    /** Reports rejected reloads, and returns whether all processes have the current files. */
+    boolean checkReloads() {
+        for (Part part : RELOADING) {
+            notices.problem(
+                    "reload of " + part,
+                    running.get(part) instanceof Child child && child.service.reloads().rejection() instanceof String reason
+                            ? "The " + part + " keeps its previous passwords and peers until this is fixed: " + reason
+                            : null);
+        }
+        return running.values().stream().allMatch(child -> child.service.reloads().isConfirmed());
     }
 
     void startNodeAndProxy() throws IOException {
@@ -102,5 +123,6 @@ final class Services implements AutoCloseable {
     public void close() {
         running.values().forEach(child -> child.supervisor.close());
         running.clear();
+        RELOADING.forEach(part -> notices.problem("reload of " + part, null));
     }
 }

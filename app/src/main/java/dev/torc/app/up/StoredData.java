@@ -1,5 +1,13 @@
 package dev.torc.app.up;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.concurrent.TimeUnit;
+import java.nio.charset.StandardCharsets;
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
+import java.io.InputStream;
+import java.io.File;
 import dev.torc.settings.Settings;
 import dev.torc.storage.WholeFile;
 import dev.torc.topology.MalformedException;
@@ -22,10 +30,14 @@ final class StoredData {
     /** A dump this soon after the journal's last write comes from the same run, typically from its shutdown. */
     private static final long SAME_RUN_MS = 60_000;
 
+    /** The RDB field "ctime", in Unix seconds. */
+    private static final Pattern DUMP_START = Pattern.compile("(?s)\\xFA\\x05ctime\\xC2(.{4})");
+
+    private static final int DUMP_HEADER_BYTES = 256;
+
     private final UpDirectory directory;
     private final Path dump;
     private final Path journal;
-    private final Path singleAof;
 
     /** Stands for data that no cluster has yet, and conflicts with every other identity. */
     private final ClusterIdentity unique =
@@ -38,7 +50,6 @@ final class StoredData {
         this.directory = directory;
         dump = directory.root().resolve(node.persistence.snapshotFile.value());
         journal = directory.root().resolve(node.persistence.journalDirectory.value());
-        singleAof = directory.root().resolve("appendonly.aof");
     }
 
     synchronized ClusterIdentity identity() {
@@ -64,7 +75,19 @@ final class StoredData {
     }
 
     private List<Path> leftovers() {
-        return Stream.of(dump, journal, singleAof).filter(Files::exists).toList();
+        return Stream.concat(Stream.of(dump, journal), endingIn(".aof")).filter(Files::exists).toList();
+    }
+
+    /** Returns the dumps that are not named as the node's {@code dbfilename}. */
+    List<Path> otherDumps() {
+        return endingIn(".rdb").filter(file -> !file.equals(dump)).toList();
+    }
+
+    private Stream<Path> endingIn(String suffix) {
+        return Stream.ofNullable(directory.root().toFile().listFiles((_, name) -> name.endsWith(suffix)))
+                .flatMap(Stream::of)
+                .map(File::toPath)
+                .sorted();
     }
 
     private Path adoptionMark() {
@@ -77,11 +100,9 @@ final class StoredData {
         if (files.isEmpty() || !isInCluster()) {
             return null;
         }
-        return "This cluster does not use " + files.getFirst() + ". Move it away"
-                + (files.contains(dump)
-                        ? ", after 'torc restore " + dump
-                                + " --replace' if you want its keys to overwrite the cluster's."
-                        : ".");
+        return "This cluster does not use " + files.getLast() + ". Move it away. If you want its keys to overwrite the cluster's, first "
+                + (files.equals(List.of(dump)) ? "" : "start the server that wrote it with 'appendonly yes' on a free port, stop it with SHUTDOWN SAVE, and ")
+                + "run 'torc restore " + dump + " --replace'.";
     }
 
     /**
@@ -96,10 +117,10 @@ final class StoredData {
                 newest = other;
             }
         }
-        if (isRedisAof(newest)) {
-            throw new IOException(
-                    newest + " is a Redis AOF, which Torc cannot load. Start Redis on it, and stop it with"
-                            + " SHUTDOWN SAVE, so that " + dump + " has all data. To start empty, move the AOF away");
+        for (Path file : leftovers()) {
+            if (isRedisAof(file) && (file.equals(newest) || (newest.equals(dump) && wasWrittenDuringDump(file)))) {
+                throw new IOException(conversionAdvice(file));
+            }
         }
         // A dump may be newer than the journal and still lack the writes that arrived while it was saved.
         if (newest.equals(dump) && Files.exists(journal) && !filesIn(journal).isEmpty() && !isRedisAof(journal)) {
@@ -111,6 +132,26 @@ final class StoredData {
             return journal;
         }
         return newest;
+    }
+
+    /** Without 'appendonly yes', Redis would load the stale dump, and save it with a new time. */
+    private String conversionAdvice(Path aof) {
+        return """
+                %1$s is a Redis AOF with writes that %2$s may lack, and Torc loads only the dump. To convert it:
+                  1. Start Redis with its previous configuration, plus: --appendonly yes --dir '%3$s' --dbfilename '%4$s'
+                  2. When it answers PING, check DBSIZE, and stop it with SHUTDOWN SAVE.
+                  3. Start 'torc up' again, as a user who can read the dump.
+                To give up those writes instead, move the AOF away""".formatted(aof, dump, directory.root(), dump.getFileName());
+    }
+
+    /** A dump has the data from when its save began, whereas its modification time is when that ended. */
+    private boolean wasWrittenDuringDump(Path aof) throws IOException {
+        try (InputStream in = Files.newInputStream(dump)) {
+            byte[] header = in.readNBytes(DUMP_HEADER_BYTES);
+            Matcher field = DUMP_START.matcher(new String(header, StandardCharsets.ISO_8859_1));
+            return field.find()
+                    && lastChange(aof).to(TimeUnit.SECONDS) > ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).getInt(field.start(1));
+        }
     }
 
     private static boolean isRedisAof(Path path) throws IOException {

@@ -34,7 +34,9 @@ class CredentialsTest {
         UpDirectory directory;
         Credentials credentials;
         Notices notices;
+        final Callers callers = new Callers(() -> 0);
         boolean isDown;
+        boolean rejectsReloads;
 
         Host(String name, String secrets, String passwords) throws IOException {
             this.name = name;
@@ -66,18 +68,30 @@ class CredentialsTest {
                     Generation.FIRST,
                     new Greeting.Holdings(
                             ClusterIdentity.NONE, credentials.passwordMark(), credentials.secretMarks(), "/d"),
-                    true);
+                    true, false);
+        }
+
+        /** Restarts without a directory, and greets the peers before its processes start. */
+        void wipe() throws IOException {
+            directory = emptyDirectory();
+            credentials = new Credentials(options, directory);
+            boolean _ = credentials.refresh(greetAll(), notices);
+            credentials.store(0);
+        }
+
+        RollCall greetAll() {
+            List<Answer> answers = new ArrayList<>();
+            for (Host other : hosts.stream().limit(3).toList()) {
+                other.callers.hear(name, greeting());
+                answers.add(new Answer(new Peer(other.name, 6379), other.isDown ? null : other.greeting(), "", ""));
+            }
+            return new RollCall(greeting(), answers, callers.unlisted(name, answers));
         }
 
         void step() throws IOException {
-            List<Answer> answers = new ArrayList<>();
-            for (Host other : hosts.stream().limit(3).toList()) {
-                other.credentials.hear(name, greeting());
-                answers.add(new Answer(new Peer(other.name, 6379), other.isDown ? null : other.greeting(), "", ""));
-            }
-            if (credentials.refresh(new RollCall(greeting(), answers), notices)) {
+            if (credentials.refresh(greetAll(), notices)) {
                 credentials.store(0);
-            } else {
+            } else if (!rejectsReloads) {
                 credentials.confirm();
             }
         }
@@ -125,7 +139,8 @@ class CredentialsTest {
             disturb(random);
             if (!host.equals(order.getLast())) {
                 host.step();
-                assertThat(host.notices.problemCount()).isPositive();
+                // Wiping the only machine that has seen the new line postpones the rotation.
+                assertThat(host.notices.problemCount() > 0).isEqualTo(hosts.stream().anyMatch(each -> each.credentials.spareSecret().isPresent()));
             }
         }
         settle();
@@ -152,7 +167,7 @@ class CredentialsTest {
             if (random.nextInt(6) == 0) {
                 host.directory = random.nextBoolean() ? emptyDirectory() : host.directory;
                 host.restart();
-                host.credentials.hear("unlisted", hosts.getLast().greeting());
+                host.callers.hear("unlisted", hosts.getLast().greeting());
             }
             host.step();
             for (Host user : hosts) {
@@ -225,5 +240,46 @@ class CredentialsTest {
         host.restart();
         assertThat(host.uses(NEW, "old")).isTrue();
         assertThat(host.credentials.retiredAdminPasswords()).containsExactly(RotationHistory.digestOfSecret(OLD));
+    }
+
+    @Test
+    void newAndWipedMachinesIgnoreFurtherLinesUnlessAPeerAcceptsThem() throws IOException {
+        String secrets = OLD + "\ngenerated-in-january";
+        Host a = new Host("a", secrets, "old\nproduction");
+        Host b = new Host("b", secrets, "old\nproduction");
+        b.wipe();
+        settle();
+        for (Host host : hosts) {
+            assertThat(host.accepted()).containsExactly("old");
+            assertThat(host.credentials.secrets()).hasSize(1);
+            host.write(secrets + "\n" + NEW, "old\nproduction\nnew");
+        }
+
+        b.wipe();
+        assertThat(b.accepted()).containsExactly("old");
+        settle();
+        assertThat(b.uses(NEW, "new")).isTrue();
+        a.wipe();
+        assertThat(a.accepted()).containsExactly("old", "new");
+        assertThat(a.uses(NEW, "new")).isTrue();
+
+        for (Host host : hosts) {
+            host.write(NEW, "production\nnew");
+        }
+        settle();
+        b.wipe();
+        settle();
+        assertThat(b.accepted()).containsExactly("new");
+    }
+
+    @Test
+    void theOtherMachinesReportOneThatStillHasARemovedPassword() throws IOException {
+        start("a", "b", "c");
+        hosts.getLast().rejectsReloads = true;
+        for (Host host : hosts) {
+            host.write(OLD, "new");
+        }
+        settle();
+        assertThat(hosts.getFirst().directory.problems()).content().contains("may still work on c:6379");
     }
 }

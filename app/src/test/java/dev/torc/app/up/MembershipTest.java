@@ -1,5 +1,9 @@
 package dev.torc.app.up;
 
+import dev.torc.peers.FreePort;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,13 +53,18 @@ class MembershipTest {
 
     /** Returns what a machine concludes if only it and some others are running. */
     private static RollCall roll(Membership own, Membership... others) {
-        return own.hearAll(own.peers().current().stream()
+        List<Answer> answers = own.peers().current().stream()
                 .map(peer -> Stream.concat(Stream.of(own), Stream.of(others))
                         .map(MembershipTest::answer)
                         .filter(answer -> answer.peer().equals(peer))
                         .findFirst()
                         .orElse(Answer.failed(peer, "down")))
-                .toList());
+                .toList();
+        Callers callers = new Callers(() -> 0);
+        if (own.peers().idOf(peer(own.greeting().process())) != 0) {
+            Stream.of(others).map(Membership::greeting).forEach(other -> callers.hear(other.process(), other));
+        }
+        return own.hearAll(answers, callers.unlisted(own.greeting().process(), answers));
     }
 
     private final PeerList abc = list("a", "b", "c");
@@ -79,10 +88,10 @@ class MembershipTest {
         Membership own = fresh(abc);
         List<Answer> answers =
                 List.of(answer("a", abc, 0), answer("b", abc, -3_600_000), answer("c", list("a", "c", "d"), 0));
-        assertThat(own.hearAll(withoutC).mayStart()).isTrue();
-        assertThat(own.hearAll(answers).mayStart()).isFalse();
-        assertThat(own.hearAll(answers).objection(answers.get(1))).contains("60 minutes behind");
-        assertThat(own.hearAll(answers).objection(answers.get(2))).contains("different peer list");
+        assertThat(own.hearAll(withoutC, List.of()).mayStart()).isTrue();
+        assertThat(own.hearAll(answers, List.of()).mayStart()).isFalse();
+        assertThat(own.hearAll(answers, List.of()).objection(answers.get(1))).contains("60 minutes behind");
+        assertThat(own.hearAll(answers, List.of()).objection(answers.get(2))).contains("different peer list");
     }
 
     @Test
@@ -169,7 +178,7 @@ class MembershipTest {
         Answer old = new Answer(peer("b"), Greeting.decode("b 0 mark a:6379,b:6379,c:6379"), "", "");
         Membership a = machine("a", "old");
 
-        assertThat(a.hearAll(List.of(answer(a), old, withoutC.getLast())).mayStart())
+        assertThat(a.hearAll(List.of(answer(a), old, withoutC.getLast()), List.of()).mayStart())
                 .isTrue();
         assertThat(a.greeting().encode()).startsWith("a 0 mark a:6379,b:6379,c:6379 ");
     }
@@ -178,7 +187,7 @@ class MembershipTest {
     void peersWithAnotherSecretAreNotLost() {
         Membership a = machine("a", "old");
         RollCall roll = a.hearAll(
-                List.of(answer(a), new Answer(peer("b"), null, "a", Answer.OTHER_SECRET), withoutC.getLast()));
+                List.of(answer(a), new Answer(peer("b"), null, "a", Answer.OTHER_SECRET), withoutC.getLast()), List.of());
 
         assertThat(roll.mayStart()).isFalse();
         assertThat(roll.hasLostQuorum()).isFalse();
@@ -235,5 +244,66 @@ class MembershipTest {
         assertThat(directory.peers()).contains(abc.replace(peer("c"), peer("d")));
         Files.writeString(directory.peersFile(), "torc-peers 1\na:6379,b");
         assertThatThrownBy(directory::peers).hasMessageContaining("damaged");
+    }
+
+    @Test
+    void wipedPeersJoinTheClusterOfAnUnlistedMachine() {
+        Membership a = machine("a", "");
+        Membership b = machine("b", "");
+        Membership d = machine("d", "old");
+        d.advanceTo(new Generation(7, null));
+
+        assertThat(roll(d).recovery()).contains("empty machines at those addresses").doesNotContain("recover");
+        assertThat(roll(a, d).mayStart()).isFalse();
+        assertThat(roll(a, b, d).mayStart()).isTrue();
+        assertThat(a.generation()).isEqualTo(d.generation());
+        assertThat(a.reservation(roll(a, b))).startsWith("Waiting for d, which has data");
+        assertThat(a.reservation(roll(a, b, machine("d", "")))).isNull();
+    }
+
+    @Test
+    void unlistedMachinesAreRivalsWithoutAVote() {
+        Membership a = machine("a", "new");
+        Membership d = machine("d", "old");
+        Membership e = machine("e", "old");
+
+        RollCall roll = roll(a, machine("b", "new"), d, e);
+        assertThat(roll.mayStart()).isTrue();
+        assertThat(roll.mayRejoin()).isTrue();
+        assertThat(roll.choice()).contains("To keep the data of d and e, run\n    on a:6379: torc cluster rejoin");
+        assertThat(roll(machine("b", ""), a, d, e).mayStart()).isFalse();
+    }
+
+    @Test
+    void unlistedRivalsLearnOfEachOtherFromThePeers() {
+        Membership a = machine("a", "");
+        Membership e = machine("e", "new");
+        assertThat(roll(e, a).mayRejoin()).isFalse();
+
+        assertThat(roll(a, machine("b", ""), machine("d", "old"), e).mayStart()).isFalse();
+        assertThat(roll(e, a).mayRejoin()).isTrue();
+        assertThat(roll(e, a).choice()).endsWith("status' on a:6379.");
+    }
+
+    @Test
+    void neitherAStoppedPeerNorASilentCallerCountsAsUnlisted() {
+        AtomicLong nowNs = new AtomicLong();
+        Callers callers = new Callers(nowNs::get);
+        Membership c = machine("c", "old");
+        assertThat(callers.unlisted("a", List.of(answer(c)))).isEmpty();
+        callers.hear("c", c.greeting());
+        callers.hear("d", machine("d", "old").greeting());
+
+        assertThat(callers.unlisted("a", withoutC)).map(Callers.Caller::name).containsExactly("d");
+        nowNs.set(Callers.RETENTION_NS + 1);
+        assertThat(callers.unlisted("a", withoutC)).isEmpty();
+    }
+
+    @Test
+    void onlyTheQuorumPortMayRefuseConnections() throws IOException {
+        Peer peer = new Peer("127.0.0.1", FreePort.find(1, 2, 3, 4, 5));
+        try (ServerSocket _ = new ServerSocket(peer.greetingPort(), 1, InetAddress.getByName(peer.host()))) {
+            assertThat(peer.blockedPorts()).containsExactly(peer.nodePort(), peer.managerPort(), peer.electionPort());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,11 +54,11 @@ class StoredDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"appendonly.aof", "appendonlydir/appendonly.aof.1.incr.aof"})
+    @ValueSource(strings = {"appendonly.aof", "cache.aof", "appendonlydir/appendonly.aof.1.incr.aof"})
     void aRedisAofNeedsANewerDump(String aof) throws IOException {
         leave("dump.rdb", 1);
         leave(aof, 2);
-        assertThatThrownBy(data::adopt).hasMessageContaining("SHUTDOWN SAVE");
+        assertThatThrownBy(data::adopt).hasMessageContainingAll("--appendonly yes", "SHUTDOWN SAVE");
         assertThat(root.resolve(aof)).exists();
 
         leave("dump.rdb", 2);
@@ -72,5 +73,23 @@ class StoredDataTest {
 
         assertThat(data.setAsideAll().resolve("node/dump.rdb")).hasContent("dump.rdb");
         assertThat(data.identity().hasData()).isFalse();
+    }
+
+    @Test
+    void aDumpLacksWhatTheAofReceivedDuringTheSave() throws IOException {
+        // The save began in second 100, and has just ended.
+        Files.writeString(root.resolve("dump.rdb"), "REDIS0010\372\5ctime\302\144\0\0\0", StandardCharsets.ISO_8859_1);
+        leave("appendonly.aof", 101);
+        assertThatThrownBy(data::adopt).hasMessageContaining("SHUTDOWN SAVE");
+
+        leave("appendonly.aof", 100);
+        assertThat(data.adoptable()).hasFileName("dump.rdb");
+    }
+
+    @Test
+    void aDumpWithAnotherNameIsFound() throws IOException {
+        leave("dump.rdb", 1);
+        leave("dump-6379.rdb", 1);
+        assertThat(data.otherDumps()).containsExactly(root.resolve("dump-6379.rdb"));
     }
 }

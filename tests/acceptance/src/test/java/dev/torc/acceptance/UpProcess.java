@@ -1,5 +1,6 @@
 package dev.torc.acceptance;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.app.process.Lifeline;
@@ -19,7 +20,7 @@ public final class UpProcess implements AutoCloseable {
     public final int adminPort = FreePort.find();
     private final Process process;
 
-    public UpProcess(Path home) throws IOException {
+    public UpProcess(Path home, String... options) throws IOException {
         Path log = home.resolve("up.log");
         ProcessBuilder builder = new ProcessBuilder(
                 Project.ROOT.resolve("torc").toString(),
@@ -31,6 +32,7 @@ public final class UpProcess implements AutoCloseable {
                 "--secret-file=" + Files.writeString(home.resolve("secret"), "\uFEFFa secret of the machines\r\n"),
                 "--password-file=" + Files.writeString(home.resolve("password"), PASSWORD),
                 "--node=maxmemory-policy noeviction");
+        builder.command().addAll(List.of(options));
         builder.environment().put("TORC_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         process = Lifeline.attach(builder)
                 .redirectErrorStream(true)

@@ -1,5 +1,6 @@
 package dev.torc.acceptance.failover;
 
+import dev.torc.app.cluster.MachineProblems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.UpProcess;
@@ -22,11 +23,12 @@ class UpPasswordsTest {
 
     @Test
     void passwordsRotateAndTheDefaultUserCanBeReplacedOrDisabled() throws Exception {
-        try (UpProcess up = new UpProcess(home);
+        Path tenant = Files.writeString(home.resolve("tenant"), "for-the-tenant");
+        try (UpProcess up = new UpProcess(home, "--proxy=tenant batch,password-file=" + tenant);
                 RespConnection admin = connect(up.port + 1)) {
             admin.expect("AUTH", adminPassword());
             admin.expect("ACL", "SETUSER", "default", "-flushall");
-            rotate(up);
+            rotate(up, tenant);
 
             admin.expect("ACL", "SETUSER", "default", "resetpass", ">chosen");
             assertThat(opens(up.port, "chosen")).isTrue();
@@ -49,7 +51,7 @@ class UpPasswordsTest {
         }
     }
 
-    private void rotate(UpProcess up) throws IOException {
+    private void rotate(UpProcess up, Path tenant) throws IOException {
         String oldAdmin = adminPassword();
         Files.writeString(home.resolve("secret"), "the-next-secret-of-the-machines", StandardOpenOption.APPEND);
         Files.writeString(home.resolve("password"), "\nnext", StandardOpenOption.APPEND);
@@ -61,12 +63,23 @@ class UpPasswordsTest {
         assertThat(opens(up.port + 1, oldAdmin)).isTrue();
         assertThat(opens(up.port, UpProcess.PASSWORD)).isTrue();
 
+        Path hidden = Files.move(tenant, home.resolve("hidden"));
         Files.writeString(home.resolve("secret"), "the-next-secret-of-the-machines");
         Files.writeString(home.resolve("password"), "next");
-        TestCluster.await("the old passwords are refused")
-                .until(() -> !opens(up.port + 1, oldAdmin) && !opens(up.port, UpProcess.PASSWORD));
+        TestCluster.await("the proxy rejects the reload").until(() -> problems().contains("The proxy keeps its previous"));
+        assertThat(problems()).contains(tenant.toString(), "have yet to load");
+        assertThat(opens(up.port, UpProcess.PASSWORD)).isTrue();
+
+        Files.move(hidden, tenant);
+        TestCluster.await("the rotation is reported as done").until(() -> problems().isEmpty());
+        assertThat(opens(up.port + 1, oldAdmin)).isFalse();
+        assertThat(opens(up.port, UpProcess.PASSWORD)).isFalse();
         assertThat(opens(up.port + 1, adminPassword())).isTrue();
         assertThat(opens(up.port, "next")).isTrue();
+    }
+
+    private String problems() throws IOException {
+        return String.join("\n", MachineProblems.read(home.resolve("the data/run/problems")));
     }
 
     private String adminPassword() throws IOException {

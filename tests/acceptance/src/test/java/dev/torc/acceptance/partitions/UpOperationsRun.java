@@ -37,7 +37,9 @@ final class UpOperationsRun {
         BLOCK_VOTES,
         TUTORIAL,
         ROTATE,
-        RECONFIGURE;
+        RECONFIGURE,
+        /** Leaves a fourth machine running, so no other action can follow. */
+        WIPE_PEERS;
 
         /** Whether it creates the cluster. */
         boolean isFirst() {
@@ -85,6 +87,7 @@ final class UpOperationsRun {
                 case FREEZE -> freeze(one);
                 case WIPE -> wipe(one, two);
                 case WIPE_TWO -> wipeTwo(one, two);
+                case WIPE_PEERS -> wipePeers(one);
                 case REPLACE -> replace(List.of(one));
                 case REPLACE_TWO -> replaceTwo(one, two);
                 case RECOVER_NEEDLESSLY -> recoverNeedlessly(one, two);
@@ -115,7 +118,11 @@ final class UpOperationsRun {
     }
 
     private void adopt(String one, List<String> two) throws Exception {
-        leaveDump(one);
+        String redis = "redis-server %s & until redis-cli PING | grep PONG; do sleep 0.1; done; %s; wait";
+        machines.run(one, redis.formatted("--dir /var/lib/torc --appendonly yes", "redis-cli SAVE; sleep 0.1; redis-cli SET from aof; redis-cli SHUTDOWN NOSAVE"));
+        operator.data.put("from", "aof");
+        String advice = machines.run(one, "! torc up --peers " + one + ".example --secret-file " + UpOperator.secretFile(one));
+        machines.run(one, redis.formatted(advice.replaceFirst("(?s).*plus: ([^\\n]*).*", "$1"), "redis-cli SHUTDOWN SAVE"));
         start(two);
         operator.start(one);
     }
@@ -201,6 +208,30 @@ final class UpOperationsRun {
             operator.settings.clear();
             Collections.rotate(peers, 1); // the operator keeps the first peer's data
         }
+    }
+
+    /** The only copy of the data is on a machine outside the peer list, which returns after a new cluster has formed. */
+    private void wipePeers(String one) throws Exception {
+        String unlisted = UpOperator.NAMES.stream().filter(name -> !peers.contains(name)).findFirst().orElseThrow();
+        operator.wipe(unlisted);
+        operator.start(unlisted);
+        hosts.await("the new node is a spare", () -> machines.run(one, "torc cluster nodes").contains("spare"));
+        machines.run(one, "torc cluster resize --shards 1 --replicas 3");
+        operator.write(unlisted);
+        machines.crash(unlisted);
+        for (String host : peers) {
+            machines.crash(host);
+            operator.wipe(host);
+        }
+        start(peers);
+        operator.awaitStatus(peers, null, UpOperator::isOk);
+
+        operator.start(unlisted);
+        for (String host : peers) {
+            machines.awaitLine(host, "Choose one");
+        }
+        assertThat(operator.status(one)).contains("shard-1").matches(status -> !UpOperator.isOk(status));
+        peers.addFirst(unlisted); // the operator keeps the first machine's data
     }
 
     private List<String> replace(List<String> dead) throws Exception {

@@ -42,7 +42,7 @@ class UpOperationsTest {
                         Action.ROTATE,
                         Action.WIPE_TWO,
                         Action.REPLACE_TWO),
-                Stream.of(Action.values()).filter(action -> !action.isFirst()).toList()));
+                Stream.of(Action.values()).filter(action -> !action.isFirst() && action != Action.WIPE_PEERS).toList()));
         Collections.shuffle(actions, new Random(SEED));
         actions.addFirst(SEED % 2 == 0 ? Action.ADOPT : Action.GROW);
         run(
@@ -57,6 +57,12 @@ class UpOperationsTest {
         Build.assumeHistory();
         link("release", Path.of(Build.FIFTH.command(List.of()).command().getFirst()));
         run(List.of(Action.UPGRADE, Action.RECONFIGURE, Action.REPLACE_TWO));
+    }
+
+    @Nightly
+    @Test
+    void anUnlistedMachineRestoresWipedPeers() throws Exception {
+        run(List.of(Action.ADOPT, Action.WIPE, Action.WIPE_PEERS));
     }
 
     private void link(String directory, Path launcher) throws IOException {
