@@ -166,6 +166,9 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                                     ? " does not answer. Start it; a spare takes its place after " + replacement(shard)
                                             + ", if there is one."
                                     : " runs, but does not reach the managers."));
+                } else if (state == NodeState.CATCHING_UP && report.state(shard).hasPrimary()) {
+                    lines.add("");
+                    lines.add(shard.id() + ": " + node.address() + " is not in sync yet. Wait for it to catch up, or check its log.");
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.torc.app.logging;
 
+import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -38,6 +39,8 @@ public final class Logging {
         context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
         context.getLogger("org.apache.zookeeper.server.quorum").setLevel(Level.OFF);
         context.getLogger("org.apache.zookeeper.ClientCnxnSocketNetty").setLevel(Level.OFF);
+        // Torc reports unreachable managers once, whereas this logger repeats it at every attempt.
+        context.getLogger("org.apache.zookeeper.ClientCnxnSocketNIO").setLevel(Level.OFF);
         install(new ConsoleAppender<>(), root);
     }
 
@@ -99,6 +102,12 @@ public final class Logging {
         appender.setName(OUTPUT);
         appender.setContext(root.getLoggerContext());
         appender.setEncoder(encoder);
+        appender.addFilter(new Filter<>() {
+            @Override
+            public FilterReply decide(ILoggingEvent event) {
+                return isZooKeeperNoise(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
+            }
+        });
         appender.start();
         var before = root.getAppender(OUTPUT);
         root.addAppender(appender);
@@ -106,6 +115,13 @@ public final class Logging {
             root.detachAppender(before);
             before.stop();
         }
+    }
+
+    /** Without a quorum, ZooKeeper throws while it counts a failed TLS handshake, such as a port probe. */
+    private static boolean isZooKeeperNoise(ILoggingEvent event) {
+        return event.getThrowableProxy() != null
+                && event.getLoggerName().startsWith("io.netty")
+                && event.getFormattedMessage().contains("NettyServerCnxnFactory$CertificateVerifier");
     }
 
     private static LoggerContext context() {

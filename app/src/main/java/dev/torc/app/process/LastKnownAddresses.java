@@ -1,5 +1,7 @@
 package dev.torc.app.process;
 
+import java.util.Optional;
+import java.util.function.Function;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
@@ -54,19 +56,19 @@ public final class LastKnownAddresses implements InetAddressResolver {
 
     @Override
     public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
-        return lookupOf(host, byName)
+        return lookupOf(host, byName, AddressFile::inherited)
                 .answer(() -> system.lookupByName(host, policy).toList())
                 .stream();
     }
 
     @Override
     public String lookupByAddress(byte[] address) throws UnknownHostException {
-        return lookupOf(InetAddress.getByAddress(address).getHostAddress(), byAddress)
+        return lookupOf(InetAddress.getByAddress(address).getHostAddress(), byAddress, _ -> Optional.empty())
                 .answer(() -> system.lookupByAddress(address));
     }
 
-    private synchronized <T> Lookup<T> lookupOf(String key, SequencedMap<String, Lookup<T>> recent) {
-        Lookup<T> lookup = recent.computeIfAbsent(key, _ -> new Lookup<>(key));
+    private synchronized <T> Lookup<T> lookupOf(String key, SequencedMap<String, Lookup<T>> recent, Function<String, Optional<T>> inherited) {
+        Lookup<T> lookup = recent.computeIfAbsent(key, _ -> new Lookup<T>(key, inherited.apply(key).orElse(null)));
         recent.putLast(key, lookup);
         if (recent.size() > NAMES_MAX) {
             recent.pollFirstEntry();
@@ -83,8 +85,9 @@ public final class LastKnownAddresses implements InetAddressResolver {
         /** Completes when callers should stop waiting for the running query. Null if none runs. */
         private @Nullable CompletableFuture<Boolean> running;
 
-        Lookup(String key) {
+        Lookup(String key, @Nullable T known) {
             this.key = key;
+this.known = known;
         }
 
         T answer(Query<T> query) throws UnknownHostException {

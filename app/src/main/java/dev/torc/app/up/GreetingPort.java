@@ -1,5 +1,8 @@
 package dev.torc.app.up;
 
+import java.io.EOFException;
+import java.net.SocketException;
+import java.util.Optional;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -115,21 +118,34 @@ final class GreetingPort implements AutoCloseable {
     }
 
     Answer call(Peer peer, Greeting own) {
+        return call(peer, own, tls);
+    }
+
+    /** Returns a peer that has answered with the installed TLS files, but does not with the given ones. */
+    Optional<Peer> firstToRefuse(SSLContext candidate, RollCall roll) {
+        return roll.answers().stream()
+                .filter(answer -> answer.greeting() != null && !roll.isOwn(answer))
+                .map(Answer::peer)
+                .filter(peer -> call(peer, roll.own(), candidate).greeting() == null)
+                .findFirst();
+    }
+
+    private Answer call(Peer peer, Greeting own, @Nullable SSLContext context) {
         List<Secret> secrets = credentials.secrets();
-        Answer answer = call(peer, own, secrets.getFirst());
+        Answer answer = call(peer, own, secrets.getFirst(), context);
         return secrets.size() > 1 && answer.problem().equals(Answer.OTHER_SECRET)
-                ? call(peer, own, secrets.getLast())
+                ? call(peer, own, secrets.getLast(), context)
                 : answer;
     }
 
-    private Answer call(Peer peer, Greeting own, Secret secret) {
+    private Answer call(Peer peer, Greeting own, Secret secret, @Nullable SSLContext context) {
         Socket plain = new Socket();
         String localHost = "";
         try (plain) {
             plain.connect(new InetSocketAddress(peer.host(), peer.greetingPort()), CONNECT_MS);
             localHost = plain.getLocalAddress().getHostAddress();
             plain.setSoTimeout(EXCHANGE_MS);
-            Socket socket = secure(plain, peer);
+            Socket socket = secure(plain, peer, context);
             String nonces = sendNonce(socket) + readNonce(socket);
             sendSigned(socket, secret, "call " + nonces, own);
             Greeting heard = readSigned(socket, secret, "reply " + nonces);
@@ -144,6 +160,9 @@ final class GreetingPort implements AutoCloseable {
                         "port " + peer.greetingPort() + " is unreachable (" + reason
                                 + "). Start 'torc up' there, and check the firewall");
             }
+            if (e instanceof SocketException || e instanceof EOFException || reason.contains("Received fatal alert")) {
+                reason = "the peer refused it"; // which of these errors arrives first varies between attempts
+            }
             return new Answer(
                     peer,
                     null,
@@ -151,11 +170,11 @@ final class GreetingPort implements AutoCloseable {
                     "the handshake on port " + peer.greetingPort() + " failed (" + reason + "). "
                             + (tls == null
                                     ? "Does it use TLS, unlike this machine?"
-                                    : "All machines need TLS, with certificates that name them and allow client and server authentication"));
+                                    : "All machines need TLS, with certificates that name them and allow client and server authentication, from a CA that is in every machine's --tls-ca"));
         }
     }
 
-    private Socket secure(Socket plain, Peer peer) throws IOException {
+    private static Socket secure(Socket plain, Peer peer, @Nullable SSLContext tls) throws IOException {
         if (tls == null) {
             return plain;
         }

@@ -252,7 +252,7 @@ final class Machine {
             running.start(first);
             for (roll = watch.greetAll(); keepsRunning(roll, generation); roll = watch.greetAll()) {
                 running.step(roll);
-                checkFiles(self);
+                checkFiles(self, watch, roll);
                 if (!goesOnAfter(running.isSettled() ? RUNNING_MS : WAITING_MS)) {
                     notices.log("Stopping.");
                     running.handOver();
@@ -277,10 +277,10 @@ final class Machine {
         return !hasOrder(roll);
     }
 
-    private void checkFiles(Peer self) {
+    private void checkFiles(Peer self, PeerWatch watch, RollCall roll) {
         notices.problem("unused", data.unusedFiles());
         try {
-            certificate.renew(self.host());
+            certificate.renew(self.host(), candidate -> watch.firstToRefuse(candidate, roll));
             notices.problem("tls", null);
         } catch (IOException e) {
             notices.problem("tls", MachineCertificate.refusal(e));

@@ -1,5 +1,9 @@
 package dev.torc.app.up;
 
+import dev.torc.transport.tls.TlsClient;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import java.util.Optional;
 import dev.torc.terminal.Problem;
 import dev.torc.text.TextFile;
 import dev.torc.transport.TlsConfig;
@@ -30,7 +34,7 @@ final class MachineCertificate {
     /** Installs the files at startup. After a refused renewal, the earlier copies stay in use while they work. */
     void install(@Nullable String host, Consumer<String> log) throws IOException {
         try {
-            renew(host);
+            renew(host, _ -> Optional.empty());
         } catch (IOException e) {
             if (failure(directory.tlsKeys(), directory.tlsTrusted(), null) != null) {
                 throw e;
@@ -47,9 +51,10 @@ final class MachineCertificate {
      * Copies the files if they have changed.
      *
      * @param host this machine's name, if it is known. A renewal must not lose it
+     * @param refusingPeer tries the new files on the running peers
      * @throws IOException if the files are refused
      */
-    void renew(@Nullable String host) throws IOException {
+    void renew(@Nullable String host, Function<SSLContext, Optional<Peer>> refusingPeer) throws IOException {
         if (options.certificate == null || options.key == null || options.authority == null) {
             Files.deleteIfExists(directory.tlsKeys());
             return;
@@ -59,19 +64,18 @@ final class MachineCertificate {
             return;
         }
         boolean hadName = host != null && failure(directory.tlsKeys(), directory.tlsTrusted(), host) == null;
-        String failure = TrialHandshake.failure(
-                TlsConfig.of(options.certificate, options.key)
-                        .withClients(TlsConfig.ClientCertificates.YES, options.authority),
-                hadName ? host : null);
+        TlsConfig candidate = TlsConfig.of(options.certificate, options.key).withClients(TlsConfig.ClientCertificates.YES, options.authority);
+        String failure = TrialHandshake.failure(candidate, hadName ? host : null);
         if (failure != null) {
             throw new IOException(options.certificate + " does not work between the machines: " + failure
                     + ". It must be signed by --tls-ca, name this machine, and allow server and client authentication."
                     + " Pass a public CA's certificate as --tls-public-cert");
         }
         if (!installed.isEmpty() && !trustEachOther(options.certificate, options.key, options.authority)) {
-            throw new IOException(
-                    "the new files and the running machines do not trust each other. To change the CA, add the"
-                            + " new one to --tls-ca everywhere, then renew the certificates, and then remove the old one");
+            throw distrust("the running machines");
+        }
+        if (refusingPeer.apply(TlsClient.context(candidate)).orElse(null) instanceof Peer peer) {
+            throw distrust(peer.toString());
         }
         if (!content.equals(read(options.certificate, options.key, options.authority))) {
             throw new IOException("the TLS files changed while they were checked");
@@ -79,6 +83,11 @@ final class MachineCertificate {
         UpDirectory.write(directory.tlsKeys(), content.getFirst());
         UpDirectory.write(directory.tlsTrusted(), content.getLast());
         installed = content;
+    }
+
+    private static IOException distrust(String others) {
+        return new IOException("the new files and " + others + " do not trust each other. To change the CA, add the"
+                + " new one to --tls-ca everywhere, then renew the certificates, and then remove the old one");
     }
 
     /** Compares new files with the installed ones, which stand in for the peers' unless they have expired. */

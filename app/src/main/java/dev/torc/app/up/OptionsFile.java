@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.app.process.AddressFile;
 import dev.torc.app.cluster.MachineProblems;
 import dev.torc.app.cluster.RunningTrials;
 import dev.torc.app.cluster.TryPlan;
@@ -139,6 +140,7 @@ public final class OptionsFile {
     /** Returns no options on a machine that does not run {@code torc up}. */
     private static List<String> access(String target, UpOptions options, boolean isNamed) throws IOException {
         UpDirectory directory = new UpDirectory(options.directory);
+        AddressFile.useInThisProcess(directory.addresses());
         if (target.equals("--dir")) {
             return List.of("--dir=" + directory.root());
         }

@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import javax.net.ssl.SSLContext;
+import java.util.Optional;
 import dev.torc.app.up.GreetingPort.Answer;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -43,7 +45,7 @@ final class PeerWatch {
                 notices.log("Reached " + answer.peer() + ".");
             }
         }
-        lastAnswers = roll.own().generation().soleManager() == null ? roll.answers() : List.of();
+        lastAnswers = roll.own().generation().soleManager() == null ? roll.answers().stream().filter(answer -> !roll.isOwn(answer)).toList() : List.of();
         if (roll.hasQuorum()) {
             quorumAtNs = System.nanoTime();
         }
@@ -66,6 +68,10 @@ final class PeerWatch {
         return roll.isOwn(answer);
     }
 
+    Optional<Peer> firstToRefuse(SSLContext candidate, RollCall roll) {
+        return port.firstToRefuse(candidate, roll);
+    }
+
     /** Reports the internal ports that a firewall blocks on peers that answer. Any thread may call this. */
     void probePorts() {
         for (Answer answer : lastAnswers) {
@@ -76,7 +82,7 @@ final class PeerWatch {
             if (!blocked.isEmpty()) {
                 notices.waitFor(
                         "ports " + peer,
-                        peer + ": these ports are unreachable: " + blocked + ". Check its log and the firewall.");
+                        peer + ": these ports are unreachable: " + blocked + ". Unless its processes are still starting, check its log and the firewall.");
             }
         }
     }

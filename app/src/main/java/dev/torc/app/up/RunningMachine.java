@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import java.util.stream.Stream;
+import dev.torc.app.process.AddressFile;
 import dev.torc.app.cluster.MachineProblems;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.terminal.Problem;
@@ -71,6 +73,7 @@ final class RunningMachine implements AutoCloseable {
         services.requireAlive();
         try {
             follow(roll);
+            storeAddresses();
             notices.problem("update", null);
         } catch (IOException e) {
             notices.problem("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
@@ -134,6 +137,11 @@ final class RunningMachine implements AutoCloseable {
                         ? null
                         : generation.soleManager()
                                 + " runs the only manager. Start 'torc up' on the other peers, or on new machines with --replace.");
+    }
+
+    private void storeAddresses() throws IOException {
+        List<String> hosts = Stream.concat(peers.current().stream(), Stream.of(configuration.self())).map(Peer::host).distinct().toList();
+        UpDirectory.write(configuration.directory().addresses(), AddressFile.encode(hosts));
     }
 
     /** The node gets its passwords first, because it may need them to reach the managers. */

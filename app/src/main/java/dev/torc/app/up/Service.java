@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.app.process.AddressFile;
 import dev.torc.app.process.ReloadRequests;
 import java.io.OutputStream;
 import dev.torc.app.process.Heartbeat;
@@ -72,6 +73,7 @@ final class Service implements Supervisor.Child {
         }
         adminAddress = admin;
         ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(command));
+        new AddressFile(configuration.directory().addresses()).passTo(builder);
         builder.environment().put("TORC_NO_BUILD", "1");
         builder.environment()
                 .merge(

@@ -76,6 +76,10 @@ record UpDirectory(Path root) {
         return root.resolve("run/problems");
     }
 
+    Path addresses() {
+        return root.resolve("run/addresses");
+    }
+
     Path managerPassword() {
         return root.resolve("run/manager-password");
     }

@@ -254,4 +254,10 @@ class StatusTextTest {
                 .contains("\"lostBytes\": 1234")
                 .contains("[0, 16383]");
     }
+
+    @Test
+    void namesAReplicaThatIsCatchingUp() {
+        assertThat(text(report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 5_100), "b", pulse("b.2", 0, 0)))))
+                .contains("at risk", "10.0.0.2:6379 is not in sync yet");
+    }
 }

@@ -93,4 +93,16 @@ class LoggingTest {
         LOG.info("still here");
         assertThat(Files.readString(good)).contains("still here");
     }
+
+    @Test
+    void zooKeepersTraceForAPortProbeIsLeftOut() throws IOException {
+        Path file = folder.resolve("torc.log");
+        Logging.toFile(file);
+
+        Logger netty = LoggerFactory.getLogger("io.netty.util.concurrent.DefaultPromise");
+        netty.warn("thrown by NettyServerCnxnFactory$CertificateVerifier", new NullPointerException());
+        netty.warn("thrown by another listener", new NullPointerException());
+
+        assertThat(file).content().contains("another listener").doesNotContain("CertificateVerifier");
+    }
 }

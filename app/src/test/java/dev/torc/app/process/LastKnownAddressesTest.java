@@ -1,5 +1,10 @@
 package dev.torc.app.process;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -94,5 +99,14 @@ class LastKnownAddressesTest {
     void theJvmFindsTheProvider() {
         assertThat(ServiceLoader.load(InetAddressResolverProvider.class).findFirst())
                 .containsInstanceOf(LastKnownAddresses.Provider.class);
+    }
+
+    @Test
+    void aNewProcessStartsWithItsSupervisorsAddresses(@TempDir Path home) throws IOException {
+        AddressFile.useInThisProcess(Files.writeString(home.resolve("addresses"), AddressFile.encode(List.of("localhost"))));
+
+        assertThat(resolveWhileDnsSays("", "localhost")).isEqualTo(InetAddress.getByName("localhost").getHostAddress());
+        assertThatThrownBy(() -> resolve("host")).isInstanceOf(UnknownHostException.class);
+        assertThat(resolveWhileDnsSays("127.0.0.3", "localhost")).isEqualTo("127.0.0.3");
     }
 }

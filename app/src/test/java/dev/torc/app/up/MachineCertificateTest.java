@@ -1,5 +1,10 @@
 package dev.torc.app.up;
 
+import dev.torc.transport.TlsPolicy;
+import dev.torc.coordination.TlsFiles;
+import java.net.InetSocketAddress;
+import dev.torc.peers.FreePort;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,14 +51,14 @@ class MachineCertificateTest {
         certificate.install(HOST, log::add);
 
         provide(bad);
-        assertThatThrownBy(() -> certificate.renew(HOST)).hasMessageContaining("does not work between the machines");
+        assertThatThrownBy(() -> certificate.renew(HOST, _ -> Optional.empty())).hasMessageContaining("does not work between the machines");
         new MachineCertificate(options, directory).install(HOST, log::add);
 
         assertThat(directory.tlsKeys()).content().startsWith(first);
         assertThat(log).singleElement().asString().startsWith("Keeping the previous TLS files");
 
         String renewed = provide("renewed");
-        certificate.renew(HOST);
+        certificate.renew(HOST, _ -> Optional.empty());
         assertThat(directory.tlsKeys()).content().startsWith(renewed);
     }
 
@@ -65,7 +70,7 @@ class MachineCertificateTest {
         provide("of another ca");
         options.authority = TestCertificates.shared().get("another ca").certificateFile();
 
-        assertThatThrownBy(() -> certificate.renew(null)).hasMessageContaining("do not trust each other");
+        assertThatThrownBy(() -> certificate.renew(null, _ -> Optional.empty())).hasMessageContaining("do not trust each other");
         assertThat(directory.tlsKeys()).content().startsWith(first);
     }
 
@@ -75,5 +80,31 @@ class MachineCertificateTest {
 
         assertThatThrownBy(() -> certificate.install(HOST, log::add)).hasMessageContaining("--tls-public-cert");
         assertThat(directory.tlsKeys()).doesNotExist();
+    }
+
+    @Test
+    void aRenewalIsRefusedIfAPeerLacksTheNewCa() throws IOException {
+        Path oldCa = TestCertificates.shared().get("ca").certificateFile();
+        Path newCa = TestCertificates.shared().get("another ca").certificateFile();
+        options.authority = Files.writeString(directory.root().resolve("cas"), Files.readString(oldCa) + Files.readString(newCa));
+        options.secretFile = Files.writeString(directory.root().resolve("secret"), "the secret of the machines");
+        String first = provide("server");
+        certificate.install(HOST, log::add);
+
+        Peer peer = new Peer(HOST, FreePort.find(2));
+        try (GreetingPort port = new GreetingPort(new InetSocketAddress(HOST, peer.greetingPort()), new Credentials(options, directory),
+                TlsFiles.of(directory.tlsKeys(), oldCa, () -> TlsPolicy.DEFAULT).context())) {
+            port.serve(_ -> Greeting.decode("peer 0 mark " + peer));
+            Greeting own = Greeting.decode("own 0 mark " + peer);
+            RollCall roll = new RollCall(own, List.of(port.call(peer, own)), List.of());
+
+            provide("of another ca");
+            assertThatThrownBy(() -> certificate.renew(null, tls -> port.firstToRefuse(tls, roll))).hasMessageContaining(peer + " do not trust each other");
+            assertThat(directory.tlsKeys()).content().startsWith(first);
+
+            String renewed = provide("renewed");
+            certificate.renew(HOST, tls -> port.firstToRefuse(tls, roll));
+            assertThat(directory.tlsKeys()).content().startsWith(renewed);
+        }
     }
 }

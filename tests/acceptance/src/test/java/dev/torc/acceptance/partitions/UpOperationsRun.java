@@ -100,7 +100,7 @@ final class UpOperationsRun {
             operator.settle(peers.getFirst());
             operator.write(peers.getLast());
         }
-        assertMetrics(peers.getFirst());
+        assertMetrics(peers.getLast());
         return "";
     }
 
