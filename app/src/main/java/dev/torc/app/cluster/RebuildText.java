@@ -15,9 +15,8 @@ record RebuildText(ClusterReport report, Shard shard) {
     }
 
     private List<String> incomplete() {
-        List<Node> missing = report.lineage().witnesses(shard, report.topology()).stream()
-                .filter(node -> !hasReported(node))
-                .toList();
+        MissingNodes nodes = new MissingNodes(report, shard);
+        List<Node> missing = nodes.all();
         if (missing.isEmpty()) {
             return List.of(
                     shard.id() + " is about to get a primary. The managers have rebuilt their state from the nodes.");
@@ -27,8 +26,8 @@ record RebuildText(ClusterReport report, Shard shard) {
                 shard.id()
                         + " NEEDS A DECISION. The managers have rebuilt their state from the nodes, but a missing node may have newer data.");
         missing.forEach(node -> lines.add(
-                "  " + node.address() + " has not reported. Start it, and the shard recovers automatically."));
-        if (report.members(shard).stream().anyMatch(this::hasReported)) {
+                nodes.advice(node, "has not reported")));
+        if (report.members(shard).stream().anyMatch(nodes::hasReported)) {
             lines.add(command("          uses the newest data of the running nodes, which may be stale."));
             lines.add(command(" --empty  deletes the shard's data."));
         } else {
@@ -46,16 +45,12 @@ record RebuildText(ClusterReport report, Shard shard) {
             String role =
                     node.id().equals(shard.primary()) ? ", the last primary before the managers were restored" : "";
             lines.add(
-                    hasReported(node)
+                    new MissingNodes(report, shard).hasReported(node)
                             ? command(" --with " + node.address() + "  keeps the data of this node" + role + ".")
                             : "  " + node.address() + " has not reported. Start it if you want its data.");
         }
         lines.add(command(" --empty  deletes the shard's data, so that no stale value is served."));
         return lines;
-    }
-
-    private boolean hasReported(Node node) {
-        return report.state(node) != NodeState.DOWN && report.state(node) != NodeState.ISOLATED;
     }
 
     private String command(String rest) {

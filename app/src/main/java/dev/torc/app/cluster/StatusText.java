@@ -138,8 +138,7 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                             + " NEEDS A DECISION. No running node is known to have its newest data, so its slots are not served.");
             for (Node node : report.members(shard)) {
                 if (report.state(node) == NodeState.DOWN) {
-                    lines.add("  " + node.address()
-                            + " does not answer. Start it, and the shard recovers automatically.");
+                    lines.add(new MissingNodes(report, shard).advice(node, "does not answer"));
                 }
             }
             long lost = report.lostBytes(shard);

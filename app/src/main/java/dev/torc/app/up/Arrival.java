@@ -26,12 +26,15 @@ final class Arrival implements AutoCloseable {
     private volatile boolean isPartlyServed;
     private volatile boolean isClosed;
 
-    /** @param isChange whether the node may have started with other managers */
-    Arrival(LocalView view, boolean isChange, Runnable probePorts, Notices notices) {
+    /**
+     * @param isChange whether the node may have started with other managers
+     * @param isRejoining whether an operator has just chosen this cluster's surviving data, and need not be asked again
+     */
+    Arrival(LocalView view, boolean isChange, boolean isRejoining, Runnable probePorts, Notices notices) {
         this.view = view;
         this.probePorts = probePorts;
         this.notices = notices;
-        thread = Thread.ofPlatform().name("arrival").daemon().start(() -> follow(isChange));
+        thread = Thread.ofPlatform().name("arrival").daemon().start(() -> follow(isChange, isRejoining));
     }
 
     /** Whether the managers have answered, and know the cluster. */
@@ -51,11 +54,16 @@ final class Arrival implements AutoCloseable {
         return isPartlyServed;
     }
 
-    private void follow(boolean isChange) {
+    private void follow(boolean isChange, boolean isRejoining) {
         try (view) {
             await(() -> view.managedCluster().hasData());
             isFormed = true;
-            await(view::isServing);
+            await(() -> {
+                if (isRejoining) {
+                    view.continueWithoutWipedNodes();
+                }
+                return view.isServing();
+            });
             isServing = true;
             await(view::succeedDeadNode);
             await(() -> !isChange || readdressNode());

@@ -121,8 +121,11 @@ final class CredentialFiles {
                         && !keyring.passwords().accepted().contains(line));
     }
 
-    /** Logs the lines that an operator may have meant as values. */
-    void logIgnored(Keyring keyring, Notices notices) {
+    /** Logs the lines that an operator may have meant differently. */
+    void logSurprises(Keyring keyring, Notices notices) {
+        if (keyring.passwords().accepted().stream().anyMatch(password -> !password.equals(password.strip()))) {
+            notices.once("whitespace", "Warning: a password in " + options.passwordFile + " begins or ends with whitespace, which clients must send too.");
+        }
         contents.forEach((path, file) -> {
             List<Integer> numbers = ignored(file, keyring)
                     .map(line -> file.lines().indexOf(line) + 1)

@@ -141,7 +141,7 @@ final class Credentials {
                         options.secretFile
                                 + " no longer has the secret in use. Put that back beside the new one, or stop all machines and start them again");
             }
-            files.logIgnored(read, notices);
+            files.logSurprises(read, notices);
             notices.problem("credentials", null);
             return keyring.with(read.secrets(), read.passwords());
         } catch (IOException e) {

@@ -20,29 +20,30 @@ record Greeting(
      * @param passwordMark equal on machines that have the same application password
      * @param secretMarks see {@link Credentials#secretMarks}
      * @param directory its {@code --dir}, for the commands that other machines suggest
+     * @param sinceMs when its node first started, in Unix milliseconds, or 0 if that is unknown
      */
-    record Holdings(ClusterIdentity cluster, String passwordMark, String secretMarks, String directory) {}
+    record Holdings(ClusterIdentity cluster, String passwordMark, String secretMarks, String directory, long sinceMs) {}
 
     static Greeting decode(String text) {
         String[] words = text.split(" ", -1);
         if (words.length < 4) {
             throw new IllegalArgumentException("incomplete greeting");
         }
-        boolean isOld = words.length < 9;
+        boolean isOld = words.length < 11;
         return new Greeting(
                 words[0],
                 Long.parseLong(words[1]),
                 PeerList.decode(words[3]),
                 isOld ? Generation.FIRST : Generation.decode(words[4]),
                 isOld
-                        ? new Holdings(ClusterIdentity.NONE, words[2], "", UpDirectory.DEFAULT)
+                        ? new Holdings(ClusterIdentity.NONE, words[2], "", UpDirectory.DEFAULT, 0)
                         : new Holdings(
                                 ClusterIdentity.decode(words[5]),
                                 words[2],
                                 words[6],
-                                URLDecoder.decode(words[7], StandardCharsets.UTF_8)),
+                                URLDecoder.decode(words[7], StandardCharsets.UTF_8), Long.parseLong(words[10])),
                 isOld || Boolean.parseBoolean(words[8]),
- words.length > 9 && Boolean.parseBoolean(words[9]));
+ !isOld && Boolean.parseBoolean(words[9]));
     }
 
     String encode() {
@@ -56,7 +57,7 @@ record Greeting(
                 cluster().encode(),
                 holdings.secretMarks,
                 URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8),
-                Boolean.toString(isServing), Boolean.toString(seesRivals));
+                Boolean.toString(isServing), Boolean.toString(seesRivals), Long.toString(holdings.sinceMs));
     }
 
     ClusterIdentity cluster() {

@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import java.net.SocketTimeoutException;
+import java.net.NoRouteToHostException;
 import java.io.EOFException;
 import java.net.SocketException;
 import java.util.Optional;
@@ -155,6 +157,9 @@ final class GreetingPort implements AutoCloseable {
         } catch (IOException | IllegalArgumentException e) {
             String reason = Objects.requireNonNullElse(e.getMessage(), "connection closed");
             if (!plain.isConnected()) {
+                if (e instanceof NoRouteToHostException || e instanceof SocketTimeoutException) {
+                    reason = "no answer"; // a dead host causes these in turn, and each change would be logged
+                }
                 return Answer.failed(
                         peer,
                         "port " + peer.greetingPort() + " is unreachable (" + reason

@@ -1,5 +1,8 @@
 package dev.torc.app.up;
 
+import dev.torc.app.cluster.MissingNodes;
+import dev.torc.topology.Request;
+import dev.torc.topology.Shard;
 import dev.torc.app.cluster.HandOverCommand;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
@@ -156,6 +159,20 @@ final class LocalView implements AutoCloseable {
             return true;
         } catch (IOException | IllegalArgumentException _) {
             return false; // the managers are away, or have changed the topology meanwhile
+        }
+    }
+
+    /** Lets the shards that wait only for wiped nodes continue with the data that is left. */
+    void continueWithoutWipedNodes() {
+        try {
+            ClusterReport report = observer().look();
+            for (Shard shard : report.topology().shards()) {
+                if (new MissingNodes(report, shard).areAllWiped() && !report.requests().containsKey(shard.id())) {
+                    observer().request(shard.id(), new Request(Request.Kind.CONTINUE, ""));
+                }
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            // The managers are away, or another machine was first. The caller repeats this until the cluster serves.
         }
     }
 

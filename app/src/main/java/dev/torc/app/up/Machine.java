@@ -71,7 +71,7 @@ final class Machine {
                         data.identity(),
                         credentials.passwordMark(),
                         credentials.secretMarks(),
-                        directory.root().toString()),
+                        directory.root().toString(), data.sinceMs()),
                 System::currentTimeMillis);
         certificate = new MachineCertificate(options, directory);
         certificate.install(listedSelf().map(Peer::host).orElse(null), notices::log);
@@ -83,6 +83,9 @@ final class Machine {
         Files.deleteIfExists(directory.problems());
         for (Order order : Order.values()) {
             order.refuse(directory, "'torc up' has restarted. Try again");
+        }
+        if (options.directory.startsWith("~")) {
+            notices.log("Warning: only a shell expands '~', so the data is in " + directory.root() + ".");
         }
         for (Path dump : data.isInCluster() ? List.<Path>of() : data.otherDumps()) {
             notices.log("Ignoring " + dump + " because of its name. 'torc restore " + dump + "' loads it into the running cluster.");

@@ -130,6 +130,14 @@ final class Membership {
 
     synchronized void announceServing(boolean serves) {
         isServing = serves;
+        if (serves) {
+            left = ClusterIdentity.NONE;
+        }
+    }
+
+    /** Whether this machine has left a cluster, and has not served since. */
+    synchronized boolean isRejoining() {
+        return left.hasData();
     }
 
     synchronized void advanceTo(Generation next) {

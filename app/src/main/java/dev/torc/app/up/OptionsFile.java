@@ -129,9 +129,11 @@ public final class OptionsFile {
         return words.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
     }
 
-    private static UpOptions parse(String file, String... words) throws IOException {
+    static UpOptions parse(String file, String... words) throws IOException {
         try {
-            return CommandLine.populateCommand(new UpOptions(), words);
+            UpOptions options = new UpOptions();
+new CommandLine(options).setOverwrittenOptionsAllowed(true).parseArgs(words);
+return options;
         } catch (CommandLine.ParameterException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }

@@ -50,6 +50,7 @@ final class PeerWatch {
             quorumAtNs = System.nanoTime();
         }
         notices.problem("recovery", System.nanoTime() - quorumAtNs > PATIENCE_NS ? roll.recovery() : null);
+        notices.quietProblem("outvoted", roll.isOutvoted() ? "This machine serves nothing. The running managers and shards are the other cluster's." : null);
         notices.problem("rivals", roll.choice());
         notices.problem("reservation", membership.reservation(roll));
         return roll;

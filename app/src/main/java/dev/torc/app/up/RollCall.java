@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import java.time.Instant;
 import dev.torc.app.cluster.MachineProblems;
 import dev.torc.app.up.Callers.Caller;
 import java.util.TreeMap;
@@ -190,10 +191,19 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
         for (List<Holder> kept : clusters) {
             text.append(kept.stream()
                     .map(Holder::name)
-                    .collect(Collectors.joining(" and ", "\n  To keep the data of ", ", run")));
+                    .collect(Collectors.joining(" and ", "\n  To keep the data of ", age(kept) + ", run")));
             holders().filter(other -> !kept.contains(other)).forEach(other -> text.append(other.advice("rejoin")));
         }
         return text.toString();
+    }
+
+    private static String age(List<Holder> cluster) {
+        return cluster.stream()
+                .map(holder -> holder.greeting.holdings().sinceMs())
+                .filter(sinceMs -> sinceMs > 0)
+                .min(Comparator.naturalOrder())
+                .map(sinceMs -> ", in use since " + Instant.ofEpochSecond(sinceMs / 1000))
+                .orElse("");
     }
 
     /** Returns how to continue without the peers that do not answer, or null if they are not needed. */

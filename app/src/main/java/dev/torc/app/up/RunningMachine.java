@@ -44,7 +44,7 @@ final class RunningMachine implements AutoCloseable {
         this.notices = notices;
         peers = membership.peers();
         services = new Services(configuration, notices);
-        arrival = new Arrival(view(), false, watch::probePorts, notices);
+        arrival = new Arrival(view(), false, membership.isRejoining(), watch::probePorts, notices);
     }
 
     private LocalView view() {
@@ -116,7 +116,7 @@ final class RunningMachine implements AutoCloseable {
         if (isOutdated) {
             services.configure(peers, generation);
             arrival.close();
-            arrival = new Arrival(view(), true, watch::probePorts, notices);
+            arrival = new Arrival(view(), true, membership.isRejoining(), watch::probePorts, notices);
             isOutdated = false;
         }
         // The founder's manager must be first in the election, or the empty ones would elect each other.

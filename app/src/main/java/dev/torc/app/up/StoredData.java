@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.regex.Pattern;
 import java.util.regex.Matcher;
 import java.util.concurrent.TimeUnit;
@@ -88,6 +89,15 @@ final class StoredData {
                 .flatMap(Stream::of)
                 .map(File::toPath)
                 .sorted();
+    }
+
+    /** Returns when the node's directory was created, in Unix milliseconds, or 0 if there is none. */
+    long sinceMs() {
+        try {
+            return Files.readAttributes(directory.node(), BasicFileAttributes.class).creationTime().toMillis();
+        } catch (IOException _) {
+            return 0;
+        }
     }
 
     private Path adoptionMark() {

@@ -1,5 +1,11 @@
 package dev.torc.app.up;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.IParameterConsumer;
+import java.util.ArrayList;
+import java.util.Objects;
+import java.util.Stack;
 import dev.torc.terminal.Quantity;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +17,7 @@ final class UpOptions {
     @Option(
             names = "--peers",
             paramLabel = "HOST",
-            arity = "1..*",
+            parameterConsumer = CommaList.class,
             split = ",",
             description = "the machines that run managers, usually three; the same list on every machine")
     List<String> peers = List.of();
@@ -100,6 +106,21 @@ final class UpOptions {
 
     @Option(names = "--verbose", description = "print all log lines, not only warnings")
     boolean isVerbose;
+
+    /** Continues a list only across a comma, so that an option without its dashes does not add peers. */
+    static final class CommaList implements IParameterConsumer {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli passes a Stack
+        public void consumeParameters(Stack<String> words, ArgSpec option, CommandSpec command) {
+            List<String> items = new ArrayList<>(Objects.requireNonNullElse(option.<List<String>>getValue(), List.of()));
+            String last = ",";
+            while (!words.isEmpty() && !words.peek().startsWith("-") && (last.endsWith(",") || words.peek().startsWith(","))) {
+                last = words.pop();
+                items.addAll(List.of(last.split(",", -1)));
+            }
+            option.setValue(items);
+        }
+    }
 
     /** @throws IllegalArgumentException if the options are invalid */
     PeerList check() {

@@ -1,5 +1,6 @@
 package dev.torc.app.cluster;
 
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.manager.ClusterReport;
@@ -259,5 +260,19 @@ class StatusTextTest {
     void namesAReplicaThatIsCatchingUp() {
         assertThat(text(report(Shard.State.SERVED, Map.of("a", pulse("a.1", 4, 5_100), "b", pulse("b.2", 0, 0)))))
                 .contains("at risk", "10.0.0.2:6379 is not in sync yet");
+    }
+
+    @Test
+    void aWipedNodeIsNotToBeStarted() {
+        Topology topology = report(Shard.State.REVIEW, Map.of()).topology().withNodes(List.of(A, B, new Node("c", 1, A.host(), A.port(), 0, "", "")));
+        Lineage rebuilt = Lineage.NONE.withWaiting(Map.of("shard-1", Lineage.Evidence.INCOMPLETE));
+        Function<Map<String, Pulse>, MissingNodes> missing = pulses -> new MissingNodes(
+                new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null, rebuilt), topology.shards().getFirst());
+
+        MissingNodes wiped = missing.apply(Map.of("b", pulse("b.1", 0, 5_100), "c", pulse("c.1", 0, 0)));
+        assertThat(text(wiped.report())).contains("10.0.0.1:6379 has restarted without its data").doesNotContain("Start it");
+        assertThat(wiped.areAllWiped()).isTrue();
+        assertThat(missing.apply(Map.of("b", pulse("b.1", 0, 5_100))).areAllWiped()).isFalse();
+        assertThat(missing.apply(Map.of("c", pulse("c.1", 0, 0))).areAllWiped()).isFalse();
     }
 }

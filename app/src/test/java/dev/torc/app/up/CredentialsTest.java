@@ -35,6 +35,7 @@ class CredentialsTest {
         Credentials credentials;
         Notices notices;
         final Callers callers = new Callers(() -> 0);
+        final List<String> log = new ArrayList<>();
         boolean isDown;
         boolean rejectsReloads;
 
@@ -55,7 +56,7 @@ class CredentialsTest {
         }
 
         final void restart() throws IOException {
-            notices = new Notices(directory, _ -> {});
+            notices = new Notices(directory, log::add);
             credentials = new Credentials(options, directory);
             credentials.store(0);
         }
@@ -67,7 +68,7 @@ class CredentialsTest {
                     PEERS,
                     Generation.FIRST,
                     new Greeting.Holdings(
-                            ClusterIdentity.NONE, credentials.passwordMark(), credentials.secretMarks(), "/d"),
+                            ClusterIdentity.NONE, credentials.passwordMark(), credentials.secretMarks(), "/d", 0),
                     true, false);
         }
 
@@ -281,5 +282,13 @@ class CredentialsTest {
         }
         settle();
         assertThat(hosts.getFirst().directory.problems()).content().contains("may still work on c:6379");
+    }
+
+    @Test
+    void aTrailingSpaceStaysInThePasswordWithAWarning() throws IOException {
+        Host host = new Host("a", OLD, "old ");
+        host.step();
+        assertThat(host.accepted()).containsExactly("old ");
+        assertThat(host.log).singleElement().asString().contains("begins or ends with whitespace");
     }
 }

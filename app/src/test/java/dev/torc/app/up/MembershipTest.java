@@ -34,7 +34,7 @@ class MembershipTest {
     /** @param nodes the IDs in its topology */
     private static Membership machine(String name, PeerList peers, String nodes, long wallMs) {
         Greeting.Holdings holdings =
-                new Greeting.Holdings(ClusterIdentity.decode(nodes), "mark", "marks", UpDirectory.DEFAULT);
+                new Greeting.Holdings(ClusterIdentity.decode(nodes), "mark", "marks", UpDirectory.DEFAULT, wallMs);
         return new Membership(peers, false, Generation.FIRST, name, () -> holdings, () -> wallMs);
     }
 
@@ -305,5 +305,11 @@ class MembershipTest {
         try (ServerSocket _ = new ServerSocket(peer.greetingPort(), 1, InetAddress.getByName(peer.host()))) {
             assertThat(peer.blockedPorts()).containsExactly(peer.nodePort(), peer.managerPort(), peer.electionPort());
         }
+    }
+
+    @Test
+    void theChoiceShowsWhichClusterIsOlder() {
+        assertThat(roll(machine("a", abc, "new", 9_000), machine("c", abc, "old", 1_000)).choice())
+                .contains("a:6379, in use since 1970-01-01T00:00:09Z", "c:6379, in use since 1970-01-01T00:00:01Z");
     }
 }

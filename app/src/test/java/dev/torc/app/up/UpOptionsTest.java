@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.app.process.ArgumentFiles;
@@ -14,12 +16,22 @@ import picocli.CommandLine;
 class UpOptionsTest {
     @ParameterizedTest
     @ValueSource(
-            strings = {" a,b,c", " a, b, c", "=a, b, c", " a , b ,c,", " 'a, b, c'", " a,\r\n  b,\r\n  c", " a b c"})
+            strings = {" a,b,c", " a, b, c", "=a, b, c", " a , b ,c,", " 'a, b, c'", " a,\r\n  b,\r\n  c", " a --peers b,c"})
     void thePeerListMayHaveSpaces(String list, @TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("up.options"), "--peers" + list + "\n--port 7000\n");
 
         UpOptions options = CommandLine.populateCommand(new UpOptions(), ArgumentFiles.expanded("@" + file));
 
         assertThat(options.check().current()).map(Peer::toString).containsExactly("a:7000", "b:7000", "c:7000");
+    }
+
+    @Test
+    void anOptionWithoutItsDashesAddsNoPeers() {
+        assertThatIOException().isThrownBy(() -> OptionsFile.parse("file", "--peers", "a,b,c", "memory", "8gb")).withMessageContaining("memory");
+    }
+
+    @Test
+    void toolsTakeTheLastOfARepeatedOption() throws IOException {
+        assertThat(OptionsFile.parse("file", "--port=7000", "--port=8000").port).isEqualTo(8000);
     }
 }

@@ -204,6 +204,8 @@ final class UpOperationsRun {
         if (random.nextBoolean()) {
             operator.data.clear();
             operator.data.putAll(old);
+            operator.follow(one, operator.awaitStatus(List.of(one), null, status -> status.contains("Choose one")), one);
+            operator.awaitHealth(one, 200); // the choice needs no further decision
         } else {
             operator.settings.clear();
             Collections.rotate(peers, 1); // the operator keeps the first peer's data
