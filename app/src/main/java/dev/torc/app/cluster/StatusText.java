@@ -188,7 +188,7 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
             lines.add(shard.id()
                     + (report.lacksReplicas(shard)
                             ? " cannot acknowledge writes: they wait for more replicas than follow its primary"
-                                    + " (min-replicas-to-ack). Start the missing nodes."
+                                    + " (min-replicas-to-ack). Start the missing nodes, or accept unreplicated writes: torc cluster config set min-replicas-to-ack 0"
                             : " takes no writes: its primary cannot store them, and no other node could take over. See"
                                     + " its log; usually the disk is full."));
         }

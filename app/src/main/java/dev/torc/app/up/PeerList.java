@@ -62,6 +62,14 @@ record PeerList(List<List<Peer>> seats) {
         return idOf(peer) == 0 ? List.of(peer) : seats.get(idOf(peer) - 1);
     }
 
+    /** Returns the machines that have been replaced, at most the last three of each seat. */
+    List<Peer> former() {
+        return seats.stream()
+                .flatMap(seat -> seat.reversed().stream().filter(peer -> idOf(peer) == 0).limit(3))
+                .distinct()
+                .toList();
+    }
+
     /** Returns how many replicas a shard has by default. */
     int replicas() {
         return Math.min(2, seats.size() - 1);

@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import javax.net.ssl.SSLContext;
 import java.util.Optional;
 import dev.torc.app.up.GreetingPort.Answer;
@@ -20,6 +22,7 @@ final class PeerWatch {
     private final GreetingPort port;
     private final Membership membership;
     private final Notices notices;
+    private final Set<Peer> beingInformed = ConcurrentHashMap.newKeySet();
     private volatile List<Answer> lastAnswers = List.of();
     private long quorumAtNs = System.nanoTime();
 
@@ -34,6 +37,9 @@ final class PeerWatch {
                 .gather(Gatherers.mapConcurrent(PeerList.MAX_SEATS, peer -> port.call(peer, membership.greeting())))
                 .toList();
         RollCall roll = membership.hearAll(answers, port.callers().unlisted(membership.greeting().process(), answers));
+        if (roll.isListed() && roll.own().cluster().hasData()) {
+            roll.own().peers().former().forEach(this::inform);
+        }
         for (int seat = 0; seat < roll.answers().size(); seat++) {
             Answer answer = roll.answers().get(seat);
             String objection = roll.objection(answer);
@@ -54,6 +60,22 @@ final class PeerWatch {
         notices.problem("rivals", roll.choice());
         notices.problem("reservation", membership.reservation(roll));
         return roll;
+    }
+
+    /**
+     * Greets a replaced machine in case it has returned. It may know none of the running peers, and would otherwise
+     * revive the earlier generation together with other replaced machines.
+     */
+    private void inform(Peer former) {
+        if (beingInformed.add(former)) {
+            Thread.ofVirtual().start(() -> {
+                try {
+                    Answer _ = port.call(former, membership.greeting());
+                } finally {
+                    beingInformed.remove(former);
+                }
+            });
+        }
     }
 
     /** Whether an address leads to this process, with a certificate that names it. */

@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import java.util.concurrent.TimeUnit;
 import dev.torc.app.process.AddressFile;
 import dev.torc.app.process.ReloadRequests;
 import java.io.OutputStream;
@@ -26,12 +27,16 @@ final class Service implements Supervisor.Child {
     /** With TLS, ZooKeeper logs each port probe as a failed handshake. */
     private static final Pattern ROUTINE = Pattern.compile("^\\S+ (\\S+ )?INFO |handshake with session 0x0$");
 
+    private static final Pattern CLIENT_EVICTED = Pattern.compile(" INFO +Client \\S+ closed: .*memory");
+    private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final Part part;
     private final List<String> arguments;
     private final Configuration configuration;
     private final Notices notices;
     private final Deque<String> lastLines = new ConcurrentLinkedDeque<>();
     private volatile @Nullable InetSocketAddress adminAddress;
+    private volatile long nextWarningNs = System.nanoTime();
     private ReloadRequests reloads = new ReloadRequests(OutputStream.nullOutputStream());
 
     Service(Part part, List<String> arguments, Configuration configuration, Notices notices) {
@@ -96,9 +101,13 @@ final class Service implements Supervisor.Child {
         }
     }
 
-    private void forward(String line, ReloadRequests requests) {
+    void forward(String line, ReloadRequests requests) {
         if (requests.consume(line)) {
             return;
+        }
+        if (part == Part.PROXY && CLIENT_EVICTED.matcher(line).find() && System.nanoTime() - nextWarningNs >= 0) {
+            nextWarningNs = System.nanoTime() + WARNING_INTERVAL_NS;
+            notices.log("Warning: the proxy is disconnecting clients whose requests or replies exceed its memory. Raise --memory, or set --proxy 'memory MB'.");
         }
         lastLines.add(line);
         if (lastLines.size() > LINES_KEPT) {

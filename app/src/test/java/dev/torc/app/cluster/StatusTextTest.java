@@ -122,7 +122,7 @@ class StatusTextTest {
                         null,
                         Lineage.NONE)))
                 .contains("read only")
-                .contains("cannot acknowledge writes");
+                .contains("cannot acknowledge writes", "config set min-replicas-to-ack 0");
     }
 
     @Test

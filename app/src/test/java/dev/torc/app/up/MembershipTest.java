@@ -1,5 +1,8 @@
 package dev.torc.app.up;
 
+import org.awaitility.Awaitility;
+import java.time.Duration;
+import java.net.InetSocketAddress;
 import dev.torc.peers.FreePort;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -311,5 +314,27 @@ class MembershipTest {
     void theChoiceShowsWhichClusterIsOlder() {
         assertThat(roll(machine("a", abc, "new", 9_000), machine("c", abc, "old", 1_000)).choice())
                 .contains("a:6379, in use since 1970-01-01T00:00:09Z", "c:6379, in use since 1970-01-01T00:00:01Z");
+    }
+
+    @Test
+    void aReplacedMachineThatReturnsIsToldOfTheRecovery(@TempDir Path root) throws IOException {
+        UpOptions options = new UpOptions();
+        options.secretFile = Files.writeString(root.resolve("secret"), "the secret of the machines");
+        UpDirectory directory = new UpDirectory(root);
+        Credentials credentials = new Credentials(options, directory);
+        Peer old = new Peer("127.0.0.1", FreePort.find(2));
+        Peer next = new Peer("127.0.0.1", FreePort.find(2));
+        Membership returned = machine("old", PeerList.of(List.of(old)), "shared", 0);
+        Membership successor = machine("next", returned.peers().replace(old, next), "shared", 0);
+        successor.refound(next);
+
+        try (GreetingPort oldPort = new GreetingPort(new InetSocketAddress(old.host(), old.greetingPort()), credentials, null);
+                GreetingPort nextPort = new GreetingPort(new InetSocketAddress(next.host(), next.greetingPort()), credentials, null)) {
+            oldPort.serve(returned::hear);
+            nextPort.serve(successor::hear);
+            PeerWatch watch = new PeerWatch(nextPort, successor, new Notices(directory, _ -> {}));
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> watch.greetAll().own().generation().equals(returned.generation()));
+        }
+        assertThat(returned.peers().current()).containsExactly(next);
     }
 }
