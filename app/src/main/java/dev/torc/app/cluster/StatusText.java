@@ -138,8 +138,7 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                             + " NEEDS A DECISION. No running node is known to have its newest data, so its slots are not served.");
             for (Node node : report.members(shard)) {
                 if (report.state(node) == NodeState.DOWN) {
-                    lines.add("  " + node.address()
-                            + " does not answer. Start it, and the shard recovers automatically.");
+                    lines.add(new MissingNodes(report, shard).advice(node, "does not answer"));
                 }
             }
             long lost = report.lostBytes(shard);
@@ -166,6 +165,9 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                                     ? " does not answer. Start it; a spare takes its place after " + replacement(shard)
                                             + ", if there is one."
                                     : " runs, but does not reach the managers."));
+                } else if (state == NodeState.CATCHING_UP && report.state(shard).hasPrimary()) {
+                    lines.add("");
+                    lines.add(shard.id() + ": " + node.address() + " is not in sync yet. Wait for it to catch up, or check its log.");
                 }
             }
         }
@@ -186,7 +188,7 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
             lines.add(shard.id()
                     + (report.lacksReplicas(shard)
                             ? " cannot acknowledge writes: they wait for more replicas than follow its primary"
-                                    + " (min-replicas-to-ack). Start the missing nodes."
+                                    + " (min-replicas-to-ack). Start the missing nodes, or accept unreplicated writes: torc cluster config set min-replicas-to-ack 0"
                             : " takes no writes: its primary cannot store them, and no other node could take over. See"
                                     + " its log; usually the disk is full."));
         }

@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.coordination.LinkProbe;
 import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
 import dev.torc.coordination.TlsFiles;
@@ -70,7 +71,7 @@ final class Machine {
                         data.identity(),
                         credentials.passwordMark(),
                         credentials.secretMarks(),
-                        directory.root().toString()),
+                        directory.root().toString(), data.sinceMs()),
                 System::currentTimeMillis);
         certificate = new MachineCertificate(options, directory);
         certificate.install(listedSelf().map(Peer::host).orElse(null), notices::log);
@@ -82,6 +83,12 @@ final class Machine {
         Files.deleteIfExists(directory.problems());
         for (Order order : Order.values()) {
             order.refuse(directory, "'torc up' has restarted. Try again");
+        }
+        if (options.directory.startsWith("~")) {
+            notices.log("Warning: only a shell expands '~', so the data is in " + directory.root() + ".");
+        }
+        for (Path dump : data.isInCluster() ? List.<Path>of() : data.otherDumps()) {
+            notices.log("Ignoring " + dump + " because of its name. 'torc restore " + dump + "' loads it into the running cluster.");
         }
         Peer first = membership.peers().current().getFirst();
         Peer likely = listedSelf().orElse(new Peer(first.host(), options.port));
@@ -97,13 +104,11 @@ final class Machine {
             do {
                 RollCall roll = watch.greetAll();
                 boolean _ = credentials.refresh(roll, notices);
-                String reservation = membership.reservation(roll);
-                notices.problem("reservation", reservation);
                 if (hasOrder(roll)) {
                     obey(roll);
                 } else if (grows) {
                     grow(roll);
-                } else if (reservation == null && roll.mayStart() && join(watch, roll) instanceof Peer self) {
+                } else if (membership.reservation(roll) == null && roll.mayStart() && join(watch, roll) instanceof Peer self) {
                     serve(self, roll, watch, health);
                 }
             } while (goesOnAfter(WAITING_MS));
@@ -176,7 +181,7 @@ final class Machine {
         if (membership.peers().idOf(self) == 0) {
             throw new IOException("only a machine in --peers can adopt " + file + ". Move it to one of them, or away");
         }
-        if (!PeerWatch.isBlocked(new Peer(self.isLoopback() ? self.host() : "127.0.0.1", self.port()), self.port())) {
+        if (LinkProbe.of(self.isLoopback() ? self.host() : "127.0.0.1", self.port()) == LinkProbe.ACCEPTED) {
             throw new IOException("port " + self.port() + " is in use. Stop the server that owns " + file + " first");
         }
         refound(self);
@@ -205,9 +210,9 @@ final class Machine {
         if (Stream.of(Order.values()).noneMatch(order -> order.isPending(directory))) {
             return false;
         }
-        if (!roll.isContested()) {
+        if (!roll.mayRejoin()) {
             Order.REJOIN.refuse(
-                    directory, "no running peer belongs to another cluster, so this machine keeps its data");
+                    directory, "no running machine belongs to another cluster, so this machine keeps its data");
         }
         if (!data.isInCluster() || seat(roll).isEmpty()) {
             Order.RECOVER.refuse(directory, "run this on a machine that is in --peers and has the cluster's data");
@@ -218,7 +223,7 @@ final class Machine {
     }
 
     private void obey(RollCall roll) throws IOException {
-        boolean rejoins = roll.isContested() && Order.REJOIN.isPending(directory);
+        boolean rejoins = roll.mayRejoin() && Order.REJOIN.isPending(directory);
         String outcome;
         if (rejoins) {
             grows = false;
@@ -250,7 +255,7 @@ final class Machine {
             running.start(first);
             for (roll = watch.greetAll(); keepsRunning(roll, generation); roll = watch.greetAll()) {
                 running.step(roll);
-                checkFiles(self);
+                checkFiles(self, watch, roll);
                 if (!goesOnAfter(running.isSettled() ? RUNNING_MS : WAITING_MS)) {
                     notices.log("Stopping.");
                     running.handOver();
@@ -275,10 +280,10 @@ final class Machine {
         return !hasOrder(roll);
     }
 
-    private void checkFiles(Peer self) {
+    private void checkFiles(Peer self, PeerWatch watch, RollCall roll) {
         notices.problem("unused", data.unusedFiles());
         try {
-            certificate.renew(self.host());
+            certificate.renew(self.host(), candidate -> watch.firstToRefuse(candidate, roll));
             notices.problem("tls", null);
         } catch (IOException e) {
             notices.problem("tls", MachineCertificate.refusal(e));

@@ -1,5 +1,6 @@
 package dev.torc.app.up;
 
+import dev.torc.app.process.AddressFile;
 import dev.torc.app.cluster.MachineProblems;
 import dev.torc.app.cluster.RunningTrials;
 import dev.torc.app.cluster.TryPlan;
@@ -128,9 +129,11 @@ public final class OptionsFile {
         return words.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
     }
 
-    private static UpOptions parse(String file, String... words) throws IOException {
+    static UpOptions parse(String file, String... words) throws IOException {
         try {
-            return CommandLine.populateCommand(new UpOptions(), words);
+            UpOptions options = new UpOptions();
+new CommandLine(options).setOverwrittenOptionsAllowed(true).parseArgs(words);
+return options;
         } catch (CommandLine.ParameterException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }
@@ -139,6 +142,7 @@ public final class OptionsFile {
     /** Returns no options on a machine that does not run {@code torc up}. */
     private static List<String> access(String target, UpOptions options, boolean isNamed) throws IOException {
         UpDirectory directory = new UpDirectory(options.directory);
+        AddressFile.useInThisProcess(directory.addresses());
         if (target.equals("--dir")) {
             return List.of("--dir=" + directory.root());
         }

@@ -1,5 +1,9 @@
 package dev.torc.app.up;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import java.util.Optional;
 import dev.torc.app.up.GreetingPort.Answer;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -12,14 +16,13 @@ import java.util.stream.IntStream;
 
 /** Greets the peers, and reports each problem with one of them when it appears and when it is gone. */
 final class PeerWatch {
-    private static final int PROBE_MS = 1_000;
-
     /** Machines that start together need no advice about lost ones. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final GreetingPort port;
     private final Membership membership;
     private final Notices notices;
+    private final Set<Peer> beingInformed = ConcurrentHashMap.newKeySet();
     private volatile List<Answer> lastAnswers = List.of();
     private long quorumAtNs = System.nanoTime();
 
@@ -30,9 +33,13 @@ final class PeerWatch {
     }
 
     RollCall greetAll() {
-        RollCall roll = membership.hearAll(membership.peers().current().stream()
+        List<Answer> answers = membership.peers().current().stream()
                 .gather(Gatherers.mapConcurrent(PeerList.MAX_SEATS, peer -> port.call(peer, membership.greeting())))
-                .toList());
+                .toList();
+        RollCall roll = membership.hearAll(answers, port.callers().unlisted(membership.greeting().process(), answers));
+        if (roll.isListed() && roll.own().cluster().hasData()) {
+            roll.own().peers().former().forEach(this::inform);
+        }
         for (int seat = 0; seat < roll.answers().size(); seat++) {
             Answer answer = roll.answers().get(seat);
             String objection = roll.objection(answer);
@@ -44,13 +51,31 @@ final class PeerWatch {
                 notices.log("Reached " + answer.peer() + ".");
             }
         }
-        lastAnswers = roll.own().generation().soleManager() == null ? roll.answers() : List.of();
+        lastAnswers = roll.own().generation().soleManager() == null ? roll.answers().stream().filter(answer -> !roll.isOwn(answer)).toList() : List.of();
         if (roll.hasQuorum()) {
             quorumAtNs = System.nanoTime();
         }
         notices.problem("recovery", System.nanoTime() - quorumAtNs > PATIENCE_NS ? roll.recovery() : null);
+        notices.quietProblem("outvoted", roll.isOutvoted() ? "This machine serves nothing. The running managers and shards are the other cluster's." : null);
         notices.problem("rivals", roll.choice());
+        notices.problem("reservation", membership.reservation(roll));
         return roll;
+    }
+
+    /**
+     * Greets a replaced machine in case it has returned. It may know none of the running peers, and would otherwise
+     * revive the earlier generation together with other replaced machines.
+     */
+    private void inform(Peer former) {
+        if (beingInformed.add(former)) {
+            Thread.ofVirtual().start(() -> {
+                try {
+                    Answer _ = port.call(former, membership.greeting());
+                } finally {
+                    beingInformed.remove(former);
+                }
+            });
+        }
     }
 
     /** Whether an address leads to this process, with a certificate that names it. */
@@ -66,31 +91,22 @@ final class PeerWatch {
         return roll.isOwn(answer);
     }
 
+    Optional<Peer> firstToRefuse(SSLContext candidate, RollCall roll) {
+        return port.firstToRefuse(candidate, roll);
+    }
+
     /** Reports the internal ports that a firewall blocks on peers that answer. Any thread may call this. */
     void probePorts() {
         for (Answer answer : lastAnswers) {
             Peer peer = answer.peer();
             List<Integer> blocked = answer.greeting() == null
                     ? List.of()
-                    : IntStream.rangeClosed(peer.nodePort(), peer.port() + Peer.INTERNAL_PORTS)
-                            .filter(each -> isBlocked(peer, each))
-                            .boxed()
-                            .toList();
+                    : peer.blockedPorts();
             if (!blocked.isEmpty()) {
                 notices.waitFor(
                         "ports " + peer,
-                        peer + ": these ports are unreachable: " + blocked + ". Check its log and the firewall.");
+                        peer + ": these ports are unreachable: " + blocked + ". Unless its processes are still starting, check its log and the firewall.");
             }
-        }
-    }
-
-    static boolean isBlocked(Peer peer, int port) {
-        try (Socket probe = new Socket()) {
-            probe.connect(new InetSocketAddress(peer.host(), port), PROBE_MS);
-            return false;
-        } catch (IOException e) {
-            boolean isLeadersPort = port == peer.managerPort() + 1; // the others do not listen there
-            return !(isLeadersPort && e instanceof ConnectException);
         }
     }
 }

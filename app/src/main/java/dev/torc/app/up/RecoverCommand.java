@@ -51,13 +51,14 @@ public final class RecoverCommand extends MachineCommand {
         terminal.println(Order.RECOVER.give(directory));
         try (ClusterObserver observer = new ClusterObserver(managers(directory), null)) {
             awaitSurvivors(observer);
-            if (!await(observer, report -> continueShards(observer, report), TimeUnit.SECONDS.toNanos(PATIENCE_S))
-                    .isServed()) {
+            ClusterReport recovered = await(observer, report -> continueShards(observer, report), TimeUnit.SECONDS.toNanos(PATIENCE_S));
+            if (!recovered.isServed()) {
                 throw new IOException("the managers are back, but not every shard is. See torc cluster status");
             }
         }
         terminal.println(
                 "The cluster serves again. Start 'torc up' on the lost machines' successors, with --replace if their addresses differ.");
+        terminal.println("If you have set min-replicas-to-ack, writes wait until then, or until 'torc cluster config set min-replicas-to-ack 0'.");
     }
 
     private static CoordinationSettings managers(UpDirectory directory) throws IOException {
@@ -107,7 +108,7 @@ public final class RecoverCommand extends MachineCommand {
         return report.nodes().stream()
                 .filter(node -> !reported.contains(node.address()))
                 .map(Peer::of)
-                .allMatch(machine -> PeerWatch.isBlocked(machine, machine.greetingPort()));
+                .noneMatch(machine -> machine.accepts(machine.greetingPort()));
     }
 
     /** Returns the last report, whether or not it meets the condition. The manager restarts when other peers join. */

@@ -1,5 +1,7 @@
 package dev.torc.app.up;
 
+import java.util.stream.Stream;
+import dev.torc.app.process.AddressFile;
 import dev.torc.app.cluster.MachineProblems;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.terminal.Problem;
@@ -25,9 +27,6 @@ final class RunningMachine implements AutoCloseable {
     /** Whether the configuration files lack a change. */
     private boolean isOutdated;
 
-    /** Whether the proxy may lack the last change, which it accepts only while the managers answer. */
-    private boolean isReaddressing;
-
     RunningMachine(
             Configuration configuration,
             @Nullable TlsFiles tls,
@@ -45,7 +44,7 @@ final class RunningMachine implements AutoCloseable {
         this.notices = notices;
         peers = membership.peers();
         services = new Services(configuration, notices);
-        arrival = new Arrival(view(), false, watch::probePorts, notices);
+        arrival = new Arrival(view(), false, membership.isRejoining(), watch::probePorts, notices);
     }
 
     private LocalView view() {
@@ -74,11 +73,12 @@ final class RunningMachine implements AutoCloseable {
         services.requireAlive();
         try {
             follow(roll);
+            storeAddresses();
             notices.problem("update", null);
         } catch (IOException e) {
             notices.problem("update", "Cannot update the configuration, and will retry: " + Problem.of(e));
         }
-        if (!services.runs(Part.NODE) && arrival.isFormed()) {
+        if (!services.runs(Part.NODE) && (arrival.isFormed() || hasNothingToJoin(roll))) {
             services.startNodeAndProxy();
         }
         if (!isReady && arrival.isServing()) {
@@ -93,6 +93,11 @@ final class RunningMachine implements AutoCloseable {
         membership.announceServing(isReady && services.listens(Part.PROXY));
         List<Peer> idle = roll.idlePeers();
         notices.quietProblem("idle", idle.isEmpty() ? null : MachineProblems.NOT_SERVING + idle + ".");
+    }
+
+    /** Whether the machines whose data the node was waiting for have returned empty. */
+    private boolean hasNothingToJoin(RollCall roll) {
+        return roll.mayStart() && roll.clusterToJoin().isEmpty() && membership.reservation(roll) == null;
     }
 
     private void follow(RollCall roll) throws IOException {
@@ -111,22 +116,20 @@ final class RunningMachine implements AutoCloseable {
         if (isOutdated) {
             services.configure(peers, generation);
             arrival.close();
-            arrival = new Arrival(view(), true, watch::probePorts, notices);
+            arrival = new Arrival(view(), true, membership.isRejoining(), watch::probePorts, notices);
             isOutdated = false;
-            isReaddressing = true;
         }
         // The founder's manager must be first in the election, or the empty ones would elect each other.
         if (!generation.equals(membership.generation())
-                && !PeerWatch.isBlocked(
-                        configuration.self(), configuration.self().electionPort())) {
+                && configuration.self().accepts(configuration.self().electionPort())) {
             membership.advanceTo(generation);
         }
+        boolean hasReloaded = services.checkReloads();
         if (!configuration.credentials().isLoaded()) {
-            loadPasswords();
+            loadPasswords(hasReloaded);
         }
-        if (isReaddressing && arrival.isFormed()) {
+        if (arrival.isFormed()) { // the proxy accepts a change only while the managers answer
             services.reload();
-            isReaddressing = false;
         }
         notices.problem(
                 "sole",
@@ -136,12 +139,17 @@ final class RunningMachine implements AutoCloseable {
                                 + " runs the only manager. Start 'torc up' on the other peers, or on new machines with --replace.");
     }
 
+    private void storeAddresses() throws IOException {
+        List<String> hosts = Stream.concat(peers.current().stream(), Stream.of(configuration.self())).map(Peer::host).distinct().toList();
+        UpDirectory.write(configuration.directory().addresses(), AddressFile.encode(hosts));
+    }
+
     /** The node gets its passwords first, because it may need them to reach the managers. */
-    private void loadPasswords() throws IOException {
+    private void loadPasswords(boolean haveOthersReloaded) throws IOException {
         try (LocalView view = view()) {
             if (view.updatePasswords(what -> notices.waitFor("passwords", what))
                     && arrival.isServing()
-                    && !isReaddressing) {
+                    && haveOthersReloaded) {
                 configuration.credentials().confirm();
             }
         }

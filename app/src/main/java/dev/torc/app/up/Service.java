@@ -1,5 +1,9 @@
 package dev.torc.app.up;
 
+import java.util.concurrent.TimeUnit;
+import dev.torc.app.process.AddressFile;
+import dev.torc.app.process.ReloadRequests;
+import java.io.OutputStream;
 import dev.torc.app.process.Heartbeat;
 import dev.torc.app.process.Lifeline;
 import dev.torc.app.process.LocalPorts;
@@ -23,12 +27,17 @@ final class Service implements Supervisor.Child {
     /** With TLS, ZooKeeper logs each port probe as a failed handshake. */
     private static final Pattern ROUTINE = Pattern.compile("^\\S+ (\\S+ )?INFO |handshake with session 0x0$");
 
+    private static final Pattern CLIENT_EVICTED = Pattern.compile(" INFO +Client \\S+ closed: .*memory");
+    private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final Part part;
     private final List<String> arguments;
     private final Configuration configuration;
     private final Notices notices;
     private final Deque<String> lastLines = new ConcurrentLinkedDeque<>();
     private volatile @Nullable InetSocketAddress adminAddress;
+    private volatile long nextWarningNs = System.nanoTime();
+    private ReloadRequests reloads = new ReloadRequests(OutputStream.nullOutputStream());
 
     Service(Part part, List<String> arguments, Configuration configuration, Notices notices) {
         this.part = part;
@@ -47,8 +56,13 @@ final class Service implements Supervisor.Child {
         return adminAddress;
     }
 
+    /** Returns the current process's reloads. Waits for a launch, which may have read the files before a change. */
+    synchronized ReloadRequests reloads() {
+        return reloads;
+    }
+
     @Override
-    public Process launch() throws IOException {
+    public synchronized Process launch() throws IOException {
         String launcher = System.getenv(LAUNCHER);
         if (launcher == null) {
             throw new IOException("'up' must be started by the 'torc' script");
@@ -64,6 +78,7 @@ final class Service implements Supervisor.Child {
         }
         adminAddress = admin;
         ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(command));
+        new AddressFile(configuration.directory().addresses()).passTo(builder);
         builder.environment().put("TORC_NO_BUILD", "1");
         builder.environment()
                 .merge(
@@ -71,20 +86,29 @@ final class Service implements Supervisor.Child {
                         new MemoryPlan(configuration.options()).javaOptions(part),
                         (users, own) -> own + " " + users);
         Process process = builder.redirectErrorStream(true).start();
-        Thread.ofPlatform().name("log-" + part).daemon().start(() -> forward(process));
+        ReloadRequests requests = new ReloadRequests(process.getOutputStream());
+        reloads = requests;
+        Thread.ofPlatform().name("log-" + part).daemon().start(() -> forward(process, requests));
         return process;
     }
 
-    private void forward(Process process) {
+    private void forward(Process process, ReloadRequests requests) {
         try {
             new Heartbeat(process, Heartbeat.INTERVAL)
-                    .follow(this::forward, () -> notices.log("The " + part + " is frozen, and will be restarted."));
+                    .follow(line -> forward(line, requests), () -> notices.log("The " + part + " is frozen, and will be restarted."));
         } catch (IOException e) {
             notices.log("The " + part + "'s log was cut off: " + e.getMessage());
         }
     }
 
-    private void forward(String line) {
+    void forward(String line, ReloadRequests requests) {
+        if (requests.consume(line)) {
+            return;
+        }
+        if (part == Part.PROXY && CLIENT_EVICTED.matcher(line).find() && System.nanoTime() - nextWarningNs >= 0) {
+            nextWarningNs = System.nanoTime() + WARNING_INTERVAL_NS;
+            notices.log("Warning: the proxy is disconnecting clients whose requests or replies exceed its memory. Raise --memory, or set --proxy 'memory MB'.");
+        }
         lastLines.add(line);
         if (lastLines.size() > LINES_KEPT) {
             lastLines.poll();
