@@ -87,5 +87,6 @@ nav:
           - format/region.md
           - format/relay.md
           - format/replication.md
+          - format/sessions.md
           - format/ssd.md
           - format/topology.md

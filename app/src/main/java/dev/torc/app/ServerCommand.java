@@ -80,7 +80,9 @@ final class ServerCommand implements Callable<Integer> {
                 default -> {}
             }
         }
-        CommandLine commandLine = CommandLine.parse(arguments);
+        int own = arguments.contains(InnerProxy.OPTION) ? arguments.indexOf(InnerProxy.OPTION) : arguments.size();
+        InnerProxy proxy = new InnerProxy(arguments.stream().skip(own + 1L).toList());
+        CommandLine commandLine = CommandLine.parse(arguments.subList(0, own));
         CommandRegistry commands = CommandGroups.all();
         Settings settings = new Settings(FileNames.value(Path.of("").toAbsolutePath()));
         ServerConfiguration configuration;
@@ -98,7 +100,7 @@ final class ServerCommand implements Callable<Integer> {
             System.err.println(IncludedFiles.cannotOpen(file, e) + hint);
             return ExitCode.SOFTWARE;
         }
-        return serve(settings, commands, configuration);
+        return serve(settings, commands, configuration, proxy);
     }
 
     /** Decodes UTF-8 in messages about settings, whose text has one character for each byte of the file. */
@@ -106,7 +108,7 @@ final class ServerCommand implements Callable<Integer> {
         return new String(String.valueOf(message).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    private static int serve(Settings settings, CommandRegistry commands, ServerConfiguration configuration) {
+    private static int serve(Settings settings, CommandRegistry commands, ServerConfiguration configuration, InnerProxy proxy) {
         Path logFile;
         Path pidFile;
         try {
@@ -139,9 +141,11 @@ final class ServerCommand implements Callable<Integer> {
         try (SystemdNotice systemd = SystemdNotice.of(settings.server.supervised.choice(), notifySocket);
                 PidFile pid = new PidFile(pidFile);
                 WarmUp warmUp = new WarmUp(rehearses(settings));
-                TorcServer server = new TorcServer(settings, commands, new Around(configuration.file(), pid, warmUp))) {
+                TorcServer server = new TorcServer(settings, commands, new Around(configuration.file(), pid, warmUp, proxy))) {
             new StartReport(settings, LOG).write();
-            return run(settings, server, systemd, warmUp);
+            proxy.prepare(server);
+            int code = run(settings, server, systemd, warmUp);
+ return Math.max(code, proxy.exitCode());
         } catch (IOException e) {
             return cannotStart(e);
         } catch (InterruptedException e) {
@@ -248,8 +252,10 @@ final class ServerCommand implements Callable<Integer> {
         private final String configFile;
         private final PidFile pidFile;
         private final WarmUp warmUp;
+        private final InnerProxy proxy;
 
-        Around(String configFile, PidFile pidFile, WarmUp warmUp) {
+        Around(String configFile, PidFile pidFile, WarmUp warmUp, InnerProxy proxy) {
+ this.proxy = proxy;
             this.configFile = configFile;
             this.pidFile = pidFile;
             this.warmUp = warmUp;
@@ -278,6 +284,7 @@ final class ServerCommand implements Callable<Integer> {
         @Override
         public void beforeLoading() {
             pidFile.write();
+            proxy.start();
         }
     }
 }

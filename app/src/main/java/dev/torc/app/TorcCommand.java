@@ -85,6 +85,15 @@ final class TorcCommand extends CommandGroup {
                 .addSubcommand(new RejoinCommand());
         addHelp(line);
         CommandIndex.install(line);
+        return withErrorHandling(line);
+    }
+
+    /** Returns a command line with a single command, which loads no other command's classes. */
+    static CommandLine lineOf(Object command) {
+        return withErrorHandling(new CommandLine(CommandLine.Model.CommandSpec.create().name("torc")).addSubcommand(command));
+    }
+
+    private static CommandLine withErrorHandling(CommandLine line) {
         return WrongArguments.explainedBy(line)
                 .setExecutionExceptionHandler(new InternalFailure())
                 .setExpandAtFiles(false);

@@ -1,20 +1,20 @@
 package dev.torc.app.proxy;
 
-import dev.torc.app.process.Reloader;
 import dev.torc.app.process.ArgumentFiles;
+import dev.torc.app.process.Reloader;
 import dev.torc.app.process.Signals;
 import dev.torc.app.process.Version;
-import dev.torc.nodes.ServerAddress;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
-import dev.torc.terminal.Problem;
+import dev.torc.server.TorcServer;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -72,6 +72,12 @@ public final class ProxyCommand extends TerminalCommand {
 
     private String @Nullable [] typed;
     private volatile List<Object> backends = List.of();
+    private @Nullable TorcServer node;
+
+    /** Makes the proxy run on a server's event loops, until that server stops. */
+    public void runInside(TorcServer server) {
+        node = server;
+    }
 
     /** Takes the command line as it was typed, with the names of its files of arguments. */
     public void typedAs(String... arguments) {
@@ -92,7 +98,7 @@ public final class ProxyCommand extends TerminalCommand {
 
     @Override
     protected int work() throws IOException, InterruptedException {
-        CountDownLatch stopped = Signals.latch("TERM", "INT");
+        CountDownLatch stopped = node == null ? Signals.latch("TERM", "INT") : null;
         if (config != null && file != null) {
             throw terminal.wrongOption("--config " + config + " and " + file + " (expected: one file)");
         }
@@ -108,7 +114,7 @@ public final class ProxyCommand extends TerminalCommand {
         Function<Consumer<Placement>, TopologySource> source =
                 UsageException.checking("", () -> options.source(settings));
         backends = UsageException.checking("", options::backends);
-        try (ProxyServer proxy = new ProxyServer(Version.current(), settings, source)) {
+        try (ProxyServer proxy = new ProxyServer(Version.current(), settings, source, node)) {
             started.complete(proxy);
             LOG.info(
                     "The proxy accepts connections on port {}, pid {}",
@@ -117,9 +123,13 @@ public final class ProxyCommand extends TerminalCommand {
                             .findFirst()
                             .orElse(0),
                     ProcessHandle.current().pid());
-            stopped.await();
-            LOG.info("Draining pending requests before stopping");
-            proxy.drain(DRAIN_MS);
+            if (stopped == null) {
+                Objects.requireNonNull(node).awaitEnd(); // it drains the proxy's clients with its own
+            } else {
+                stopped.await();
+                LOG.info("Draining pending requests before stopping");
+                proxy.drain(DRAIN_MS);
+            }
         }
         return ExitCode.OK;
     }

@@ -243,6 +243,12 @@ final class ProxyOptions {
     private boolean allowsMultiSlot;
 
     @Option(
+            names = "--sessions",
+            description =
+                    "with --multi-slot: while there is one shard, give each client its own session at the primary, so that it sees a standalone server")
+    private boolean hostsSessions;
+
+    @Option(
             names = "--redis-version",
             paramLabel = "VERSION",
             description = "Redis version reported by INFO and HELLO (default: " + RedisVersion.TEXT + ")")
@@ -390,6 +396,9 @@ final class ProxyOptions {
         }
         List<Tenant.Settings> all = tenants();
         LinkSettings links = links(all.stream().anyMatch(tenant -> tenant.password() == null));
+        if (hostsSessions) {
+ checkSessions(all, links);
+}
         ClientSettings clients = new ClientSettings(
                 new Tenants(all),
                 clientsMax,
@@ -400,7 +409,8 @@ final class ProxyOptions {
                 splitsMulti,
                 itemMax(),
                 redisVersion,
-                links);
+                links,
+ hostsSessions);
         return new ProxySettings(
                 bind,
                 port,
@@ -417,6 +427,16 @@ final class ProxyOptions {
     }
 
     /** Options win over the login in the address. */
+    private void checkSessions(List<Tenant.Settings> all, LinkSettings links) {
+        boolean hasOtherTenants = all.stream().anyMatch(tenant -> !tenant.name().equals(Tenant.DEFAULT));
+        if (hasOtherTenants || nodeUser != null || hotKeys > 0 || zone != null || !pools.isEmpty() || !nextRegions.isEmpty() || !redisVersion.equals(RedisVersion.TEXT)) {
+            throw new IllegalArgumentException("--sessions cannot be combined with named tenants, --node-user, --hot-keys, --zone, --pool, --next-region or --redis-version");
+        }
+        if (!allowsMultiSlot || !links.servesTenantsBySecret()) {
+            throw new IllegalArgumentException("--sessions requires --multi-slot, --password-file, --node-password-file and --cluster-password-file");
+        }
+    }
+
     private LinkSettings links(boolean hasAnonymousClients) throws IOException {
         ServerAddress named = nodes == null ? null : address("--server", nodes);
         return new LinkSettings(

@@ -22,6 +22,11 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
         return credentials.secret().managerPassword(generation);
     }
 
+    /** Whether clients have their own sessions, and the proxy runs in the node's process to save them a socket hop. */
+    boolean hostsSessions() {
+        return overridden(List.of(), options.proxyOptions).stream().anyMatch(Set.of("--sessions", "--sessions=true")::contains);
+    }
+
     List<String> manager(int id, PeerList peers) {
         List<String> words = new ArrayList<>(List.of(
                 "manager",

@@ -1,19 +1,21 @@
 package dev.torc.app.up;
 
-import java.util.concurrent.TimeUnit;
 import dev.torc.app.process.AddressFile;
-import dev.torc.app.process.ReloadRequests;
-import java.io.OutputStream;
 import dev.torc.app.process.Heartbeat;
 import dev.torc.app.process.Lifeline;
 import dev.torc.app.process.LocalPorts;
+import dev.torc.app.process.ReloadRequests;
 import dev.torc.app.process.Supervisor;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,7 @@ final class Service implements Supervisor.Child {
     private final Configuration configuration;
     private final Notices notices;
     private final Deque<String> lastLines = new ConcurrentLinkedDeque<>();
-    private volatile @Nullable InetSocketAddress adminAddress;
+    private final Map<Part, InetSocketAddress> adminAddresses = new ConcurrentHashMap<>();
     private volatile long nextWarningNs = System.nanoTime();
     private ReloadRequests reloads = new ReloadRequests(OutputStream.nullOutputStream());
 
@@ -51,9 +53,13 @@ final class Service implements Supervisor.Child {
         return part.toString();
     }
 
-    /** Returns where the current process serves its metrics and health checks. */
-    @Nullable InetSocketAddress adminAddress() {
-        return adminAddress;
+    /** Returns where the current process serves a part's metrics and health checks. */
+    @Nullable InetSocketAddress adminAddress(Part of) {
+        return adminAddresses.get(of);
+    }
+
+    boolean includes(Part other) {
+        return other == part || part == Part.NODE && other == Part.PROXY && configuration.hostsSessions();
     }
 
     /** Returns the current process's reloads. Waits for a launch, which may have read the files before a change. */
@@ -69,14 +75,11 @@ final class Service implements Supervisor.Child {
         }
         List<String> command = new ArrayList<>(arguments);
         command.addFirst(launcher);
-        InetSocketAddress admin = configuration.adminAddress(part);
-        if (admin == null) {
-            // Chosen for each process, because another socket may have taken the last one's port.
-            admin = new InetSocketAddress("127.0.0.1", LocalPorts.anyFree());
-            command.addAll(
-                    List.of("--admin-bind", admin.getHostString(), "--admin-port", Integer.toString(admin.getPort())));
+        addAdminPort(part, command);
+        if (part == Part.NODE && includes(Part.PROXY)) {
+            command.addAll(List.of("--with-proxy", "@" + configuration.directory().proxyOptions()));
+            addAdminPort(Part.PROXY, command);
         }
-        adminAddress = admin;
         ProcessBuilder builder = Lifeline.attach(new ProcessBuilder(command));
         new AddressFile(configuration.directory().addresses()).passTo(builder);
         builder.environment().put("TORC_NO_BUILD", "1");
@@ -92,6 +95,17 @@ final class Service implements Supervisor.Child {
         return process;
     }
 
+    private void addAdminPort(Part of, List<String> command) throws IOException {
+        InetSocketAddress admin = configuration.adminAddress(of);
+        if (admin == null) {
+            // Chosen for each process, because another socket may have taken the last one's port.
+            admin = new InetSocketAddress("127.0.0.1", LocalPorts.anyFree());
+            command.addAll(
+                    List.of("--admin-bind", admin.getHostString(), "--admin-port", Integer.toString(admin.getPort())));
+        }
+        adminAddresses.put(of, admin);
+    }
+
     private void forward(Process process, ReloadRequests requests) {
         try {
             new Heartbeat(process, Heartbeat.INTERVAL)
@@ -105,7 +119,7 @@ final class Service implements Supervisor.Child {
         if (requests.consume(line)) {
             return;
         }
-        if (part == Part.PROXY && CLIENT_EVICTED.matcher(line).find() && System.nanoTime() - nextWarningNs >= 0) {
+        if (CLIENT_EVICTED.matcher(line).find() && System.nanoTime() - nextWarningNs >= 0) {
             nextWarningNs = System.nanoTime() + WARNING_INTERVAL_NS;
             notices.log("Warning: the proxy is disconnecting clients whose requests or replies exceed its memory. Raise --memory, or set --proxy 'memory MB'.");
         }

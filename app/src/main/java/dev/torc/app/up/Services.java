@@ -5,6 +5,7 @@ import dev.torc.coordination.LinkProbe;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -90,7 +91,8 @@ final class Services implements AutoCloseable {
     private void start(Part part, List<String> arguments) throws IOException {
         if (!runs(part)) {
             Service service = new Service(part, arguments, configuration, notices);
-            running.put(part, new Child(service, new Supervisor(service, notices::log)));
+            Child child = new Child(service, new Supervisor(service, notices::log));
+            Arrays.stream(Part.values()).filter(service::includes).forEach(each -> running.put(each, child));
         }
     }
 
@@ -99,7 +101,7 @@ final class Services implements AutoCloseable {
     }
 
     @Nullable InetSocketAddress adminAddress(Part part) {
-        return running.get(part) instanceof Child child ? child.service.adminAddress() : null;
+        return running.get(part) instanceof Child child ? child.service.adminAddress(part) : null;
     }
 
     /** Whether a process has finished its start, which one in a crash loop never does. */
@@ -121,7 +123,7 @@ final class Services implements AutoCloseable {
 
     @Override
     public void close() {
-        running.values().forEach(child -> child.supervisor.close());
+        running.values().stream().distinct().forEach(child -> child.supervisor.close());
         running.clear();
         RELOADING.forEach(part -> notices.problem("reload of " + part, null));
     }

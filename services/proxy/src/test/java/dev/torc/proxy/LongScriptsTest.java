@@ -67,7 +67,7 @@ class LongScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PING", "SELECT 3"})
+    @ValueSource(strings = {"PING", "SELECT 3", "AUTH app secret"})
     void anotherClientGetsBusyAndKillsTheScript(String setup) throws IOException {
         try (RunningServer server = new RunningServer("busy-reply-threshold 10", "user app on >secret ~* +@all");
                 ProxyServer proxy = TestProxy.to(server.port());

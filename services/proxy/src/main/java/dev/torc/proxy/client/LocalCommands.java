@@ -5,7 +5,6 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.connection.ClientOptions;
 import dev.torc.commands.feature.connection.ConnectionCall;
-import dev.torc.commands.feature.connection.Hello;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
@@ -43,7 +42,7 @@ final class LocalCommands {
         String name = container == null ? spec.name() : container.name();
         return switch (name) {
             case "ping", "echo" -> client.answer(echo(spec, words));
-            case "hello" -> mayLogIn(client, words) && client.answer(ProxyCall.run(client, words, Hello::run));
+            case "hello" -> mayLogIn(client, words) && client.answer(Logins.hello(client, words));
             case "auth" -> mayLogIn(client, words) && client.answer(Logins.auth(client, words));
             case "reset" -> maySwitch(client) && client.answer(reset(client));
             case "client" -> ClientCommand.run(client, words);

@@ -1,5 +1,6 @@
 package dev.torc.proxy.client;
 
+import dev.torc.commands.feature.connection.Hello;
 import dev.torc.commands.feature.users.User;
 import dev.torc.protocol.reply.Errors;
 import dev.torc.proxy.link.LinkSettings;
@@ -81,6 +82,10 @@ final class Logins {
         }
         return at;
     }
+
+    static byte[] hello(Client client, CommandWords words) {
+ return ProxyCall.run(client, words, Hello::run);
+ }
 
     static byte[] auth(Client client, CommandWords words) {
         if (words.count() > 3) {

@@ -1,7 +1,6 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.commands.feature.connection.Hello;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;
@@ -109,7 +108,7 @@ final class SessionClient extends Client implements SessionCarrier {
         if (!Logins.isReady(this, words)) {
             return false;
         }
-        byte[] reply = name.equals("auth") ? Logins.auth(this, words) : ProxyCall.run(this, words, Hello::run);
+        byte[] reply = name.equals("auth") ? Logins.auth(this, words) : Logins.hello(this, words);
         if (reply[0] != '-') {
             session().loginChanged();
         }

@@ -17,7 +17,7 @@
  * loop: what the clients of one event loop share, and those of all loops
  *   shared  ClientLoop ProxyState ClientSettings Budgets Pause NodesPolicy
  *   own     UserLinks
- *   uses    connection routing pubsub tracking memcached statistics
+ *   uses    connection routing pubsub tracking memcached sessions statistics
  *
  * connection: reads a client's requests and sends its replies, within its limits
  *   shared  Client ClientState ClientActivity ReplyMode
@@ -45,6 +45,11 @@
  * tracking: CLIENT TRACKING, for client-side caching
  *   shared  Tracking
  *   uses    loop connection requests transactions
+ *
+ * sessions: clients with their own session at the only primary
+ *   shared  SessionClient SessionRoutes
+ *   own     MovingSession PendingRequests SessionReplay
+ *   uses    loop connection transactions pubsub tracking local statistics
  *
  * memcached: clients that speak memcached's protocol
  *   shared  MemcachedClient MemcachedDispatcher

@@ -59,9 +59,10 @@ class SessionScriptsTest {
     @Test
     void clientsGetTheSameRepliesAsInRedis(@TempDir Path home) throws IOException {
         try (ProcessServer redis = Oracle.REDIS.start();
-                RespConnection control = redis.connect(60_000);
                 SessionCluster cluster = new SessionCluster(home, "maxmemory 0")) {
-            control.expect("CONFIG", "SET", "requirepass", SessionCluster.ADMIN_PASSWORD);
+try (RespConnection control = redis.connect(60_000)) {
+ control.expect("CONFIG", "SET", "requirepass", SessionCluster.ADMIN_PASSWORD);
+}
             try (Duel duel = new Duel(new WithLogin("Redis", redis.port()), new WithLogin("the proxies", cluster.port(0), cluster.port(1)), Differences.documented())) {
                 List<String> failures = new ArrayList<>(new RandomSequences(duel).failures(SEED, Effort.of(30, 500)));
                 for (int i = 0; i < FILES.size(); i++) {
@@ -77,7 +78,11 @@ class SessionScriptsTest {
 
     private static void run(Script script, Duel duel, List<String> failures) {
         if (script.oracle() == Oracle.REDIS && script.steps().stream().map(Step::toString).noneMatch(DIFFERENT.asPredicate())) {
-            List<Step> steps = script.steps().stream().flatMap(SessionScriptsTest::withLogin).toList();
+            // MONITOR shows no logins, so all clients connect before it.
+            Stream<Step> logins = script.steps().toString().contains("MONITOR")
+                    ? script.steps().stream().map(Step::client).distinct().map(name -> new Step.Call(name, Step.Match.EXACT, List.of("PING")))
+                    : Stream.empty();
+            List<Step> steps = Stream.concat(logins, script.steps().stream().flatMap(SessionScriptsTest::withLogin)).toList();
             duel.run(steps, script.sessions().getLast()).forEach(mismatch -> failures.add(script.source() + ": " + mismatch));
         }
     }

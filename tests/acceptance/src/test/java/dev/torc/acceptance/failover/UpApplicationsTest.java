@@ -30,7 +30,7 @@ class UpApplicationsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        up = new UpProcess(home);
+        up = new UpProcess(home, "--proxy=sessions");
     }
 
     @Test

@@ -199,6 +199,7 @@ class SessionsTest {
             assertThat(keys).hasSize(300);
             assertThat(say(scanner, "RENAME a b")).startsWith("-CROSSSLOT");
             assertThat(say(watching, "EXEC; RENAME a b; GET b")).isEqualTo("*-1 +OK $1 1");
+            writeThenRead(scanner);
         }
     }
 
@@ -249,7 +250,10 @@ class SessionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPipelineMayBeWrittenBeforeAnyReplyIsRead(boolean isLocal) throws IOException {
-        RespConnection client = connect(port(isLocal));
+        writeThenRead(connect(port(isLocal)));
+    }
+
+    private static void writeThenRead(RespConnection client) throws IOException {
         String key = "k".repeat(400);
         String value = "v".repeat(1_000);
         client.expect("SET", key, value);
