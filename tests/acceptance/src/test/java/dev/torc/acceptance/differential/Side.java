@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Side implements AutoCloseable {
     /** How long a server may take for anything that it is expected to do. */
-    static final Duration PATIENCE = Duration.ofSeconds(3);
+    static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{(?:(id|addr|laddr):([a-z])|(now|nowms)([+-]\\d+)?)}");

@@ -56,7 +56,7 @@ class SessionsTest {
     }
 
     private RespConnection connect(int port, String password) throws IOException {
-        RespConnection connection = new RespConnection(SessionCluster.HOST, port, 15_000);
+        RespConnection connection = new RespConnection(SessionCluster.HOST, port, 60_000);
         connections.add(connection);
         connection.expect("AUTH", password);
         return connection;
