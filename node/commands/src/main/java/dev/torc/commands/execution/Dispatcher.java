@@ -15,6 +15,7 @@ import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.call.spec.Rejection;
 import dev.torc.commands.feature.blocking.BlockedCommand;
 import dev.torc.commands.feature.blocking.Outcome;
+import dev.torc.commands.feature.hosting.HostedSessions;
 import dev.torc.commands.feature.stats.CommandStats;
 import dev.torc.commands.feature.stats.KeySampler;
 import dev.torc.protocol.reply.Errors;
@@ -176,12 +177,12 @@ public final class Dispatcher {
     private boolean finish(Client client, Verdict verdict, long nowMs) {
         memory.release();
         if (verdict instanceof Verdict.Refuse refusal) {
-            if (!(client.hosted() instanceof HostedClient hosted && HostedClient.isTemporary(refusal.error()))) {
+            if (!(client.hosted() instanceof HostedClient hosted)) {
                 refuse(client, refusal);
-            } else if (hosted.retryLater()) {
+            } else if (HostedClient.isTemporary(refusal.error()) && hosted.retryLater()) {
                 return false;
             } else {
-                refuse(client, new Verdict.Refuse(HostedClient.withoutRedirect(refusal.error()), false));
+                refuse(client, HostedSessions.reword(refusal, hosted, call.spec()));
             }
         } else if (verdict instanceof Verdict.Wait || client.postponed()) {
             return false;

@@ -122,7 +122,7 @@ final class ReadyKeys {
         ObservedKey key = queue.key();
         long nowMs = server.wallMs();
         queue.serve(nowMs, (command, hasValue) -> {
-            boolean killed = server.clients().get(command.client.id()) == null;
+            boolean killed = !server.clients().contains(command.client);
             if (!killed) {
                 run(command, key, nowMs, hasValue);
             }

@@ -150,6 +150,10 @@ final class BusyResponder implements BusyHandler {
             shutdown(client, spec);
         } else {
             dispatcher.run(client, spec, 0, server.wallMs());
+            if (client.hosted() != null && client.postponed()) {
+                client.resumed();
+                reply.error(RunningScripts.of(server).busyError());
+            }
         }
     }
 

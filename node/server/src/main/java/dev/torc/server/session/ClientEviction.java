@@ -129,7 +129,7 @@ public final class ClientEviction {
         long bytes = connection.queryCapacity() + connection.outputCapacity() + connection.transportBytes();
         leaving.put(client, bytes);
         budget.leaves(bytes);
-        if (server.clients().get(client.id()) == null) {
+        if (!server.clients().contains(client)) {
             closed(client); // its loop may have reported the end before the entry was there
         }
         connection.kill();

@@ -142,7 +142,7 @@ final class HostedSession implements SessionHost, Connection {
     }
 
     private int offerWhileBusy(BusyResponder responder, long address, int length) {
-        int done = acceptsRequests() ? responder.answer(session, address, length) : 0;
+        int done = acceptsRequests() && !hosted.isInDoubt() ? responder.answer(session, address, length) : 0;
         if (done > 0) {
             port.output(responder.replyAddress(), responder.replyLength());
         }

@@ -15,7 +15,6 @@ import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.LoopMemory;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.tenant.Tenant;
-import dev.torc.server.hosting.LocalHosting;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import org.jspecify.annotations.Nullable;
@@ -461,7 +460,7 @@ class Client implements ConnectionHandler {
      */
     boolean knowsUsers() {
         // SCRIPT KILL needs a login while the node's script keeps any answer from arriving.
-        if (knowsUsers || loop.proxy().localNode() instanceof LocalHosting node && node.isStandingIn()) {
+        if (knowsUsers || loop.proxy().isStandingIn()) {
             return true;
         }
         waitForNode();

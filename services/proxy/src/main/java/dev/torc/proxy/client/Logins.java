@@ -67,6 +67,7 @@ final class Logins {
         return loop.settings().hostsSessions()
                 && actsAsDefaultUser(loop, tenant)
                 && loop.proxy().users().defaultUser() instanceof User user
+                && !tenant.isRight(password)
                 && user.isEnabled()
                 && !user.needsNoPassword()
                 && user.accepts(password.getBytes(StandardCharsets.ISO_8859_1));
@@ -124,6 +125,13 @@ final class Logins {
                     : "QUOTA user '" + user + "' has reached its connection limit";
         }
         client.state().isAdministrator = isAdministrator(loop, tenant, password);
+        if (loop.proxy().isStandingIn()) {
+            loop.proxy().users().ask(() -> loop.eventLoop().execute(() -> {
+                if (!admits(loop, tenant, password)) {
+                    client.breakOff("it has logged in with a revoked password while a script ran");
+                }
+            }));
+        }
         if (changes) {
             client.tracking().restart();
         }

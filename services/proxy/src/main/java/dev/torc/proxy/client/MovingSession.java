@@ -48,6 +48,7 @@ final class MovingSession implements SessionUser {
         final LongConsumer answers;
         @Nullable SessionReplay replay;
         long answered;
+        int modes;
         boolean isRecalled;
 
         /** Whether the client has output since the last progress, which may be part of a reply. */
@@ -212,7 +213,7 @@ final class MovingSession implements SessionUser {
 
     private void resume(Stay at) {
         // An error in a transaction only aborts it.
-        if (at.replay != null && at.replay.error() instanceof String error && (is(Modes.IRRECOVERABLE) || at.answered == 0)) {
+        if (at.replay != null && at.replay.error() instanceof String error && (is(Modes.IRRECOVERABLE) || (at.modes & Modes.IN_MULTI) == 0)) {
             giveUp("its session cannot be restored: " + error);
             return;
         }
@@ -242,7 +243,7 @@ final class MovingSession implements SessionUser {
     @Override
     public void output(long address, int length) {
         Stay at = heard(stay);
-        if (at.replay != null) {
+        if (at.replay != null && at.answered < at.replay.commands) {
             at.replay.scan(address, length);
         } else {
             at.isMidReply = true;
@@ -253,6 +254,8 @@ final class MovingSession implements SessionUser {
     @Override
     public void progress(long answered, int newModes, long epoch, long position) {
         Stay at = heard(stay);
+        at.isMidReply = false;
+        at.modes = newModes;
         if (state == State.REPLAYING) {
             at.answered = answered;
             isDue = true;
@@ -269,7 +272,6 @@ final class MovingSession implements SessionUser {
             at.answers.accept(ns);
             client.countAnswer(ns);
         }
-        at.isMidReply = false;
         modes = newModes;
         writeEpoch = epoch;
         writePosition = position;
@@ -386,7 +388,7 @@ final class MovingSession implements SessionUser {
         close();
         client.closeAfterReplies();
         if (!wantsOutput()) {
-            client.breakOff("its node has closed it, and it does not read");
+            loop.later(loop.settings().patienceMs() * MS, () -> client.breakOff("its node has closed it, and it does not read"));
         }
     }
 

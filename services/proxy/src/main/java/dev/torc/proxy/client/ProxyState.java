@@ -71,6 +71,11 @@ public final class ProxyState {
         return localNode;
     }
 
+    /** See {@link LocalHosting#isStandingIn}. */
+    boolean isStandingIn() {
+        return localNode instanceof LocalHosting node && node.isStandingIn();
+    }
+
     public Budgets budgets() {
         return budgets;
     }

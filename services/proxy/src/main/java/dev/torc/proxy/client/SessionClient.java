@@ -65,7 +65,7 @@ final class SessionClient extends Client implements SessionCarrier {
             return !mustWaitForSession() && logIn(words, name);
         }
         if (!state().isAuthenticated() || isForProxy(words, name)) {
-            return !mustWaitForSession() && (isInMulti() ? forward(words) : super.route(command, input));
+            return !mustWaitForSession() && (isInMulti() ? forward(words) : super.route(command, input) && countAsRequest());
         }
         if (spec != null && loop().proxy().pause().holds(spec)) {
             waitForPause();
@@ -76,7 +76,7 @@ final class SessionClient extends Client implements SessionCarrier {
 
     @Override
     boolean isMuted() {
-        return replayed > 0 || super.isMuted();
+        return replayed > 0 || session != null && session.is(Modes.MUTED) || super.isMuted();
     }
 
     private boolean mayBeginSession() {
@@ -113,10 +113,15 @@ final class SessionClient extends Client implements SessionCarrier {
             session().loginChanged();
         }
         if (reply[0] == '-' || name.equals("auth")) {
-            return session != null && session.is(Modes.MUTED) || answer(reply);
+            return answer(reply) && countAsRequest();
         }
         // Only the node knows the id in the reply.
         return forward(routes.encoder.command(4).words(words, 0, 2).word("SETNAME").word(state().name));
+    }
+
+    /** Lets a command that the proxy has answered use up the session's CLIENT REPLY SKIP. */
+    private boolean countAsRequest() {
+        return session == null || !session.is(Modes.MUTED) || forward(routes.encoder.command(1).word("PING"));
     }
 
     private boolean reset(CommandWords words) {

@@ -117,6 +117,8 @@ class SessionsTest {
         assertThat(say(connect(cluster.replica().node().port(), SessionCluster.ADMIN_PASSWORD), "CONFIG GET slowlog-max-len")).endsWith(" " + length);
         assertThat(say(client, "ACL SETUSER reader on >pw +get ~*; AUTH reader pw; GET none; SET k v")).startsWith("+OK +OK $-1 -NOPERM");
         assertThat(say(client, "AUTH application-password; ACL LIST")).startsWith("+OK -NOPERM");
+        post(client, "CLIENT REPLY SKIP; AUTH application-password");
+        assertThat(say(client, "ECHO heard")).isEqualTo("$5 heard");
     }
 
     @ParameterizedTest
@@ -270,7 +272,12 @@ class SessionsTest {
         RespConnection client = connect(port(isLocal));
         String value = "0123456".repeat(500_000);
         client.expect("SET", "large", value);
-        assertThat(client.expect("GETDEL", "large").text().equals(value)).isTrue();
+        post(client, "GETDEL large");
+        assertThat(client.read().text().equals(value)).isTrue();
+        client.expect("SET", "large", value.substring(0, 270_000));
+        post(client, "GETDEL large; QUIT");
+        assertThat(client.read().text().length()).isEqualTo(270_000);
+        assertThat(read(client, 1)).isEqualTo("+OK");
     }
 
     @ParameterizedTest

@@ -549,6 +549,9 @@ public final class Client {
         user = "default";
         member = false;
         proxied = false;
+        if (hosted != null) {
+ hosted.isApplication(true); // only its proxy grants more
+}
         noEvict = false;
         noTouch = false;
         monitor = false;

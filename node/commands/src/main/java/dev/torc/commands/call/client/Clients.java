@@ -53,6 +53,11 @@ public final class Clients {
         byId.remove(client.id(), client); // a hosted session passes its id to its successor
     }
 
+    /** Whether a client is still connected, rather than a successor with its id. */
+    public boolean contains(Client client) {
+        return client.equals(byId.get(client.id()));
+    }
+
     public @Nullable Client get(long id) {
         return byId.get(id);
     }

@@ -57,13 +57,6 @@ public final class HostedClient {
         return TEMPORARY_ERRORS.stream().anyMatch(error::startsWith);
     }
 
-    /** Returns a temporary error as a client can understand it that knows no cluster. */
-    public static String withoutRedirect(String error) {
-        return error.startsWith("MOVED ") || error.startsWith("TRYAGAIN ")
-                ? "ERR not executed: the primary is changing"
-                : error;
-    }
-
     /** Postpones the current command for another attempt. Returns false once the proxy's patience is used up. */
     public boolean retryLater() {
         long nowNs = nanoTime.getAsLong();

@@ -22,7 +22,7 @@ public final class HostedSessions {
     private static final StateKey<ServerState, HostedSessions> KEY = new StateKey<>(HostedSessions::new);
 
     private static final Verdict ELSEWHERE = Verdict.refuse("TRYAGAIN this node is not the only primary");
-    private static final Verdict UNCERTAIN = new Verdict.Refuse(
+    private static final Verdict.Refuse UNCERTAIN = new Verdict.Refuse(
             "UNCERTAIN the command may or may not have been executed: the connection to the primary was lost", true);
 
     /** Groups and commands that are not flagged read-only, but change nothing outside of their session. */
@@ -75,16 +75,21 @@ public final class HostedSessions {
                 && server.replication().isLost(client.lastWriteEpoch(), client.lastWritePosition());
     }
 
-    /** Returns the check that keeps even keyless commands from running on another node than the only primary. */
+    /**
+     * Returns the check that keeps even keyless commands from running on another node than the only primary. It exempts
+     * those that may run beside a script, because they cannot wait.
+     */
     public AdmissionCheck role() {
         return checking((call, hosted, _) -> {
             ClusterView view = Objects.requireNonNull(server.cluster()).view();
             // A subscriber that moves would get a message here, and again when it is relayed to the next primary.
-            if (!isOnlyPrimary(view)
+            if (!isOnlyPrimary(view) && !call.spec().isAllowBusy()
                     || call.spec().has(Trait.PUBLISHES) && server.keyspace().isHeld(Keyspace.Hold.HANDOVER)) {
                 return ELSEWHERE;
             }
-            hosted.epoch(view.shards().getFirst().epoch());
+            if (view.myShard() instanceof ClusterView.Shard shard) {
+ hosted.epoch(shard.epoch());
+}
             return Verdict.RUN_REPEATS;
         });
     }
@@ -104,6 +109,16 @@ public final class HostedSessions {
                 || spec.changesSubscriptions()
                 || REPEATABLE.contains(spec.group())
                 || REPEATABLE.contains(spec.fullName());
+    }
+
+    /** Returns the refusal that a hosted client gets. It knows no redirects, and its EXEC may have run before. */
+    public static Verdict.Refuse reword(Verdict.Refuse refusal, HostedClient client, CommandSpec spec) {
+        if (client.isInDoubt() && spec.name().equals("exec")) {
+            return UNCERTAIN;
+        }
+        return refusal.equals(ELSEWHERE) || refusal.error().startsWith("MOVED ")
+                ? new Verdict.Refuse("ERR not executed: the primary is changing", false)
+                : refusal;
     }
 
     /** Returns the check of {@link ApplicationCommands}. */

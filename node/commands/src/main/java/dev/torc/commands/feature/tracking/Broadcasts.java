@@ -36,7 +36,7 @@ final class Broadcasts {
 
     synchronized void remove(Client client, byte[] prefix) {
         Map<Long, Client> clients = prefixes.get(prefix);
-        if (clients != null && clients.remove(client.id()) != null && clients.isEmpty()) {
+        if (clients != null && clients.remove(client.id(), client) && clients.isEmpty()) {
             prefixes.remove(prefix);
         }
     }

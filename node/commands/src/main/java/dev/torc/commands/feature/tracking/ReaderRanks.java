@@ -23,20 +23,20 @@ final class ReaderRanks {
 
     private static final StateKey<Client, AtomicLong> PLACES = new StateKey<>(client -> new AtomicLong());
 
-    /** @param newest the highest id of a client when the ranks were made */
-    record Ranks(Map<Long, Integer> byClient, long newest) {
+    record Ranks(Map<Long, Integer> byClient, Clients connected) {
         /** Returns a number that is higher for a larger holder. */
         int of(long client) {
-            return client > newest ? 0 : byClient.getOrDefault(client, GONE);
+            return byClient.get(client) instanceof Integer rank ? rank : connected.get(client) == null ? GONE : 0;
         }
     }
 
     private final Clients clients;
     private final AtomicLong evictionsLeft = new AtomicLong();
-    private volatile Ranks ranks = new Ranks(Map.of(), 0);
+    private volatile Ranks ranks;
 
     ReaderRanks(Clients clients) {
         this.clients = clients;
+ this.ranks = new Ranks(Map.of(), clients);
     }
 
     /** Counts places in the table that a client takes or, if negative, gives back. */
@@ -68,9 +68,7 @@ final class ReaderRanks {
     private int rank() {
         QuotaUsage<QuotaItem> holdings = new QuotaUsage<>();
         Map<Long, Integer> byClient = new HashMap<>();
-        long newest = 0;
         for (Client client : clients.all()) {
-            newest = client.id();
             AtomicLong counter = client.states().find(PLACES);
             long places = counter == null ? 0 : counter.get();
             if (places <= 0) {
@@ -83,7 +81,7 @@ final class ReaderRanks {
         for (QuotaItem holding : holdings.ranked()) {
             byClient.put(holding.holder().connection(), ++rank);
         }
-        ranks = new Ranks(byClient, newest);
+        ranks = new Ranks(byClient, clients);
         return byClient.size();
     }
 }
