@@ -27,7 +27,8 @@
  *       no other node can lead ({@code node.FailoverCandidates}). A replica does so while its watermark is younger than
  *       the node timeout ({@code node.ReplicaReads}).
  *   <li>A node obeys only managers whose topology descends from its own ({@link dev.torc.topology.Lineage}). Managers
- *       that have lost their state rebuild it from the nodes ({@code manager.StateRebuild}).
+ *       that have lost their state rebuild it from the nodes ({@code manager.StateRebuild}). A primary that may have
+ *       been deposed renews only in a tree that is confirmed not to be an older copy ({@code node.RestoreFence}).
  * </ol>
  *
  * <p><b>Reading order.</b> {@code node.LocalNode} is the node's side, {@code manager.Manager} the managers',

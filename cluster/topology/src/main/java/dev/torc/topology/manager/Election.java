@@ -1,14 +1,15 @@
 package dev.torc.topology.manager;
 
+import dev.torc.topology.ActiveManager;
 import dev.torc.topology.Clocks;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Coordination.Change;
 import dev.torc.topology.Coordination.Outcome;
 import dev.torc.topology.Paths;
 import dev.torc.topology.Timing;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,8 @@ final class Election {
     private final Coordination coordination;
     private final Clocks clocks;
     private final Timing timing;
-    private final byte[] self;
+    private final String id;
+    private final BooleanSupplier confirmsState;
     private final Coordination.Watch watch;
 
     private boolean busy;
@@ -37,11 +39,12 @@ final class Election {
     private long renewedNanos;
     private long steadySinceNanos;
 
-    Election(Coordination coordination, Clocks clocks, Timing timing, String id) {
+    Election(Coordination coordination, Clocks clocks, Timing timing, String id, BooleanSupplier confirmsState) {
         this.coordination = coordination;
         this.clocks = clocks;
         this.timing = timing;
-        this.self = ("torc-manager 1 " + id).getBytes(StandardCharsets.US_ASCII);
+        this.id = id;
+        this.confirmsState = confirmsState;
         this.watch = coordination.watch(Paths.MANAGER, this::changed);
     }
 
@@ -111,7 +114,8 @@ final class Election {
             version = there;
             seenNanos = now;
         }
-        boolean isSelf = found != null && Arrays.equals(found.value(), self);
+        boolean isSelf = found != null
+                && (Arrays.equals(found.value(), value(true)) || Arrays.equals(found.value(), value(false)));
         if (found == null || isSelf || takesOver || now - seenNanos >= timing.leaseNanos()) {
             write(now);
         } else {
@@ -119,7 +123,12 @@ final class Election {
         }
     }
 
+    private byte[] value(boolean confirms) {
+        return new ActiveManager(id, confirms).encode();
+    }
+
     private void write(long sentNanos) {
+        byte[] self = value(confirmsState.getAsBoolean());
         busy = true;
         coordination.commit(List.of(Change.write(Paths.MANAGER, self, version)), outcome -> {
             busy = false;

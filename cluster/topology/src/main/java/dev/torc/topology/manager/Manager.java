@@ -58,6 +58,9 @@ public final class Manager {
     /** Null while there is a view. */
     private @Nullable ReachabilityCheck reachability;
 
+    /** When the coordination service first answered this process, or 0. */
+    private long connectedNanos;
+
     private boolean reachesMore;
     private long activeNanos;
     private boolean busy;
@@ -89,7 +92,7 @@ public final class Manager {
         this.rebuild = new StateRebuild(clocks);
         this.settings = new Mirror<>(
                 coordination, clocks, Paths.SETTINGS, SharedSettings::decode, timing.replacementNanos(), log);
-        this.election = new Election(coordination, clocks, timing, id);
+        this.election = new Election(coordination, clocks, timing, id, this::confirmsState);
         this.census = new FormatCensus(peers);
         this.probes = new Probes(peers, clocks, timing);
         this.replicaPlacement = new ReplicaPlacement(probes, clocks, timing);
@@ -116,7 +119,7 @@ public final class Manager {
         leases.close();
         leases = watchLeases();
         election.close();
-        election = new Election(coordination, clocks, timing, id);
+        election = new Election(coordination, clocks, timing, id, this::confirmsState);
         probes = new Probes(peers, clocks, timing);
         replicaPlacement = new ReplicaPlacement(probes, clocks, timing);
     }
@@ -132,6 +135,7 @@ public final class Manager {
         if (!settings.isLoaded()) {
             return;
         }
+        connectedNanos = connectedNanos == 0 ? now : connectedNanos;
         leases.tick(now);
         election.tick(now, reachesMore);
         if (election.hasSeenAnotherWork()) {
@@ -166,6 +170,11 @@ public final class Manager {
     /** Returns whether {@link #startsFromCopy} would have to be called again after a restart. */
     public boolean isUnconfirmedCopy() {
         return rebuild.mayBeRestored();
+    }
+
+    /** Not every restore is recognized, so a new process first gives the nodes time to offer a newer topology. */
+    private boolean confirmsState() {
+        return !rebuild.mayBeRestored() && clocks.nanos() - connectedNanos >= 2 * timing.renewalNanos();
     }
 
     public boolean isActive() {

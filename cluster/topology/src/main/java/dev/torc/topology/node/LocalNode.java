@@ -459,7 +459,7 @@ public final class LocalNode {
         return startedNanos;
     }
 
-    Coordination coordination() {
+    VerifiedCoordination coordination() {
         return coordination;
     }
 

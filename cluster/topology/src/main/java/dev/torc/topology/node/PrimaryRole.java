@@ -42,6 +42,7 @@ final class PrimaryRole implements Role {
     private final SlotMoves moves;
     private final boolean beginsEmpty;
     private final SuspendDetector sleep;
+    private final RestoreFence fence;
     private final FailoverCandidates candidates = new FailoverCandidates();
 
     /** The time before which this process has promised its last primary not to lead. */
@@ -81,6 +82,7 @@ final class PrimaryRole implements Role {
         this.beginsEmpty = granted.state() == State.HELD_EMPTY;
         this.version = version;
         this.sleep = new SuspendDetector(node.clocks());
+        this.fence = new RestoreFence(node.coordination(), shard, epoch, node::heardOfCoordination);
         this.promisedUntilNanos = endPromises(node, shard, granted);
         this.inSync = new InSyncList(
                 timing.maxLagNanos(),
@@ -161,14 +163,19 @@ final class PrimaryRole implements Role {
                 renewNanos = now + timing.renewalNanos();
                 look();
             }
-        } else if (handover != null && handover.isReady(now)) {
+        } else if (handover != null && handover.isReady(now) && mayWriteLease(now)) {
             leave(handover);
         } else if (handover != null && handover.isInVain(timing.renewalNanos(), now)) {
             handover = null;
             control.holdWrites(false);
-        } else if (now >= renewNanos || inSync.wantsChange()) {
+        } else if ((now >= renewNanos || inSync.wantsChange()) && mayWriteLease(now)) {
             renew(now);
         }
+    }
+
+    /** A primary that may have been deposed relies on compare-and-set, which proves nothing in a restored tree. */
+    private boolean mayWriteLease(long now) {
+        return now < leaseUntilNanos || now < noRivalLeadsUntilNanos(now) || fence.tryToPass();
     }
 
     /**
@@ -202,7 +209,9 @@ final class PrimaryRole implements Role {
             openGates(now);
         }
         Lease next = lease(State.HELD, list, asked);
+        long connection = node.coordination().connection();
         write(next, () -> {
+            fence.leaseWrittenOn(connection);
             inSync.committed(list, next.acks());
             timing = asked;
             renewed(sentNanos, sentWallMillis);

@@ -9,6 +9,7 @@ import dev.torc.topology.Lineage;
 import dev.torc.topology.Lineage.Relation;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.Paths;
+import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import dev.torc.topology.TopologyFormat;
 import java.util.List;
@@ -36,7 +37,7 @@ final class VerifiedCoordination implements Coordination {
         void rejected(Relation relation);
     }
 
-    private static final long NO_CONNECTION = -1;
+    static final long NO_CONNECTION = -1;
 
     private final Coordination service;
     private final Timer timer;
@@ -44,6 +45,7 @@ final class VerifiedCoordination implements Coordination {
     private final Consumer<String> log;
     private Function<byte[], Topology> decoder = TopologyFormat::decode;
     private long verifiedConnection = NO_CONNECTION;
+    private Topology verifiedTopology = Topology.EMPTY;
     private boolean busy;
 
     VerifiedCoordination(Coordination service, Timer timer, Owner owner, Consumer<String> log) {
@@ -88,6 +90,7 @@ final class VerifiedCoordination implements Coordination {
             step(Paths.OFFER, offer -> {
                 if (offer == null && connection == service.connection()) {
                     verifiedConnection = connection;
+                    verifiedTopology = theirs;
                     owner.accepted(theirs, versionOf(found), lineage);
                 }
             });
@@ -124,6 +127,13 @@ final class VerifiedCoordination implements Coordination {
 
     private static int versionOf(@Nullable Versioned found) {
         return found == null ? -1 : found.version();
+    }
+
+    /** Returns the last verified connection if a shard's epoch began during it, otherwise {@link #NO_CONNECTION}. */
+    long connectionThatSawBegin(String shard, long epoch) {
+        return verifiedTopology.shard(shard) instanceof Shard then && then.epoch() >= epoch
+                ? NO_CONNECTION
+                : verifiedConnection;
     }
 
     private boolean isVerified() {

@@ -142,6 +142,77 @@ class LostManagersTest {
         assertRecovers();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"COPY", "DISK_IMAGE"})
+    void aDeposedPrimaryDoesNotRenewItsRestoredLease(Loss loss) {
+        for (int seed = 1; seed <= Effort.of(4, 40); seed++) {
+            form(seed, 1, 2);
+            SimulatedNode former = world.primary("shard-1");
+            former.coordination.cut();
+            stallUntilReplaced(former);
+            world.coordination.loseMajority();
+            former.resume();
+            former.coordination.heal();
+            // The nodes that know better reconnect late. Only they can reveal a disk image.
+            List<SimulatedNode> others = world.nodeIds().stream()
+                    .map(world::running)
+                    .filter(node -> node != former)
+                    .toList();
+            others.forEach(node -> node.coordination.cut());
+
+            lose(loss);
+            world.run(loss == Loss.COPY ? 20 * SECOND : 3 * SECOND / 2);
+
+            assertRecovers();
+        }
+    }
+
+    @Test
+    void aSuccessorThatWasReplacedBeforeItLedDoesNotTakeItsRestoredLease() {
+        form(1, 1, 2);
+        SimulatedNode first = world.primary("shard-1");
+        first.stop();
+        world.await("a successor", 10 * SECOND, () -> world.primary("shard-1") != first);
+        copy = world.coordination.backUp();
+        SimulatedNode successor = world.primary("shard-1");
+        successor.coordination.cut();
+        first.resume();
+        stallUntilReplaced(successor);
+        world.nodeIds().forEach(id -> world.running(id).coordination.cut());
+        successor.resume();
+
+        lose(Loss.COPY);
+        successor.coordination.heal();
+        world.run(20 * SECOND);
+
+        assertRecovers();
+    }
+
+    private void stallUntilReplaced(SimulatedNode primary) {
+        primary.stop();
+        world.await("another primary", 10 * SECOND, () -> world.primary("shard-1") != primary);
+        world.run(3 * SECOND);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 500", "true, 4500"})
+    void aPrimaryResumesAfterAnOrdinaryRestartOfTheManagers(boolean replicaIsLost, long withinMillis) {
+        form(9, 1, 2);
+        SimulatedNode primary = world.primary("shard-1");
+        int promotions = world.invariants.promotions();
+        world.coordination.loseMajority();
+        if (replicaIsLost) {
+            world.kill(topology().shard("shard-1").replicas().getFirst());
+        }
+        world.run(60 * SECOND);
+
+        world.restoreManagers(world.coordination.backUp(), false);
+
+        world.await("writes resume", withinMillis * 1_000_000, primary.replication::isOpen);
+        assertRecovers();
+        assertThat(world.invariants.promotions()).isEqualTo(promotions);
+    }
+
     @Test
     void managersThatRestartBeforeTheRebuildStillWaitForTheNodes() {
         form(3, 1, 2);

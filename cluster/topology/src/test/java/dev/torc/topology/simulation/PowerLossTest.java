@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A machine falls silent, together with the roles that it happens to have. */
 @Large
@@ -56,6 +57,23 @@ class PowerLossTest {
         assertThat(ninetieth).isLessThan(4_500);
         // A renewal that is in flight when the leader fails is first seen after the election, and counts from then.
         assertThat(millis.getLast()).isLessThan(4_600 + (leader ? ELECTION_NANOS / MILLI : 0));
+    }
+
+    /** The lost replica cannot promise that it does not lead, so the primary may have to wait for a manager. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writesResumeWithinFourSecondsAfterLosingAReplicaWithTheLeader(boolean activeManager) {
+        clusters().forEach(world -> {
+            SimulatedNode primary = world.primary(SHARD);
+            world.running(world.invariants.topology().shard(SHARD).replicas().getFirst())
+                    .stop();
+            if (activeManager) {
+                stopActiveManager(world);
+            }
+            elect(world, ELECTION_NANOS);
+            world.run(4 * SECOND);
+            assertThat(primary.replication.isOpen()).isTrue();
+        });
     }
 
     /** The primary is the last to reconnect, after its lease has expired. */
