@@ -217,12 +217,6 @@ public record ClusterReport(
                 && topology.shards().stream().map(this::state).allMatch(ShardState::hasPrimary);
     }
 
-    /** Returns whether every shard has all its replicas, and all are in sync. */
-    public boolean isReplicated() {
-        return topology.isFormed()
-                && topology.shards().stream().allMatch(shard -> stateOfNodes(shard) == ShardState.OK);
-    }
-
     /** Returns whether the cluster is complete, has three managers or more, and has each shard on several machines. */
     public boolean isRedundant() {
         return isComplete()

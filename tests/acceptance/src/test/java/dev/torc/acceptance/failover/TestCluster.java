@@ -551,11 +551,25 @@ public class TestCluster implements AutoCloseable {
             awaitLasting("every replica is in sync").ignoreExceptions().until(() -> {
                 ClusterReport report = observer.look();
                 // Slow nodes may have come after the managers had formed the cluster without them.
-                return report.isReplicated() && report.spares().size() <= nodes.size() - shape.nodes();
+                return isReplicated(report) && report.spares().size() <= nodes.size() - shape.nodes();
             });
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(e.getMessage() + "\n" + story(), e);
         }
+    }
+
+    /** Whether the cluster is complete, apart from missing managers and blocked links. */
+    private static boolean isReplicated(ClusterReport report) {
+        return new ClusterReport(
+                        report.topology(),
+                        report.leases(),
+                        report.pulses(),
+                        report.requests(),
+                        List.of(),
+                        report.places(),
+                        report.size(),
+                        report.lineage())
+                .isComplete();
     }
 
     /** Where each node stands, and what each process said last: all that is left of a run on another machine. */
