@@ -1,5 +1,6 @@
 package dev.torc.coordination;
 
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ public record CoordinationSettings(
     /** Returns whether any of the servers accepts connections. Blocks for at most a second per server. */
     public boolean isAnyServerThere() {
         return new ServerList(addresses()).isAnyThere();
+    }
+
+    /** Returns the servers' host names that do not resolve. Blocks while they are looked up. */
+    public List<String> unresolvedHosts() {
+        return new ServerList(addresses()).unresolvedHosts();
     }
 
     /** Returns the list of servers without the path. */

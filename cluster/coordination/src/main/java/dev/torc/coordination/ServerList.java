@@ -51,6 +51,15 @@ final class ServerList {
         return servers.stream().anyMatch(ServerList::isThere);
     }
 
+    /** Returns the host names that do not resolve. Blocks while they are looked up. */
+    List<String> unresolvedHosts() {
+        return servers.stream()
+                .map(InetSocketAddress::getHostString)
+                .distinct()
+                .filter(host -> new InetSocketAddress(host, 0).isUnresolved())
+                .toList();
+    }
+
     private static boolean isThere(InetSocketAddress server) {
         try (Socket probe = new Socket()) {
             probe.connect(new InetSocketAddress(server.getHostString(), server.getPort()), PROBE_MILLIS);

@@ -405,9 +405,7 @@ public final class ClusterObserver implements AutoCloseable {
                 return answer.found;
             }
             if (!wasAnswered && !settings.isAnyServerThere()) {
-                throw new IOException("no manager runs at " + settings.servers()
-                        + ". Start them (torc manager, or torc cluster try for a whole cluster on this machine),"
-                        + " or say where they are: --managers or TORC_MANAGERS");
+                throw noManager();
             }
             if (System.nanoTime() - deadline >= 0) {
                 throw unreachable();
@@ -434,6 +432,18 @@ public final class ClusterObserver implements AutoCloseable {
         } catch (InterruptedException e) {
             throw interrupted();
         }
+    }
+
+    private IOException noManager() {
+        List<String> unresolved = settings.unresolvedHosts();
+        if (!unresolved.isEmpty()) {
+            return new IOException("cannot resolve " + String.join(", ", unresolved)
+                    + ": either DNS fails, or no manager runs at " + settings.servers()
+                    + ". Check the names, or give IP addresses with --managers or TORC_MANAGERS");
+        }
+        return new IOException("no manager runs at " + settings.servers()
+                + ". Start them (torc manager, or torc cluster try for a whole cluster on this machine),"
+                + " or say where they are: --managers or TORC_MANAGERS");
     }
 
     private IOException unreachable() {

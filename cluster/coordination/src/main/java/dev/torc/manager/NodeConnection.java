@@ -11,7 +11,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -48,7 +47,7 @@ final class NodeConnection implements AutoCloseable {
     private @Nullable InetSocketAddress address;
     private String answered = "";
     private String closed = "";
-    private String complaint = "";
+    private final LoggedProblems logged = new LoggedProblems();
 
     /** A connection that answered while the first one was silent. */
     private record Second(InetSocketAddress address, NodeLink link, String process) {}
@@ -174,11 +173,11 @@ final class NodeConnection implements AutoCloseable {
 
     /** Logs a problem once, even if the node is asked often. Null means that there is none. */
     private void complain(Node node, @Nullable String what) {
-        String text = Objects.requireNonNullElse(what, "");
-        if (!text.equals(complaint) && !text.isEmpty()) {
-            LOG.warn("Node {} at {}:{}: {}", node.id(), node.host(), node.port(), text);
+        if (what == null || what.isEmpty()) {
+            logged.clear();
+        } else if (logged.add(what)) {
+            LOG.warn("Node {} at {}: {}", node.id(), node.address(), what);
         }
-        complaint = text;
     }
 
     private void disconnect() {

@@ -10,6 +10,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ClusterObserverTest {
+    /** An invalid IPv6 literal fails like an unknown name, without a DNS query. */
+    @Test
+    void aHostThatDoesNotResolveIsNamed() throws IOException {
+        try (ClusterObserver observer = new ClusterObserver(CoordinationSettings.open("[::zz]:2181", "shop"), null)) {
+            assertThatThrownBy(observer::look).hasMessageContaining("cannot resolve ::zz");
+        }
+    }
+
     /** The observer uses up its patience only if a manager runs and is not ready. */
     @Test
     void aMissingManagerIsReportedSoon() throws IOException {

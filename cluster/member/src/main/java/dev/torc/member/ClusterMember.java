@@ -180,7 +180,7 @@ public final class ClusterMember implements ServerCluster {
         checks = new NodeCheck(service, place, () -> isForeign, encrypted).start();
         started.resumeFrom(last, relation -> compared(relation, service, id, startMs));
         decisions.submit(() -> enter(started));
-        log.info("Node {} of cluster {} at {}:{}", id, settings.cluster(), announced.host(), announced.port());
+        log.info("Node {} of cluster {} at {}", id, settings.cluster(), announced.address());
         if (AnnouncedAddress.isRefusedToOthers(announced.host(), server.settings())) {
             log.warn("There is no password, so other machines cannot reach this node: not clients, managers or replicas"
                     + " (expected: requirepass and masterauth, or protected-mode no)");

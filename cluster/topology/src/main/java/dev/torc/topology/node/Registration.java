@@ -100,8 +100,7 @@ final class Registration {
                 put(wanted, found);
             }
         } else if (there.start() > written.start()) {
-            problem = "Another process runs as this node, at " + there.host() + ":" + there.port()
-                    + ". This one has stopped serving";
+            problem = "Another process runs as this node, at " + there.address() + ". This one has stopped serving";
         } else if (!there.equals(wanted) || found.version() != version) {
             put(wanted, found);
         }
@@ -115,14 +114,14 @@ final class Registration {
 
     private boolean hasNotAnswered(Node there, Versioned found, Timing timing) {
         if (version < 0) {
-            log.accept("This node was last seen at " + there.host() + ":" + there.port()
-                    + ": checking whether it is still running there");
+            log.accept(
+                    "This node was last seen at " + there.address() + ": checking whether it is still running there");
             askedNanos = clocks.nanos();
             write(new Change.Put(Paths.node(there.id()), found.value(), found.version()), null);
             return false;
         }
         if (found.version() != version) {
-            problem = "This node's directory is a copy: the node runs at " + there.host() + ":" + there.port()
+            problem = "This node's directory is a copy: the node runs at " + there.address()
                     + ". This process serves nobody. To have it join as a new node, start it with an empty directory";
             return false;
         }
