@@ -85,6 +85,7 @@ class TryClusterTest {
                     .contains("Measured for 1 second")
                     .contains("too little traffic to tell");
             configure(managers, first, second);
+            restoreSettings("--managers=" + managers, second);
             warm(first);
             assertThat(ask(second, "GET", "user:43")).isEqualTo("$3");
         }
@@ -117,6 +118,50 @@ class TryClusterTest {
         assertThat(run("config", "set", "slowlog-log-slower-than", "-1", managers))
                 .containsPattern("-1 +cluster");
         assertThat(run("config", "unset", "slowlog-log-slower-than", managers)).containsPattern("10000 +node");
+    }
+
+    private void restoreSettings(String managers, Node primary) throws IOException {
+        String saved = directory.resolve("with-settings").toString();
+        LocalServers.ask(
+                primary,
+                "TORC",
+                "CONFIG",
+                "SET",
+                "timeout",
+                "300",
+                "maxmemory",
+                "64mb",
+                "save",
+                "",
+                "maxmemory-spared-keys",
+                "jobs:* zähler:*");
+        assertThat(run("backup", saved, managers)).doesNotContain("Not saved");
+        assertThat(run("backup", saved + "-dump", "--dump", managers)).contains("Not saved: cluster-wide settings");
+        LocalServers.ask(
+                primary, "TORC", "CONFIG", "UNSET", "maxmemory-policy", "maxmemory", "save", "maxmemory-spared-keys");
+        LocalServers.ask(primary, "TORC", "CONFIG", "SET", "timeout", "600");
+
+        assertThat(run("restore", saved, "--replace", "--no-settings", managers))
+                .contains("Setting not restored: maxmemory-policy noeviction");
+        assertThat(run("restore", saved, "--replace", managers))
+                .contains(
+                        "Setting restored: maxmemory-policy noeviction",
+                        "Setting not restored: maxmemory 67108864",
+                        "Setting not restored: timeout 300");
+        assertThat(run("config", "get", managers))
+                .containsPattern("maxmemory-policy +noeviction +cluster")
+                .containsPattern("save +'' +cluster")
+                .containsPattern("timeout +600 +cluster")
+                .contains("jobs:* zähler:*")
+                .doesNotContain("67108864");
+
+        try (LocalServers others = new LocalServers(directory.resolve("single"))) {
+            StringWriter out = new StringWriter();
+            new CommandLine(new dev.torc.backup.RestoreCommand())
+                    .setOut(new PrintWriter(out))
+                    .execute(saved, "--to", others.start().address());
+            assertThat(out.toString()).contains("1 key written", "Setting not restored: timeout 300", "CONFIG SET");
+        }
     }
 
     private static void removeTheReplica(TryPlan plan, ClusterObserver observer) throws IOException {

@@ -17,6 +17,9 @@ public record ClusterScope(Settings settings) {
     private static final Set<String> SIZED_BY_MACHINE =
             Set.of("network-memory", "repl-backlog-size", "maxclients", "ssd-daily-writes");
 
+    private static final Pattern PER_DEPLOYMENT =
+            Pattern.compile("maxmemory|min-replicas-to-.*|region.*|masteruser|cluster-preferred-endpoint-type");
+
     private static final Set<String> EQUAL_AT_START =
             Set.of("appendonly", "databases", "cluster-databases", "cluster-whole-databases");
 
@@ -40,6 +43,11 @@ public record ClusterScope(Settings settings) {
 
     public boolean allows(String name) {
         return settings.find(name) instanceof Setting<?> setting && refusal(setting) == null;
+    }
+
+    /** Returns whether a cluster-wide value also suits a cluster with other machines, replicas or regions. */
+    public static boolean isPortable(String name) {
+        return !SIZED_BY_MACHINE.contains(name) && !PER_DEPLOYMENT.matcher(name).matches();
     }
 
     /** Returns the settings that would change a shard's behavior in a failover if they differed among its nodes. */

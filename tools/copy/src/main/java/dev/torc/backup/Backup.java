@@ -100,18 +100,26 @@ public final class Backup {
 
     private Manifest.Entry save(Source source) throws IOException {
         try (NodeClient client = access.connect(source.node())) {
+            SavedSettings settings = SavedSettings.of(client, omissions::add);
             if (!wantsDumps) {
                 try {
                     FeedReader feed = FeedReader.open(client, null);
                     if (!feed.hasUsers()) {
                         omissions.add("Not saved: users, because this user may not run ACL LIST");
                     }
-                    return save(source, Manifest.ENTRIES, out -> Recording.write(feed, out, keys::incrementAndGet));
+                    return save(
+                            source,
+                            Manifest.ENTRIES,
+                            out -> Recording.write(feed, settings, out, keys::incrementAndGet));
                 } catch (NoFeedException e) {
                     // A server without a feed has dumps.
                 }
             }
             omissions.add("Not saved: users that are in no dump");
+            if (!settings.values().isEmpty()) {
+                omissions.add("Not saved: cluster-wide settings, which a dump cannot hold: "
+                        + String.join(", ", settings.values().keySet()));
+            }
             noteWholeDatabases(client);
             long length = client.snapshot();
             return save(source, Manifest.DUMP, out -> copyDump(client, length, out));

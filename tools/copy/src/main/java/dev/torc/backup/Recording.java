@@ -1,5 +1,6 @@
 package dev.torc.backup;
 
+import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
 import dev.torc.nodes.FeedListener;
 import dev.torc.nodes.FeedReader;
@@ -7,6 +8,7 @@ import dev.torc.snapshot.EntryFileWriter;
 import dev.torc.snapshot.SnapshotSink;
 import dev.torc.store.Change;
 import dev.torc.store.Keyspace;
+import dev.torc.store.notes.Notes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
@@ -28,12 +30,17 @@ final class Recording implements FeedListener {
     }
 
     /** @param countKey called for each key of the copy */
-    static void write(FeedReader feed, OutputStream out, Runnable countKey) throws IOException {
+    static void write(FeedReader feed, SavedSettings settings, OutputStream out, Runnable countKey) throws IOException {
         try (PageHeap pages = new PageHeap(PageHeap.RANGE);
                 EntryFileWriter file = new EntryFileWriter(pages, SnapshotSink.of(out), Map.of(), true)) {
             Recording recording = new Recording(file, countKey);
             while (!recording.isCopied) {
                 feed.next(recording);
+            }
+            for (Notes.Note note : settings.notes()) {
+                try (NativeBuffer text = NativeBuffer.copyOf(note.text())) {
+                    file.add(new Change().ofNote(note, text));
+                }
             }
             file.end();
         }

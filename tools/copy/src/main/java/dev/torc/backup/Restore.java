@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
 public final class Restore {
     /**
      * @param expired number of keys that were left out because they had expired since the backup
-     * @param remarks sentences about users, and about everything that the target lacks
+     * @param remarks sentences about settings and users, and about everything that the target lacks
      * @param isWhole false if the target lacks keys, their fields' expiry times, or functions
      */
     public record Result(long keys, long expired, List<String> remarks, boolean isWhole) {}
@@ -73,7 +73,7 @@ public final class Restore {
     }
 
     /**
-     * Writes keys, functions and users. Call it once.
+     * Writes settings, keys, functions and users. Call it once.
      *
      * @throws IOException before anything is written if a file is missing or damaged, or the target is not empty or
      *     lacks a database
@@ -91,6 +91,10 @@ public final class Restore {
         });
         requireDatabases(notes, target);
         List<String> remarks = new ArrayList<>();
+        try (ClusterClient client = new ClusterClient(target, Copier.PATIENCE)) {
+            // First, because the eviction policy and compression decide whether the keys stay.
+            ShardNotes.settings(notes).restore(client, options, remarks::add);
+        }
         return TargetMonitor.repeat(
                 TargetMonitor.COPIES_MAX, remarks::add, _ -> write(notes, target, options, remarks));
     }

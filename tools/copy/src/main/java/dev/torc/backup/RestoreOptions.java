@@ -9,4 +9,7 @@ public final class RestoreOptions {
 
     @Option(names = "--no-users", description = "do not restore users")
     boolean leavesUsers;
+
+    @Option(names = "--no-settings", description = "do not restore cluster-wide settings")
+    boolean leavesSettings;
 }

@@ -184,6 +184,16 @@ final class ShardNotes implements RdbWalk.Visitor {
         return lines;
     }
 
+    /** Returns the cluster-wide settings. Each shard's file repeats them. */
+    static SavedSettings settings(List<ShardNotes> shards) {
+        Map<String, String> values = new TreeMap<>();
+        shards.stream()
+                .flatMap(shard -> shard.after(SavedSettings.NOTE))
+                .map(text -> text.split(" ", 2))
+                .forEach(words -> values.put(words[0], words.length == 2 ? words[1] : ""));
+        return new SavedSettings(values);
+    }
+
     boolean wasCompressed() {
         return notes.contains(new Notes.Note(0, Notes.COMPRESSION, 1));
     }

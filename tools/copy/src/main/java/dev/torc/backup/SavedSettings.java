@@ -1,0 +1,109 @@
+package dev.torc.backup;
+
+import dev.torc.nodes.ClusterClient;
+import dev.torc.nodes.NodeClient;
+import dev.torc.nodes.RefusedException;
+import dev.torc.protocol.client.InfoReply;
+import dev.torc.protocol.client.RespValue;
+import dev.torc.settings.ClusterScope;
+import dev.torc.store.FormatLevel;
+import dev.torc.store.notes.Notes;
+import dev.torc.terminal.VisibleText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The cluster-wide settings in a backup. As with users, a restore adds those that the target lacks, and never changes
+ * the target's own.
+ *
+ * @param values by name, in Latin-1
+ */
+record SavedSettings(Map<String, String> values) {
+    /** First word of a setting's note. The name, a space and the value follow. Only backups have such notes. */
+    static final String NOTE = "setting ";
+
+    static final SavedSettings NONE = new SavedSettings(Map.of());
+
+    /** @param omissions gets a sentence if the node refuses to list them */
+    static SavedSettings of(NodeClient node, Consumer<String> omissions) throws IOException {
+        try {
+            return isSupportedBy(node) ? new SavedSettings(read(node)) : NONE;
+        } catch (RefusedException e) {
+            if (e.isForTheMoment()) {
+                throw e;
+            }
+            omissions.accept("Not saved: cluster-wide settings, if there are any (" + VisibleText.of(e.error()) + ")");
+            return NONE;
+        }
+    }
+
+    private static boolean isSupportedBy(NodeClient node) throws IOException {
+        InfoReply server = node.info("server");
+        return server.number("torc_format_level") >= FormatLevel.CLUSTER_SETTINGS
+                && node.info("cluster").number("cluster_enabled") == 1;
+    }
+
+    private static Map<String, String> read(NodeClient node) throws IOException {
+        List<RespValue> pairs = node.call("TORC", "CONFIG", "GET").items();
+        Map<String, String> values = new TreeMap<>();
+        for (int i = 0; i + 1 < pairs.size(); i += 2) {
+            byte[] value = Objects.requireNonNull(pairs.get(i + 1).bytes());
+            values.put(pairs.get(i).text(), new String(value, StandardCharsets.ISO_8859_1));
+        }
+        return values;
+    }
+
+    List<Notes.Note> notes() {
+        return values.entrySet().stream()
+                .map(each -> new Notes.Note(0, NOTE + each.getKey() + " " + each.getValue(), 1))
+                .toList();
+    }
+
+    /** @param remarks gets a sentence for each setting that the target did not have already */
+    void restore(ClusterClient target, RestoreOptions options, Consumer<String> remarks) throws IOException {
+        for (Map.Entry<String, String> each : values.entrySet()) {
+            String remark = target.atSlot(0, node -> restore(each.getKey(), each.getValue(), node, options));
+            if (!remark.isEmpty()) {
+                remarks.accept(VisibleText.of(remark));
+            }
+        }
+    }
+
+    private static String restore(String name, String value, NodeClient node, RestoreOptions options)
+            throws IOException {
+        String setting = name + " " + shown(value);
+        String skipped = "Setting not restored: " + setting;
+        if (options.leavesSettings) {
+            return skipped + " (--no-settings)";
+        }
+        try {
+            if (!isSupportedBy(node)) {
+                return skipped
+                        + " (the target has no cluster-wide settings; use CONFIG SET and its configuration file)";
+            }
+            if (read(node).get(name) instanceof String own) {
+                return own.equals(value) ? "" : skipped + " (the target keeps its value, " + shown(own) + ")";
+            }
+            if (!ClusterScope.isPortable(name)) {
+                return skipped + " (it depends on the deployment; if it suits the target, use torc cluster config set)";
+            }
+            node.ask("TORC", "CONFIG", "SET", name, value.getBytes(StandardCharsets.ISO_8859_1));
+            return "Setting restored: " + setting;
+        } catch (RefusedException e) {
+            if (e.isForTheMoment()) {
+                throw e;
+            }
+            return skipped + " (" + e.error() + ")";
+        }
+    }
+
+    private static String shown(String value) {
+        String text = new String(value.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return text.matches("\\S+") ? text : "'" + text + "'";
+    }
+}
