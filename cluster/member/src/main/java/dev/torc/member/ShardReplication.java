@@ -220,6 +220,11 @@ final class ShardReplication implements ShardControl {
     }
 
     @Override
+    public boolean isSyncUnfinished() {
+        return replication.isSyncUnfinished();
+    }
+
+    @Override
     public Upstream upstream() {
         if (primary == null) {
             return Upstream.HEARD;

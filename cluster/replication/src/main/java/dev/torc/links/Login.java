@@ -2,6 +2,7 @@ package dev.torc.links;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.commands.call.environment.Cluster;
+import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespClient;
 import dev.torc.settings.ReplicationSettings;
 import java.io.EOFException;
@@ -24,7 +25,23 @@ public final class Login {
     static final int LINE_MAX = 4096;
     static final String NO_LINE = "its reply is not in the Redis protocol";
 
+    private static final int INFO_MAX = 64 << 10;
+
     private Login() {}
+
+    private static void configure(Socket open, ServerState server) throws IOException {
+        long timeoutSeconds = server.settings().replication.timeout.longValue();
+        open.setTcpNoDelay(true);
+        open.setSoTimeout((int) Math.min(Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(timeoutSeconds)));
+    }
+
+    /** Logs in and reads a section of INFO. The connection can still become a {@link #link}. */
+    public static InfoReply info(Socket open, ServerState server, String section) throws IOException {
+        configure(open, server);
+        authenticate(open.getInputStream(), open.getOutputStream(), server);
+        RespClient client = new RespClient(open.getInputStream(), open.getOutputStream(), open, INFO_MAX);
+        return InfoReply.parse(client.call("INFO", section).text());
+    }
 
     /**
      * Turns a connection into a link for messages: logs in, and sends a command whose only possible reply is an error.
@@ -33,9 +50,7 @@ public final class Login {
      */
     public static Inbox link(Socket open, ServerState server, String subcommand, List<String> arguments)
             throws IOException {
-        long timeoutSeconds = server.settings().replication.timeout.longValue();
-        open.setTcpNoDelay(true);
-        open.setSoTimeout((int) Math.min(Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(timeoutSeconds)));
+        configure(open, server);
         PushbackInputStream in = new PushbackInputStream(open.getInputStream(), 1);
         OutputStream out = open.getOutputStream();
         authenticate(in, out, server);

@@ -115,6 +115,7 @@ public final class ClusterRole {
         this.reads = new ReadGate(server, role);
         connectedReplicas.sendWatermarks(reads::watermarkFor);
         connectedReplicas.onAnswer(this::noticeAnswer);
+        role.enforceCapacity();
         gate.shut();
         inSync.list(List.of());
     }
@@ -377,6 +378,11 @@ public final class ClusterRole {
     /** Returns whether this server follows its primary and has everything up to some position. */
     public boolean isLinked() {
         return role.isLinked();
+    }
+
+    /** Returns whether this server has deleted its data for a full sync that is still running, or was abandoned. */
+    public boolean isSyncUnfinished() {
+        return role.link() instanceof PrimaryLink current && current.isCopying();
     }
 
     /** Runs a short action once, as soon as {@link #isLinked} holds. It replaces an action that still waits. */

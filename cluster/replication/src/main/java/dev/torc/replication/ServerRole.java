@@ -10,6 +10,7 @@ import dev.torc.persistence.ReplicationJournal;
 import dev.torc.replication.primary.ConnectedReplicas;
 import dev.torc.replication.replica.PrimaryLink;
 import dev.torc.replication.replica.PromisesNotToLead;
+import dev.torc.replication.replica.ReplicaCapacity;
 import dev.torc.replication.replica.Target;
 import dev.torc.server.TaskThread;
 import dev.torc.server.TorcServer;
@@ -41,6 +42,7 @@ final class ServerRole {
     private final Runnable progress;
     private final PromisesNotToLead promises = new PromisesNotToLead();
     private volatile String processName;
+    private volatile ReplicaCapacity capacity;
 
     /** The primary to follow, or null if this server is a primary. */
     private volatile @Nullable Target target;
@@ -77,6 +79,13 @@ final class ServerRole {
         this.connectedReplicas = connectedReplicas;
         this.processName = processName;
         this.progress = progress;
+        this.capacity = new ReplicaCapacity(server.settings().memory, 0);
+    }
+
+    /** Makes later links stop before this server runs out of memory. */
+    void enforceCapacity() {
+        capacity = new ReplicaCapacity(
+                server.settings().memory, server.settings().memory.capacityBytes());
     }
 
     boolean isPrimary() {
@@ -187,7 +196,8 @@ final class ServerRole {
     private void startLink(Target wanted, Connector through) {
         PrimaryLink before = link;
         boolean isPartial = before != null && before.isCopying();
-        PrimaryLink next = new PrimaryLink(wanted, processName, isPartial, server, log, through, promises, progress);
+        PrimaryLink next =
+                new PrimaryLink(wanted, processName, isPartial, server, log, through, promises, capacity, progress);
         replaceLink(next);
         linked = wanted;
         next.start();
@@ -222,6 +232,7 @@ final class ServerRole {
         log.lead(epoch);
         preparation.run();
         replaceLink(null);
+        capacity = capacity.reset();
         gate.reset();
         if (epoch.number() > 1) { // nobody has led before the first epoch
             Shield.of(server).takeovers().addAll();

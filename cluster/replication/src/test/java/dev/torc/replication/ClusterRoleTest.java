@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.call.ServerState;
 import dev.torc.links.Connector;
+import dev.torc.links.Login;
 import dev.torc.links.SocketConnector;
 import dev.torc.peers.FreePort;
 import dev.torc.peers.Large;
@@ -17,27 +18,34 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The roles of these servers are decided by a cluster. */
 class ClusterRoleTest {
     private static final class InCluster implements TorcServer.Surroundings {
+        private long capacityBytes;
         private @Nullable Connector connector;
         private @Nullable ReplicationNode node;
         private @Nullable ClusterRole role;
 
         @Override
         public ServerReplication replication(TorcServer server) {
+            server.state().settings().memory.limitByDefault(capacityBytes);
             node = new ReplicationNode(server, connector != null ? connector : new SocketConnector(server));
             role = node.joinCluster();
             return node;
@@ -167,6 +175,89 @@ class ClusterRoleTest {
                     return in.read(bytes, offset, Math.min(length, 1_000));
                 }
             };
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReplicaThatIsTooSmallStopsUntilTheDataFits(boolean duringFullSync) throws IOException {
+        InCluster cluster = new InCluster();
+        cluster.capacityBytes = 4 << 20;
+        AtomicInteger connections = new AtomicInteger();
+        cluster.connector = (host, port) -> {
+            if (Thread.currentThread().getName().startsWith("torc-primary")) {
+                connections.incrementAndGet();
+            }
+            return new Socket(host, port);
+        };
+        try (Node primary = new Node(directory, "primary");
+                Node replica = new Node(directory, "replica", cluster)) {
+            ClusterRole role = Objects.requireNonNull(cluster.role);
+            Keyspace keyspace = replica.server().state().keyspace();
+            replica.server().state().settings().overrides.defaultMaxMemory(32 << 20);
+            if (duringFullSync) {
+                fill(primary, 12);
+                role.follow("127.0.0.1", primary.port, 0);
+            } else {
+                role.follow("127.0.0.1", primary.port, 0);
+                FollowTest.awaitTrue(role::isLinked);
+                fill(primary, 12);
+            }
+            FollowTest.awaitTrue(
+                    () -> connections.get() >= 3 || keyspace.memory().usedBytes() > 8 << 20);
+            assertThat(keyspace.memory().usedBytes()).isLessThan(8 << 20);
+            role.follow("127.0.0.1", primary.port, 0); // a new link, as after a failover
+            int before = connections.get();
+            FollowTest.awaitTrue(() -> connections.get() >= before + 3);
+
+            assertThat(Objects.requireNonNull(replica.replication().primary()).problem())
+                    .contains("too small");
+            assertThat(primary.info("sync_full")).isEqualTo("1");
+            assertThat(keyspace.size() == 0).as("keeps only consistent data").isEqualTo(duringFullSync);
+            assertThat(role.journalEnd() == 0).isEqualTo(duringFullSync);
+
+            primary.ask("flushall");
+            fill(primary, 1);
+            FollowTest.awaitTrue(() -> role.isLinked() && replica.digest() == primary.digest());
+            assertThat(primary.info("sync_full")).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void aReplicaExceedsItsCapacityIfTheOperatorSaysSoAndKeepsFollowingWhenTheLimitFalls() throws IOException {
+        InCluster cluster = new InCluster();
+        cluster.capacityBytes = 4 << 20;
+        try (Node primary = new Node(directory, "primary");
+                Node replica = new Node(directory, "replica", cluster)) {
+            Objects.requireNonNull(cluster.role).follow("127.0.0.1", primary.port, 0);
+            replica.ask("config set maxmemory 16mb");
+            fill(primary, 8);
+            Keyspace keyspace = replica.server().state().keyspace();
+            FollowTest.awaitTrue(
+                    () -> keyspace.size() == primary.server().state().keyspace().size());
+
+            replica.ask("config set maxmemory 4mb");
+
+            for (int i = 0; i < 3; i++) {
+                primary.ask("del key:" + i);
+                FollowTest.awaitTrue(() ->
+                        keyspace.size() == primary.server().state().keyspace().size());
+            }
+        }
+    }
+
+    /** Writes values that do not compress. */
+    private static void fill(Node primary, int megabytes) throws IOException {
+        Random random = new Random(1);
+        byte[] value = new byte[32 << 10];
+        try (Socket socket = new Socket("127.0.0.1", primary.port)) {
+            for (int i = 0; i < 32 * megabytes; i++) {
+                random.nextBytes(value);
+                socket.getOutputStream()
+                        .write(Login.command(
+                                List.of("SET", "key:" + i, new String(value, StandardCharsets.ISO_8859_1))));
+                assertThat(Login.line(socket.getInputStream())).isEqualTo("+OK");
+            }
         }
     }
 

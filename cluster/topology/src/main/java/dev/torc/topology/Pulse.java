@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  * @param offset offset up to which it has the journal; while it loads, the maximum that its files can have
  * @param coordinated whether the coordination service answered it recently; otherwise it could not keep a lease
  * @param upstream how it sees its primary
- * @param dataOf shard whose complete data it has had since it started; empty if there is none
+ * @param dataOf shard whose complete data it has had since it started; empty if there is none, or during a full sync
  * @param leaving progress of the slots that leave its shard, or {@link Progress#NONE}
  * @param health whether it has loaded its data and can write
  */

@@ -126,5 +126,8 @@ public interface ShardControl {
      */
     boolean hasFollowed();
 
+    /** Returns whether this node has deleted its data for a full sync that is still running, or was abandoned. */
+    boolean isSyncUnfinished();
+
     Upstream upstream();
 }

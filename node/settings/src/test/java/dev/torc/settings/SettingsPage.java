@@ -37,8 +37,8 @@ final class SettingsPage {
 
             A cluster-wide value applies to all nodes, present and future, and overrides redis.conf, options, `--node`
             and the chart's `nodes.settings`. The managers store it, and each node keeps a copy that it applies before
-            loading its data. A node that was down gets the change when it reaches the managers. Backups do not
-            include settings. On a node, the command is `TORC CONFIG`, which also needs the permissions for CONFIG.
+            loading its data. A node that was down gets the change when it reaches the managers. [Backups](backups.md)
+            include them. On a node, the command is `TORC CONFIG`, which also needs the permissions for CONFIG.
 
             | these are refused | instead |
             |---|---|
@@ -57,10 +57,13 @@ final class SettingsPage {
             which INFO shows as `maxmemory_capacity`. A failover therefore evicts nothing. The limit rises when the
             smallest node gets more memory or leaves, and falls below the data only if you shrink all nodes.
 
-            A node that joins with less capacity than the shard's data is *too small*. It still replicates everything,
-            so it may run out of memory, and `torc cluster status` reports it. Handovers prefer other replicas, and
-            `torc cluster failover` promotes it only with `--force`. If a failure or a drain promotes it, it keeps the
-            data, and the shard stops growing.
+            A node that joins with less capacity than the shard's data is *too small*. `torc cluster status` reports
+            it. While it is in sync, handovers prefer other replicas, and `torc cluster failover` promotes it only with
+            `--force`. If a failure or a drain promotes it, it keeps the data, and the shard stops growing.
+
+            A node stops replicating when the data exceeds its capacity by 12.5%, and discards an unfinished full sync.
+            It then counts as a missing replica, also for `min-replicas-to-ack`, until the primary's data fits again.
+            Setting a higher `maxmemory` overrules the capacity. A restart still loads all of the node's own files.
             """;
 
     private SettingsPage() {}

@@ -17,6 +17,7 @@ import dev.torc.links.Start;
 import dev.torc.persistence.ReplicationJournal;
 import dev.torc.retry.Backoff;
 import dev.torc.settings.ReplicationSettings;
+import dev.torc.store.Compression;
 import dev.torc.store.FormatLevel;
 import dev.torc.transport.thread.Joining;
 import java.io.IOException;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>asking</td><td>it has not, so a full copy begins or continues</td><td>copying</td></tr>
  * <tr><td>copying</td><td>the copy is complete</td><td>following</td></tr>
  * <tr><td>any</td><td>the link breaks</td><td>waiting; the pause grows with each failure</td></tr>
+ * <tr><td>any</td><td>the data exceeds the {@link ReplicaCapacity}</td><td>waiting</td></tr>
  * <tr><td>any</td><td>{@link #stop}</td><td>stopped, for good</td></tr>
  * </table>
  *
@@ -69,6 +71,7 @@ public final class PrimaryLink {
 
     private static final long PAUSE_MIN_MS = 50;
     private static final long PAUSE_MAX_MS = 2_000;
+    private static final long COMPRESSION_WAIT_NS = 1_000_000;
 
     private final Target primary;
     private final String process;
@@ -87,6 +90,7 @@ public final class PrimaryLink {
     private final ReplicationLag lag = new ReplicationLag();
     private final ReplicaWatermarks watermarks = new ReplicaWatermarks();
     private final PromisesNotToLead promises;
+    private final ReplicaCapacity capacity;
     private volatile String problem = "";
 
     /**
@@ -153,6 +157,7 @@ public final class PrimaryLink {
             ReplicationJournal log,
             Connector connector,
             PromisesNotToLead promises,
+            ReplicaCapacity capacity,
             Runnable onApplied) {
         this.primary = primary;
         this.process = process;
@@ -162,6 +167,7 @@ public final class PrimaryLink {
         this.settings = server.settings().replication;
         this.connector = connector;
         this.promises = promises;
+        this.capacity = capacity;
         this.onApplied = onApplied;
         this.log = log;
         this.data = new ReplicaData(server, log, isPartial, this::isStopped);
@@ -355,6 +361,9 @@ public final class PrimaryLink {
                 return;
             }
             primarysProcess.connected();
+            if (capacity.isStopped()) {
+                resumeIfDataFits(open);
+            }
             try (Inbox messages = Login.link(open, server, "FOLLOW", request().arguments());
                     LaneThreads workers = new LaneThreads(server.process().eventLoops(), primary);
                     CatchUp catchUp = new CatchUp(server.keyspace(), workers)) {
@@ -369,6 +378,26 @@ public final class PrimaryLink {
         } finally {
             socket = null;
         }
+    }
+
+    private void stopIfOutOfRoom() throws IOException {
+        while (capacity.isExceededBy(server.keyspace().memory().usedBytes()) && !isStopped()) {
+            if (server.keyspace().compression() instanceof Compression compression && compression.hasBacklog()) {
+                compression.hurry();
+                LockSupport.parkNanos(this, COMPRESSION_WAIT_NS);
+            } else {
+                capacity.stop(server.nanoTime());
+                data.abandonCopy();
+                throw new IOException(capacity.problem());
+            }
+        }
+    }
+
+    private void resumeIfDataFits(Socket open) throws IOException {
+        if (!capacity.tryToResume(Login.info(open, server, "memory").number("used_memory"), server.nanoTime())) {
+            throw new IOException(capacity.problem());
+        }
+        data.requireFullSync(); // the journal would replay the growth before the deletions
     }
 
     private FollowRequest request() {
@@ -412,6 +441,7 @@ public final class PrimaryLink {
         try {
             while (!isStopped()) {
                 receive(messages, workers, catchUp);
+                stopIfOutOfRoom();
             }
         } finally {
             data.settleCopy(); // its failure outweighs that of the link, because the copy cannot go on then
@@ -435,6 +465,7 @@ public final class PrimaryLink {
             case COPIED -> {
                 messages.endReadingAhead();
                 data.copied(primary.toString(), workers);
+                capacity.fullSyncSucceeded();
                 follows();
                 acknowledge();
             }

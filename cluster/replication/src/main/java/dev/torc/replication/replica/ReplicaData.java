@@ -139,6 +139,22 @@ final class ReplicaData {
         }
     }
 
+    /** Makes the next link replace this server's data, even if the primary has none. */
+    void requireFullSync() {
+        fail();
+        wasComplete = false;
+    }
+
+    /** Deletes what an unfinished copy has stored, so that it is never served. Complete data stays. */
+    void abandonCopy() {
+        if (isPartial()) {
+            settleCopy();
+            copy = null;
+            empty();
+            endBulk();
+        }
+    }
+
     /** Returns the position from which the primary is asked to continue. */
     long position() {
         PartialCopy partial = copy;

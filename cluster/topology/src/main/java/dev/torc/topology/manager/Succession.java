@@ -106,7 +106,7 @@ final class Succession {
             return null;
         }
         List<Pulse> listed = running.stream()
-                .filter(pulse -> lease.inSync().contains(pulse.process()))
+                .filter(pulse -> lease.inSync().contains(pulse.process()) && !hasDiscardedData(pulse))
                 .toList();
         if (!listed.isEmpty()) {
             boolean complete = listed.size()
@@ -153,6 +153,11 @@ final class Succession {
         };
     }
 
+    /** Where writes wait for replicas, one can stay listed although it has deleted its data for a full sync. */
+    private boolean hasDiscardedData(Pulse pulse) {
+        return pulse.dataOf().isEmpty() && pulse.offset() == 0 && lease.reached() > 0;
+    }
+
     /** Whether the last primary may still answer reads, trusting that no unlisted process is promoted so soon. */
     private boolean lastPrimaryMayRead() {
         String primary = lease.primary();
@@ -196,6 +201,7 @@ final class Succession {
     private boolean allRestarted() {
         List<String> had = new ArrayList<>(lease.inSync());
         had.removeIf(process -> !shard.members().contains(Node.idOf(process)));
+        alive.stream().filter(this::hasDiscardedData).forEach(pulse -> had.remove(pulse.process()));
         had.add(lease.primary());
         return had.stream()
                 .allMatch(process -> probes.wasRestarted(process)

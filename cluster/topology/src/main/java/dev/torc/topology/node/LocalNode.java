@@ -266,7 +266,7 @@ public final class LocalNode {
                     && control.hasFollowed();
             if (role.epoch() == shard.epoch() && (leads || follows)) {
                 dataOf = shard.id();
-            } else if (!dataOf.equals(shard.id())) {
+            } else if (!dataOf.equals(shard.id()) || control.isSyncUnfinished()) {
                 dataOf = "";
             }
         }

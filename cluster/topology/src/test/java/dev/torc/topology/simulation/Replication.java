@@ -69,6 +69,7 @@ final class Replication implements ShardControl {
     private List<String> required = List.of();
     private boolean held;
     private boolean diskIsFull;
+    private boolean hasAbandonedFullSync;
     private boolean repliesStall;
     private final long loadNanos;
     private final long startedNanos;
@@ -126,6 +127,19 @@ final class Replication implements ShardControl {
 
     void fillDisk(boolean isFull) {
         diskIsFull = isFull;
+    }
+
+    /** Gives up a full sync and stops following, as a node does that is too small for its shard. */
+    void abandonFullSync() {
+        hasAbandonedFullSync = true;
+        hasFollowed = false;
+        fetch++;
+        journal.truncate(0);
+    }
+
+    @Override
+    public boolean isSyncUnfinished() {
+        return hasAbandonedFullSync;
     }
 
     /** Keeps replies back although they may leave, as an event loop does that gets no processor. */
@@ -243,7 +257,7 @@ final class Replication implements ShardControl {
 
     private void fetch() {
         Node asked = primary;
-        if (asked == null) {
+        if (asked == null || hasAbandonedFullSync) {
             return;
         }
         int number = ++fetch;
