@@ -17,11 +17,16 @@ final class EndedNodes {
     private EndedNodes() {}
 
     /**
-     * Returns whether the managers get no answer from a node, and its address refuses connections or belongs to a later
-     * node. Blocks for up to half a second.
+     * Returns whether the managers get no answer from a node, and an operator has retired it, or its address refuses
+     * connections or belongs to a later node. Blocks for up to half a second.
      */
     static boolean hasEnded(Node node, Topology topology, FailedNodes failed) {
-        return failed.ids().contains(node.id()) && (isSucceeded(node, topology, failed) || refuses(node));
+        return failed.ids().contains(node.id())
+                && (isRetired(node, topology) || isSucceeded(node, topology, failed) || refuses(node));
+    }
+
+    private static boolean isRetired(Node node, Topology topology) {
+        return topology.drained().contains(node.id()) && topology.shardOf(node.id()) == null;
     }
 
     private static boolean isSucceeded(Node node, Topology topology, FailedNodes failed) {

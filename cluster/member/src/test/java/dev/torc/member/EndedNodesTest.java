@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.FreePort;
 import dev.torc.topology.FailedNodes;
 import dev.torc.topology.Node;
+import dev.torc.topology.Shard;
 import dev.torc.topology.Topology;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +28,21 @@ class EndedNodesTest {
         Node node = node("a", 1, FreePort.find());
         assertThat(hasEnded(node, List.of(node))).isFalse();
         assertThat(hasEnded(node, List.of(node), "a")).isTrue();
+    }
+
+    @Test
+    void aSilentNodeThatTheOperatorHasDrainedCountsOnceItHasLeftItsShard() throws IOException {
+        try (ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            Node node = node("a", 1, port.getLocalPort());
+            Topology retired = Topology.EMPTY.withNodes(List.of(node)).withDrained(List.of("a"));
+            Topology member = retired.with(
+                    List.of(new Shard("shard-1", 1, 1, "a", List.of(), Shard.State.SERVED)), new int[Topology.SLOTS]);
+            FailedNodes silent = new FailedNodes(Set.of("a"));
+
+            assertThat(EndedNodes.hasEnded(node, member, silent)).isFalse();
+            assertThat(EndedNodes.hasEnded(node, retired, FailedNodes.NONE)).isFalse();
+            assertThat(EndedNodes.hasEnded(node, retired, silent)).isTrue();
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.torc.commands.feature.formats.OlderServers;
 import dev.torc.commands.feature.users.UserGate;
 import dev.torc.commands.feature.users.Users;
 import dev.torc.store.FormatLevel;
+import dev.torc.text.Plural;
 import dev.torc.topology.Coordination;
 import dev.torc.topology.Node;
 import dev.torc.topology.Paths;
@@ -227,10 +228,10 @@ public final class ClusterDefinitions implements Definitions, AutoCloseable {
             }
         }
         Node first = nodes.isEmpty() ? null : membership.topology().node(nodes.getFirst());
-        return new Failure(
-                "PARTIAL the managers have the change, but " + nodes.size() + " nodes did not confirm it in time"
-                        + (first == null ? "" : ", among them " + first.address())
-                        + ". It applies there as soon as they reach the managers");
+        return new Failure("PARTIAL the managers have the change, but " + Plural.of(nodes.size(), "node")
+                + " did not confirm it in time"
+                + (first == null ? "" : ", among them " + first.address())
+                + ". It applies there as soon as they reach the managers");
     }
 
     private boolean isGone(String id) {
