@@ -166,12 +166,12 @@ final class ManagerCommand extends TerminalCommand {
     }
 
     private synchronized void reload(ManagerProcess manager) throws IOException {
-            if (passwordFile != null && Files.isRegularFile(passwordFile)) { // a pipe can be read only once
-                readPasswords();
-            }
-            if (managersFile != null) {
-                manager.readdress(managers());
-            }
+        if (passwordFile != null && Files.isRegularFile(passwordFile)) { // a pipe can be read only once
+            readPasswords();
+        }
+        if (managersFile != null) {
+            manager.readdress(managers());
+        }
     }
 
     private void readPasswords() throws IOException {

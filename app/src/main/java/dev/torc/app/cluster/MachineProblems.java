@@ -37,7 +37,8 @@ public final class MachineProblems {
         boolean lacksManagers = defaultReplicas > 0
                 && !report.findings(Finding.Kind.FEW_MANAGERS).isEmpty();
         return lacksManagers
-                        || read().stream().anyMatch(problem -> problem.startsWith(NOT_SERVING) || problem.startsWith(RIVALS))
+                        || read().stream()
+                                .anyMatch(problem -> problem.startsWith(NOT_SERVING) || problem.startsWith(RIVALS))
                         || report.topology().shards().stream()
                                 .anyMatch(shard -> shard.replicas().size() < wanted)
                 ? report.with(List.of(Finding.aboutSelf(Finding.Kind.UNUSED_MACHINES, "")))

@@ -1,7 +1,6 @@
 package dev.torc.app.cluster;
 
 import dev.torc.manager.ClusterReport;
-import dev.torc.manager.ClusterReport.NodeState;
 import dev.torc.topology.Lineage.Evidence;
 import dev.torc.topology.Node;
 import dev.torc.topology.Shard;
@@ -25,8 +24,7 @@ record RebuildText(ClusterReport report, Shard shard) {
         lines.add(
                 shard.id()
                         + " NEEDS A DECISION. The managers have rebuilt their state from the nodes, but a missing node may have newer data.");
-        missing.forEach(node -> lines.add(
-                nodes.advice(node, "has not reported")));
+        missing.forEach(node -> lines.add(nodes.advice(node, "has not reported")));
         if (report.members(shard).stream().anyMatch(nodes::hasReported)) {
             lines.add(command("          uses the newest data of the running nodes, which may be stale."));
             lines.add(command(" --empty  deletes the shard's data."));

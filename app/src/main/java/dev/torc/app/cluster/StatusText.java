@@ -167,7 +167,8 @@ record StatusText(ClusterReport report, String cluster, ShownLoad load) {
                                     : " runs, but does not reach the managers."));
                 } else if (state == NodeState.CATCHING_UP && report.state(shard).hasPrimary()) {
                     lines.add("");
-                    lines.add(shard.id() + ": " + node.address() + " is not in sync yet. Wait for it to catch up, or check its log.");
+                    lines.add(shard.id() + ": " + node.address()
+                            + " is not in sync yet. Wait for it to catch up, or check its log.");
                 }
             }
         }

@@ -1,6 +1,5 @@
 package dev.torc.app.process;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -8,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,8 @@ public record AddressFile(Path path) {
             List<InetAddress> addresses = new ArrayList<>();
             for (String line : Files.readAllLines(path)) {
                 if (line.endsWith(" " + host)) {
-                    addresses.add(InetAddress.getByAddress(host, InetAddress.ofLiteral(line.split(" ", 2)[0]).getAddress()));
+                    addresses.add(InetAddress.getByAddress(
+                            host, InetAddress.ofLiteral(line.split(" ", 2)[0]).getAddress()));
                 }
             }
             return addresses;

@@ -1,16 +1,16 @@
 package dev.torc.app.process;
 
-import java.util.Optional;
-import java.util.function.Function;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -67,8 +67,10 @@ public final class LastKnownAddresses implements InetAddressResolver {
                 .answer(() -> system.lookupByAddress(address));
     }
 
-    private synchronized <T> Lookup<T> lookupOf(String key, SequencedMap<String, Lookup<T>> recent, Function<String, Optional<T>> inherited) {
-        Lookup<T> lookup = recent.computeIfAbsent(key, _ -> new Lookup<T>(key, inherited.apply(key).orElse(null)));
+    private synchronized <T> Lookup<T> lookupOf(
+            String key, SequencedMap<String, Lookup<T>> recent, Function<String, Optional<T>> inherited) {
+        Lookup<T> lookup = recent.computeIfAbsent(
+                key, _ -> new Lookup<T>(key, inherited.apply(key).orElse(null)));
         recent.putLast(key, lookup);
         if (recent.size() > NAMES_MAX) {
             recent.pollFirstEntry();
@@ -87,7 +89,7 @@ public final class LastKnownAddresses implements InetAddressResolver {
 
         Lookup(String key, @Nullable T known) {
             this.key = key;
-this.known = known;
+            this.known = known;
         }
 
         T answer(Query<T> query) throws UnknownHostException {

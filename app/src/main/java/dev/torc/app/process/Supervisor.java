@@ -3,7 +3,6 @@ package dev.torc.app.process;
 import dev.torc.retry.Backoff;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,13 @@
 package dev.torc.app.proxy;
 
-import dev.torc.app.process.Reloader;
 import dev.torc.app.process.ArgumentFiles;
+import dev.torc.app.process.Reloader;
 import dev.torc.app.process.Signals;
 import dev.torc.app.process.Version;
-import dev.torc.nodes.ServerAddress;
 import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.topology.Placement;
 import dev.torc.proxy.topology.TopologySource;
-import dev.torc.terminal.Problem;
 import dev.torc.terminal.TerminalCommand;
 import dev.torc.terminal.UsageException;
 import java.io.IOException;
@@ -131,12 +129,12 @@ public final class ProxyCommand extends TerminalCommand {
 
     /** Reads the configuration file and each {@code @FILE} again. If one has an error, nothing changes. */
     private synchronized void reload(ProxyServer proxy, @Nullable Path config) throws IOException {
-            ProxyOptions now = ProxyFile.read(config, arguments());
-            ProxySettings settings = now.settings();
-            Function<Consumer<Placement>, TopologySource> source = now.source(settings);
-            List<Object> next = now.backends();
-            proxy.reload(settings, next.equals(backends) ? null : source);
-            backends = next;
-            LOG.info("Configuration reloaded");
+        ProxyOptions now = ProxyFile.read(config, arguments());
+        ProxySettings settings = now.settings();
+        Function<Consumer<Placement>, TopologySource> source = now.source(settings);
+        List<Object> next = now.backends();
+        proxy.reload(settings, next.equals(backends) ? null : source);
+        backends = next;
+        LOG.info("Configuration reloaded");
     }
 }

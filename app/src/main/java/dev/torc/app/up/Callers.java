@@ -1,16 +1,16 @@
 package dev.torc.app.up;
 
-import java.util.HashMap;
 import dev.torc.app.up.GreetingPort.Answer;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The machines that have greeted this one recently. Those outside the peer list are known only this way. Thread-safe. */
+/**
+ * The machines that have greeted this one recently. Those outside the peer list are known only this way. Thread-safe.
+ */
 final class Callers {
     static final long RETENTION_NS = TimeUnit.SECONDS.toNanos(20);
 

@@ -1,10 +1,10 @@
 package dev.torc.app.up;
 
-import java.util.Collection;
 import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * Reads the operator's secret and password files, and keeps their {@link RotationHistory}. Not thread-safe.
  *
- * <p>Version 1.1 ignored all lines but the first. A further line therefore becomes a value only if this machine has seen
- * it being added, or another machine accepts it.
+ * <p>Version 1.1 ignored all lines but the first. A further line therefore becomes a value only if this machine has
+ * seen it being added, or another machine accepts it.
  */
 final class CredentialFiles {
     private final UpOptions options;
@@ -57,13 +57,19 @@ final class CredentialFiles {
     /** @throws IOException if a file is unreadable or invalid */
     Keyring read(Collection<Greeting.Holdings> otherMachines) throws IOException {
         ValueLines secretLines = lines(options.secretFile);
-        ValueLines passwordLines = options.passwordFile == null ? new ValueLines(List.of()) : lines(options.passwordFile);
+        ValueLines passwordLines =
+                options.passwordFile == null ? new ValueLines(List.of()) : lines(options.passwordFile);
         List<Keyring> others = decode(otherMachines, secretLines, passwordLines);
-        List<String> keys = values(secretLines, history.secrets(), RotationHistory::digestOfSecret, Secret::isLongEnough,
-                        line -> others.stream().anyMatch(other -> other.secrets().accepted().contains(line.strip())))
-                        .stream()
-                        .map(String::strip)
-                        .toList();
+        List<String> keys = values(
+                        secretLines,
+                        history.secrets(),
+                        RotationHistory::digestOfSecret,
+                        Secret::isLongEnough,
+                        line -> others.stream()
+                                .anyMatch(other -> other.secrets().accepted().contains(line.strip())))
+                .stream()
+                .map(String::strip)
+                .toList();
         for (String key : keys) {
             Secret.requireLength(key, options.secretFile);
         }
@@ -71,7 +77,13 @@ final class CredentialFiles {
                 history.secrets().reveal(keys, RotationHistory::digestOfSecret).with(keys);
         List<String> passwords = options.passwordFile == null
                 ? secrets.map(key -> new Secret(key).applicationPassword()).accepted()
-                : values(passwordLines, history.passwords(), RotationHistory::digest, _ -> true, line -> others.stream().anyMatch(other -> other.passwords().accepted().contains(line)));
+                : values(
+                        passwordLines,
+                        history.passwords(),
+                        RotationHistory::digest,
+                        _ -> true,
+                        line -> others.stream()
+                                .anyMatch(other -> other.passwords().accepted().contains(line)));
         if (passwords.stream().anyMatch(password -> password.isBlank() || keys.contains(password.strip()))) {
             throw new IOException("the applications' password must be neither empty nor the secret");
         }
@@ -82,15 +94,28 @@ final class CredentialFiles {
     }
 
     /** Returns the machines' keyrings, in which any line of the files is recognized. */
-    private static List<Keyring> decode(Collection<Greeting.Holdings> machines, ValueLines secrets, ValueLines passwords) {
-        List<String> keys = secrets.lines().stream().filter(Secret::isLongEnough).map(String::strip).toList();
+    private static List<Keyring> decode(
+            Collection<Greeting.Holdings> machines, ValueLines secrets, ValueLines passwords) {
+        List<String> keys = secrets.lines().stream()
+                .filter(Secret::isLongEnough)
+                .map(String::strip)
+                .toList();
         Keyring candidates = new Keyring(new Rotation(keys, ""), new Rotation(passwords.lines(), ""), false);
-        return keys.isEmpty() ? List.of() : machines.stream().map(candidates::decode).toList();
+        return keys.isEmpty()
+                ? List.of()
+                : machines.stream().map(candidates::decode).toList();
     }
 
-    private List<String> values(ValueLines file, Rotation known, UnaryOperator<String> digest, Predicate<String> isValid, Predicate<String> isAcceptedElsewhere) {
+    private List<String> values(
+            ValueLines file,
+            Rotation known,
+            UnaryOperator<String> digest,
+            Predicate<String> isValid,
+            Predicate<String> isAcceptedElsewhere) {
         if (!hasHistory) {
-            return file.values(isAcceptedElsewhere, _ -> false).stream().limit(2).toList();
+            return file.values(isAcceptedElsewhere, _ -> false).stream()
+                    .limit(2)
+                    .toList();
         }
         return file.values(
                 line -> !line.isBlank() && known.accepted().contains(digest.apply(line)),
@@ -124,7 +149,10 @@ final class CredentialFiles {
     /** Logs the lines that an operator may have meant differently. */
     void logSurprises(Keyring keyring, Notices notices) {
         if (keyring.passwords().accepted().stream().anyMatch(password -> !password.equals(password.strip()))) {
-            notices.once("whitespace", "Warning: a password in " + options.passwordFile + " begins or ends with whitespace, which clients must send too.");
+            notices.once(
+                    "whitespace",
+                    "Warning: a password in " + options.passwordFile
+                            + " begins or ends with whitespace, which clients must send too.");
         }
         contents.forEach((path, file) -> {
             List<Integer> numbers = ignored(file, keyring)

@@ -1,20 +1,17 @@
 package dev.torc.app.up;
 
 import dev.torc.app.up.Greeting.Holdings;
-import java.util.Collection;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +115,10 @@ final class Credentials {
         String loading = peers.names(other -> !other.isLoaded());
         notices.quietProblem(
                 "reload elsewhere",
-                loading.isEmpty() ? null : "The previous passwords may still work on " + loading + ". If that lasts, run 'torc cluster status' there.");
+                loading.isEmpty()
+                        ? null
+                        : "The previous passwords may still work on " + loading
+                                + ". If that lasts, run 'torc cluster status' there.");
         report("secret", now.secrets(), peers.obstacle(now, Keyring::secrets), notices);
         if (options.passwordFile != null) {
             report("application password", now.passwords(), peers.obstacle(now, Keyring::passwords), notices);
@@ -153,7 +153,8 @@ final class Credentials {
     /** Includes the unlisted machines, because a rotation must wait for them too. */
     private static Map<String, Holdings> others(RollCall roll) {
         Map<String, Holdings> byName = new HashMap<>();
-        roll.unlisted().forEach(caller -> byName.put(caller.name(), caller.greeting().holdings()));
+        roll.unlisted()
+                .forEach(caller -> byName.put(caller.name(), caller.greeting().holdings()));
         for (GreetingPort.Answer answer : roll.answers()) {
             if (answer.greeting() instanceof Greeting other && !roll.isOwn(answer)) {
                 byName.put(answer.peer().toString(), other.holdings());

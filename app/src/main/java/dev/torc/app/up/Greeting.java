@@ -13,7 +13,13 @@ import java.nio.charset.StandardCharsets;
  * @param seesRivals whether it knows machines of different clusters, which may be unable to see each other
  */
 record Greeting(
-        String process, long wallMs, PeerList peers, Generation generation, Holdings holdings, boolean isServing, boolean seesRivals) {
+        String process,
+        long wallMs,
+        PeerList peers,
+        Generation generation,
+        Holdings holdings,
+        boolean isServing,
+        boolean seesRivals) {
     /**
      * What a machine has in its files.
      *
@@ -41,9 +47,10 @@ record Greeting(
                                 ClusterIdentity.decode(words[5]),
                                 words[2],
                                 words[6],
-                                URLDecoder.decode(words[7], StandardCharsets.UTF_8), Long.parseLong(words[10])),
+                                URLDecoder.decode(words[7], StandardCharsets.UTF_8),
+                                Long.parseLong(words[10])),
                 isOld || Boolean.parseBoolean(words[8]),
- !isOld && Boolean.parseBoolean(words[9]));
+                !isOld && Boolean.parseBoolean(words[9]));
     }
 
     String encode() {
@@ -57,7 +64,9 @@ record Greeting(
                 cluster().encode(),
                 holdings.secretMarks,
                 URLEncoder.encode(holdings.directory, StandardCharsets.UTF_8),
-                Boolean.toString(isServing), Boolean.toString(seesRivals), Long.toString(holdings.sinceMs));
+                Boolean.toString(isServing),
+                Boolean.toString(seesRivals),
+                Long.toString(holdings.sinceMs));
     }
 
     ClusterIdentity cluster() {

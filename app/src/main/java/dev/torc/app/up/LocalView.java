@@ -1,9 +1,7 @@
 package dev.torc.app.up;
 
-import dev.torc.app.cluster.MissingNodes;
-import dev.torc.topology.Request;
-import dev.torc.topology.Shard;
 import dev.torc.app.cluster.HandOverCommand;
+import dev.torc.app.cluster.MissingNodes;
 import dev.torc.coordination.CoordinationSettings;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.manager.ClusterObserver;
@@ -14,6 +12,8 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.terminal.Problem;
 import dev.torc.topology.Node;
+import dev.torc.topology.Request;
+import dev.torc.topology.Shard;
 import dev.torc.topology.operator.Draining;
 import dev.torc.topology.operator.Resizing;
 import dev.torc.transport.tls.TlsClient;
@@ -167,7 +167,8 @@ final class LocalView implements AutoCloseable {
         try {
             ClusterReport report = observer().look();
             for (Shard shard : report.topology().shards()) {
-                if (new MissingNodes(report, shard).areAllWiped() && !report.requests().containsKey(shard.id())) {
+                if (new MissingNodes(report, shard).areAllWiped()
+                        && !report.requests().containsKey(shard.id())) {
                     observer().request(shard.id(), new Request(Request.Kind.CONTINUE, ""));
                 }
             }

@@ -1,8 +1,8 @@
 package dev.torc.app.up;
 
-import dev.torc.coordination.LinkProbe;
 import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
+import dev.torc.coordination.LinkProbe;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.terminal.Quantity;
 import java.io.IOException;
@@ -71,7 +71,8 @@ final class Machine {
                         data.identity(),
                         credentials.passwordMark(),
                         credentials.secretMarks(),
-                        directory.root().toString(), data.sinceMs()),
+                        directory.root().toString(),
+                        data.sinceMs()),
                 System::currentTimeMillis);
         certificate = new MachineCertificate(options, directory);
         certificate.install(listedSelf().map(Peer::host).orElse(null), notices::log);
@@ -88,7 +89,8 @@ final class Machine {
             notices.log("Warning: only a shell expands '~', so the data is in " + directory.root() + ".");
         }
         for (Path dump : data.isInCluster() ? List.<Path>of() : data.otherDumps()) {
-            notices.log("Ignoring " + dump + " because of its name. 'torc restore " + dump + "' loads it into the running cluster.");
+            notices.log("Ignoring " + dump + " because of its name. 'torc restore " + dump
+                    + "' loads it into the running cluster.");
         }
         Peer first = membership.peers().current().getFirst();
         Peer likely = listedSelf().orElse(new Peer(first.host(), options.port));
@@ -108,7 +110,9 @@ final class Machine {
                     obey(roll);
                 } else if (grows) {
                     grow(roll);
-                } else if (membership.reservation(roll) == null && roll.mayStart() && join(watch, roll) instanceof Peer self) {
+                } else if (membership.reservation(roll) == null
+                        && roll.mayStart()
+                        && join(watch, roll) instanceof Peer self) {
                     serve(self, roll, watch, health);
                 }
             } while (goesOnAfter(WAITING_MS));

@@ -1,18 +1,18 @@
 package dev.torc.app.up;
 
-import dev.torc.transport.tls.TlsClient;
-import java.util.function.Function;
-import javax.net.ssl.SSLContext;
-import java.util.Optional;
 import dev.torc.terminal.Problem;
 import dev.torc.text.TextFile;
 import dev.torc.transport.TlsConfig;
+import dev.torc.transport.tls.TlsClient;
 import dev.torc.transport.tls.TrialHandshake;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +64,8 @@ final class MachineCertificate {
             return;
         }
         boolean hadName = host != null && failure(directory.tlsKeys(), directory.tlsTrusted(), host) == null;
-        TlsConfig candidate = TlsConfig.of(options.certificate, options.key).withClients(TlsConfig.ClientCertificates.YES, options.authority);
+        TlsConfig candidate = TlsConfig.of(options.certificate, options.key)
+                .withClients(TlsConfig.ClientCertificates.YES, options.authority);
         String failure = TrialHandshake.failure(candidate, hadName ? host : null);
         if (failure != null) {
             throw new IOException(options.certificate + " does not work between the machines: " + failure

@@ -1,16 +1,16 @@
 package dev.torc.app.up;
 
 import dev.torc.app.up.Callers.Caller;
-import java.util.stream.Stream;
-import java.util.TreeSet;
 import dev.torc.app.up.Greeting.Holdings;
 import dev.torc.app.up.GreetingPort.Answer;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,9 +122,11 @@ final class Membership {
                         roll.answers().stream()
                                 .filter(answer -> answer.greeting() == null && holders.contains(answer.peer()))
                                 .map(answer -> answer.peer().toString()),
-                        unlistedHolders.stream().filter(name -> !roll.unlistedMembers().containsKey(name)))
+                        unlistedHolders.stream()
+                                .filter(name -> !roll.unlistedMembers().containsKey(name)))
                 .findFirst()
-                .map(name -> "Waiting for " + name + ", which has data. To start empty instead, restart 'torc up' here.")
+                .map(name ->
+                        "Waiting for " + name + ", which has data. To start empty instead, restart 'torc up' here.")
                 .orElse(null);
     }
 

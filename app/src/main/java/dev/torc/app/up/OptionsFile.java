@@ -1,9 +1,9 @@
 package dev.torc.app.up;
 
-import dev.torc.app.process.AddressFile;
 import dev.torc.app.cluster.MachineProblems;
 import dev.torc.app.cluster.RunningTrials;
 import dev.torc.app.cluster.TryPlan;
+import dev.torc.app.process.AddressFile;
 import dev.torc.app.process.ArgumentFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,8 +132,8 @@ public final class OptionsFile {
     static UpOptions parse(String file, String... words) throws IOException {
         try {
             UpOptions options = new UpOptions();
-new CommandLine(options).setOverwrittenOptionsAllowed(true).parseArgs(words);
-return options;
+            new CommandLine(options).setOverwrittenOptionsAllowed(true).parseArgs(words);
+            return options;
         } catch (CommandLine.ParameterException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }

@@ -1,15 +1,15 @@
 package dev.torc.app.up;
 
-import java.util.stream.IntStream;
-import java.util.List;
 import dev.torc.coordination.LinkProbe;
 import dev.torc.topology.Node;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A machine's address. Its internal ports follow the one for applications.
@@ -96,7 +96,8 @@ record Peer(String host, int port) implements Comparable<Peer> {
     /** Probes the internal ports. The quorum port may refuse, because only ZooKeeper's leader listens there. */
     List<Integer> blockedPorts() {
         return IntStream.rangeClosed(nodePort(), electionPort())
-                .filter(each -> each == quorumPort() ? LinkProbe.of(host, each) == LinkProbe.UNREACHABLE : !accepts(each))
+                .filter(each ->
+                        each == quorumPort() ? LinkProbe.of(host, each) == LinkProbe.UNREACHABLE : !accepts(each))
                 .boxed()
                 .toList();
     }

@@ -65,7 +65,8 @@ record PeerList(List<List<Peer>> seats) {
     /** Returns the machines that have been replaced, at most the last three of each seat. */
     List<Peer> former() {
         return seats.stream()
-                .flatMap(seat -> seat.reversed().stream().filter(peer -> idOf(peer) == 0).limit(3))
+                .flatMap(seat ->
+                        seat.reversed().stream().filter(peer -> idOf(peer) == 0).limit(3))
                 .distinct()
                 .toList();
     }

@@ -1,18 +1,13 @@
 package dev.torc.app.up;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import javax.net.ssl.SSLContext;
-import java.util.Optional;
 import dev.torc.app.up.GreetingPort.Answer;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
 
 /** Greets the peers, and reports each problem with one of them when it appears and when it is gone. */
 final class PeerWatch {
@@ -36,7 +31,8 @@ final class PeerWatch {
         List<Answer> answers = membership.peers().current().stream()
                 .gather(Gatherers.mapConcurrent(PeerList.MAX_SEATS, peer -> port.call(peer, membership.greeting())))
                 .toList();
-        RollCall roll = membership.hearAll(answers, port.callers().unlisted(membership.greeting().process(), answers));
+        RollCall roll = membership.hearAll(
+                answers, port.callers().unlisted(membership.greeting().process(), answers));
         if (roll.isListed() && roll.own().cluster().hasData()) {
             roll.own().peers().former().forEach(this::inform);
         }
@@ -51,12 +47,18 @@ final class PeerWatch {
                 notices.log("Reached " + answer.peer() + ".");
             }
         }
-        lastAnswers = roll.own().generation().soleManager() == null ? roll.answers().stream().filter(answer -> !roll.isOwn(answer)).toList() : List.of();
+        lastAnswers = roll.own().generation().soleManager() == null
+                ? roll.answers().stream().filter(answer -> !roll.isOwn(answer)).toList()
+                : List.of();
         if (roll.hasQuorum()) {
             quorumAtNs = System.nanoTime();
         }
         notices.problem("recovery", System.nanoTime() - quorumAtNs > PATIENCE_NS ? roll.recovery() : null);
-        notices.quietProblem("outvoted", roll.isOutvoted() ? "This machine serves nothing. The running managers and shards are the other cluster's." : null);
+        notices.quietProblem(
+                "outvoted",
+                roll.isOutvoted()
+                        ? "This machine serves nothing. The running managers and shards are the other cluster's."
+                        : null);
         notices.problem("rivals", roll.choice());
         notices.problem("reservation", membership.reservation(roll));
         return roll;
@@ -99,13 +101,12 @@ final class PeerWatch {
     void probePorts() {
         for (Answer answer : lastAnswers) {
             Peer peer = answer.peer();
-            List<Integer> blocked = answer.greeting() == null
-                    ? List.of()
-                    : peer.blockedPorts();
+            List<Integer> blocked = answer.greeting() == null ? List.of() : peer.blockedPorts();
             if (!blocked.isEmpty()) {
                 notices.waitFor(
                         "ports " + peer,
-                        peer + ": these ports are unreachable: " + blocked + ". Unless its processes are still starting, check its log and the firewall.");
+                        peer + ": these ports are unreachable: " + blocked
+                                + ". Unless its processes are still starting, check its log and the firewall.");
             }
         }
     }

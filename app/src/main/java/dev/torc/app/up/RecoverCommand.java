@@ -51,14 +51,16 @@ public final class RecoverCommand extends MachineCommand {
         terminal.println(Order.RECOVER.give(directory));
         try (ClusterObserver observer = new ClusterObserver(managers(directory), null)) {
             awaitSurvivors(observer);
-            ClusterReport recovered = await(observer, report -> continueShards(observer, report), TimeUnit.SECONDS.toNanos(PATIENCE_S));
+            ClusterReport recovered =
+                    await(observer, report -> continueShards(observer, report), TimeUnit.SECONDS.toNanos(PATIENCE_S));
             if (!recovered.isServed()) {
                 throw new IOException("the managers are back, but not every shard is. See torc cluster status");
             }
         }
         terminal.println(
                 "The cluster serves again. Start 'torc up' on the lost machines' successors, with --replace if their addresses differ.");
-        terminal.println("If you have set min-replicas-to-ack, writes wait until then, or until 'torc cluster config set min-replicas-to-ack 0'.");
+        terminal.println(
+                "If you have set min-replicas-to-ack, writes wait until then, or until 'torc cluster config set min-replicas-to-ack 0'.");
     }
 
     private static CoordinationSettings managers(UpDirectory directory) throws IOException {

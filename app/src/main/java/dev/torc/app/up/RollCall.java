@@ -1,17 +1,17 @@
 package dev.torc.app.up;
 
-import java.time.Instant;
 import dev.torc.app.cluster.MachineProblems;
 import dev.torc.app.up.Callers.Caller;
-import java.util.TreeMap;
-import java.util.Map;
 import dev.torc.app.up.GreetingPort.Answer;
 import dev.torc.text.Plural;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -171,8 +171,9 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
     Optional<Generation> clusterToJoin() {
         List<List<Holder>> clusters = clusters();
         return clusters.stream()
-                .filter(cluster ->
-                        clusters.size() == 1 || cluster.stream().filter(Holder::isPeer).count() >= own.peers().majority())
+                .filter(cluster -> clusters.size() == 1
+                        || cluster.stream().filter(Holder::isPeer).count()
+                                >= own.peers().majority())
                 .flatMap(List::stream)
                 .filter(holder -> own.peers().hasSameFounders(holder.greeting.peers()))
                 .map(holder -> holder.greeting.generation())
@@ -219,7 +220,8 @@ record RollCall(Greeting own, List<Answer> answers, List<Caller> unlisted) {
         return "The managers have no majority without " + missing + ". If that loss is permanent, "
                 + (survivor.isPeer
                         ? "rebuild the cluster from the surviving data:" + survivor.advice("recover")
-                        : "start 'torc up' on empty machines at those addresses. They take over the data of " + survivor.name + ".");
+                        : "start 'torc up' on empty machines at those addresses. They take over the data of "
+                                + survivor.name + ".");
     }
 
     /** Wiped machines know no history of replacements, so they take the current peers for the founders. */

@@ -1,13 +1,13 @@
 package dev.torc.app.up;
 
-import java.util.stream.Stream;
-import dev.torc.app.process.AddressFile;
 import dev.torc.app.cluster.MachineProblems;
+import dev.torc.app.process.AddressFile;
 import dev.torc.coordination.TlsFiles;
 import dev.torc.terminal.Problem;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A machine while its processes run in one {@link Generation}: what is checked after each round of greetings. */
@@ -140,7 +140,10 @@ final class RunningMachine implements AutoCloseable {
     }
 
     private void storeAddresses() throws IOException {
-        List<String> hosts = Stream.concat(peers.current().stream(), Stream.of(configuration.self())).map(Peer::host).distinct().toList();
+        List<String> hosts = Stream.concat(peers.current().stream(), Stream.of(configuration.self()))
+                .map(Peer::host)
+                .distinct()
+                .toList();
         UpDirectory.write(configuration.directory().addresses(), AddressFile.encode(hosts));
     }
 

@@ -1,19 +1,19 @@
 package dev.torc.app.up;
 
-import java.util.concurrent.TimeUnit;
 import dev.torc.app.process.AddressFile;
-import dev.torc.app.process.ReloadRequests;
-import java.io.OutputStream;
 import dev.torc.app.process.Heartbeat;
 import dev.torc.app.process.Lifeline;
 import dev.torc.app.process.LocalPorts;
+import dev.torc.app.process.ReloadRequests;
 import dev.torc.app.process.Supervisor;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +95,9 @@ final class Service implements Supervisor.Child {
     private void forward(Process process, ReloadRequests requests) {
         try {
             new Heartbeat(process, Heartbeat.INTERVAL)
-                    .follow(line -> forward(line, requests), () -> notices.log("The " + part + " is frozen, and will be restarted."));
+                    .follow(
+                            line -> forward(line, requests),
+                            () -> notices.log("The " + part + " is frozen, and will be restarted."));
         } catch (IOException e) {
             notices.log("The " + part + "'s log was cut off: " + e.getMessage());
         }
@@ -107,7 +109,8 @@ final class Service implements Supervisor.Child {
         }
         if (part == Part.PROXY && CLIENT_EVICTED.matcher(line).find() && System.nanoTime() - nextWarningNs >= 0) {
             nextWarningNs = System.nanoTime() + WARNING_INTERVAL_NS;
-            notices.log("Warning: the proxy is disconnecting clients whose requests or replies exceed its memory. Raise --memory, or set --proxy 'memory MB'.");
+            notices.log(
+                    "Warning: the proxy is disconnecting clients whose requests or replies exceed its memory. Raise --memory, or set --proxy 'memory MB'.");
         }
         lastLines.add(line);
         if (lastLines.size() > LINES_KEPT) {

@@ -75,11 +75,13 @@ final class Services implements AutoCloseable {
         for (Part part : RELOADING) {
             notices.problem(
                     "reload of " + part,
-                    running.get(part) instanceof Child child && child.service.reloads().rejection() instanceof String reason
+                    running.get(part) instanceof Child child
+                                    && child.service.reloads().rejection() instanceof String reason
                             ? "The " + part + " keeps its previous passwords and peers until this is fixed: " + reason
                             : null);
         }
-        return running.values().stream().allMatch(child -> child.service.reloads().isConfirmed());
+        return running.values().stream()
+                .allMatch(child -> child.service.reloads().isConfirmed());
     }
 
     void startNodeAndProxy() throws IOException {

@@ -1,21 +1,18 @@
 package dev.torc.app.up;
 
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.concurrent.TimeUnit;
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
-import java.io.InputStream;
-import java.io.File;
 import dev.torc.settings.Settings;
 import dev.torc.storage.WholeFile;
 import dev.torc.topology.MalformedException;
 import dev.torc.topology.TopologyFormat;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Arrays;
@@ -23,6 +20,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +76,9 @@ final class StoredData {
     }
 
     private List<Path> leftovers() {
-        return Stream.concat(Stream.of(dump, journal), endingIn(".aof")).filter(Files::exists).toList();
+        return Stream.concat(Stream.of(dump, journal), endingIn(".aof"))
+                .filter(Files::exists)
+                .toList();
     }
 
     /** Returns the dumps that are not named as the node's {@code dbfilename}. */
@@ -94,7 +96,9 @@ final class StoredData {
     /** Returns when the node's directory was created, in Unix milliseconds, or 0 if there is none. */
     long sinceMs() {
         try {
-            return Files.readAttributes(directory.node(), BasicFileAttributes.class).creationTime().toMillis();
+            return Files.readAttributes(directory.node(), BasicFileAttributes.class)
+                    .creationTime()
+                    .toMillis();
         } catch (IOException _) {
             return 0;
         }
@@ -110,8 +114,11 @@ final class StoredData {
         if (files.isEmpty() || !isInCluster()) {
             return null;
         }
-        return "This cluster does not use " + files.getLast() + ". Move it away. If you want its keys to overwrite the cluster's, first "
-                + (files.equals(List.of(dump)) ? "" : "start the server that wrote it with 'appendonly yes' on a free port, stop it with SHUTDOWN SAVE, and ")
+        return "This cluster does not use " + files.getLast()
+                + ". Move it away. If you want its keys to overwrite the cluster's, first "
+                + (files.equals(List.of(dump))
+                        ? ""
+                        : "start the server that wrote it with 'appendonly yes' on a free port, stop it with SHUTDOWN SAVE, and ")
                 + "run 'torc restore " + dump + " --replace'.";
     }
 
@@ -160,7 +167,10 @@ final class StoredData {
             byte[] header = in.readNBytes(DUMP_HEADER_BYTES);
             Matcher field = DUMP_START.matcher(new String(header, StandardCharsets.ISO_8859_1));
             return field.find()
-                    && lastChange(aof).to(TimeUnit.SECONDS) > ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).getInt(field.start(1));
+                    && lastChange(aof).to(TimeUnit.SECONDS)
+                            > ByteBuffer.wrap(header)
+                                    .order(ByteOrder.LITTLE_ENDIAN)
+                                    .getInt(field.start(1));
         }
     }
 

@@ -1,15 +1,15 @@
 package dev.torc.app.up;
 
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.IParameterConsumer;
-import java.util.ArrayList;
-import java.util.Objects;
-import java.util.Stack;
 import dev.torc.terminal.Quantity;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Stack;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of {@code torc up}. A picocli mixin. */
@@ -112,9 +112,12 @@ final class UpOptions {
         @Override
         @SuppressWarnings("JdkObsolete") // picocli passes a Stack
         public void consumeParameters(Stack<String> words, ArgSpec option, CommandSpec command) {
-            List<String> items = new ArrayList<>(Objects.requireNonNullElse(option.<List<String>>getValue(), List.of()));
+            List<String> items =
+                    new ArrayList<>(Objects.requireNonNullElse(option.<List<String>>getValue(), List.of()));
             String last = ",";
-            while (!words.isEmpty() && !words.peek().startsWith("-") && (last.endsWith(",") || words.peek().startsWith(","))) {
+            while (!words.isEmpty()
+                    && !words.peek().startsWith("-")
+                    && (last.endsWith(",") || words.peek().startsWith(","))) {
                 last = words.pop();
                 items.addAll(List.of(last.split(",", -1)));
             }

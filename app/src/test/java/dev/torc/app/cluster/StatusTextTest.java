@@ -1,6 +1,5 @@
 package dev.torc.app.cluster;
 
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.manager.ClusterReport;
@@ -21,6 +20,7 @@ import dev.torc.topology.SlotTransfers.Progress;
 import dev.torc.topology.Topology;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {
@@ -264,15 +264,21 @@ class StatusTextTest {
 
     @Test
     void aWipedNodeIsNotToBeStarted() {
-        Topology topology = report(Shard.State.REVIEW, Map.of()).topology().withNodes(List.of(A, B, new Node("c", 1, A.host(), A.port(), 0, "", "")));
+        Topology topology = report(Shard.State.REVIEW, Map.of())
+                .topology()
+                .withNodes(List.of(A, B, new Node("c", 1, A.host(), A.port(), 0, "", "")));
         Lineage rebuilt = Lineage.NONE.withWaiting(Map.of("shard-1", Lineage.Evidence.INCOMPLETE));
         Function<Map<String, Pulse>, MissingNodes> missing = pulses -> new MissingNodes(
-                new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null, rebuilt), topology.shards().getFirst());
+                new ClusterReport(topology, Map.of(), pulses, Map.of(), List.of(), Places.NONE, null, rebuilt),
+                topology.shards().getFirst());
 
         MissingNodes wiped = missing.apply(Map.of("b", pulse("b.1", 0, 5_100), "c", pulse("c.1", 0, 0)));
-        assertThat(text(wiped.report())).contains("10.0.0.1:6379 has restarted without its data").doesNotContain("Start it");
+        assertThat(text(wiped.report()))
+                .contains("10.0.0.1:6379 has restarted without its data")
+                .doesNotContain("Start it");
         assertThat(wiped.areAllWiped()).isTrue();
-        assertThat(missing.apply(Map.of("b", pulse("b.1", 0, 5_100))).areAllWiped()).isFalse();
+        assertThat(missing.apply(Map.of("b", pulse("b.1", 0, 5_100))).areAllWiped())
+                .isFalse();
         assertThat(missing.apply(Map.of("c", pulse("c.1", 0, 0))).areAllWiped()).isFalse();
     }
 }

@@ -1,17 +1,16 @@
 package dev.torc.app.process;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LastKnownAddressesTest {
@@ -103,9 +103,11 @@ class LastKnownAddressesTest {
 
     @Test
     void aNewProcessStartsWithItsSupervisorsAddresses(@TempDir Path home) throws IOException {
-        AddressFile.useInThisProcess(Files.writeString(home.resolve("addresses"), AddressFile.encode(List.of("localhost"))));
+        AddressFile.useInThisProcess(
+                Files.writeString(home.resolve("addresses"), AddressFile.encode(List.of("localhost"))));
 
-        assertThat(resolveWhileDnsSays("", "localhost")).isEqualTo(InetAddress.getByName("localhost").getHostAddress());
+        assertThat(resolveWhileDnsSays("", "localhost"))
+                .isEqualTo(InetAddress.getByName("localhost").getHostAddress());
         assertThatThrownBy(() -> resolve("host")).isInstanceOf(UnknownHostException.class);
         assertThat(resolveWhileDnsSays("127.0.0.3", "localhost")).isEqualTo("127.0.0.3");
     }

@@ -69,7 +69,8 @@ class CredentialsTest {
                     Generation.FIRST,
                     new Greeting.Holdings(
                             ClusterIdentity.NONE, credentials.passwordMark(), credentials.secretMarks(), "/d", 0),
-                    true, false);
+                    true,
+                    false);
         }
 
         /** Restarts without a directory, and greets the peers before its processes start. */
@@ -141,7 +142,9 @@ class CredentialsTest {
             if (!host.equals(order.getLast())) {
                 host.step();
                 // Wiping the only machine that has seen the new line postpones the rotation.
-                assertThat(host.notices.problemCount() > 0).isEqualTo(hosts.stream().anyMatch(each -> each.credentials.spareSecret().isPresent()));
+                assertThat(host.notices.problemCount() > 0)
+                        .isEqualTo(hosts.stream()
+                                .anyMatch(each -> each.credentials.spareSecret().isPresent()));
             }
         }
         settle();

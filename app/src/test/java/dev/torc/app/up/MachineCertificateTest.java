@@ -1,19 +1,19 @@
 package dev.torc.app.up;
 
-import dev.torc.transport.TlsPolicy;
-import dev.torc.coordination.TlsFiles;
-import java.net.InetSocketAddress;
-import dev.torc.peers.FreePort;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.torc.coordination.TlsFiles;
+import dev.torc.peers.FreePort;
 import dev.torc.transport.TestCertificates;
+import dev.torc.transport.TlsPolicy;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +51,8 @@ class MachineCertificateTest {
         certificate.install(HOST, log::add);
 
         provide(bad);
-        assertThatThrownBy(() -> certificate.renew(HOST, _ -> Optional.empty())).hasMessageContaining("does not work between the machines");
+        assertThatThrownBy(() -> certificate.renew(HOST, _ -> Optional.empty()))
+                .hasMessageContaining("does not work between the machines");
         new MachineCertificate(options, directory).install(HOST, log::add);
 
         assertThat(directory.tlsKeys()).content().startsWith(first);
@@ -70,7 +71,8 @@ class MachineCertificateTest {
         provide("of another ca");
         options.authority = TestCertificates.shared().get("another ca").certificateFile();
 
-        assertThatThrownBy(() -> certificate.renew(null, _ -> Optional.empty())).hasMessageContaining("do not trust each other");
+        assertThatThrownBy(() -> certificate.renew(null, _ -> Optional.empty()))
+                .hasMessageContaining("do not trust each other");
         assertThat(directory.tlsKeys()).content().startsWith(first);
     }
 
@@ -86,20 +88,24 @@ class MachineCertificateTest {
     void aRenewalIsRefusedIfAPeerLacksTheNewCa() throws IOException {
         Path oldCa = TestCertificates.shared().get("ca").certificateFile();
         Path newCa = TestCertificates.shared().get("another ca").certificateFile();
-        options.authority = Files.writeString(directory.root().resolve("cas"), Files.readString(oldCa) + Files.readString(newCa));
+        options.authority =
+                Files.writeString(directory.root().resolve("cas"), Files.readString(oldCa) + Files.readString(newCa));
         options.secretFile = Files.writeString(directory.root().resolve("secret"), "the secret of the machines");
         String first = provide("server");
         certificate.install(HOST, log::add);
 
         Peer peer = new Peer(HOST, FreePort.find(2));
-        try (GreetingPort port = new GreetingPort(new InetSocketAddress(HOST, peer.greetingPort()), new Credentials(options, directory),
+        try (GreetingPort port = new GreetingPort(
+                new InetSocketAddress(HOST, peer.greetingPort()),
+                new Credentials(options, directory),
                 TlsFiles.of(directory.tlsKeys(), oldCa, () -> TlsPolicy.DEFAULT).context())) {
             port.serve(_ -> Greeting.decode("peer 0 mark " + peer));
             Greeting own = Greeting.decode("own 0 mark " + peer);
             RollCall roll = new RollCall(own, List.of(port.call(peer, own)), List.of());
 
             provide("of another ca");
-            assertThatThrownBy(() -> certificate.renew(null, tls -> port.firstToRefuse(tls, roll))).hasMessageContaining(peer + " do not trust each other");
+            assertThatThrownBy(() -> certificate.renew(null, tls -> port.firstToRefuse(tls, roll)))
+                    .hasMessageContaining(peer + " do not trust each other");
             assertThat(directory.tlsKeys()).content().startsWith(first);
 
             String renewed = provide("renewed");

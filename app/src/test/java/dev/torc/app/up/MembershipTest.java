@@ -1,21 +1,21 @@
 package dev.torc.app.up;
 
-import org.awaitility.Awaitility;
-import java.time.Duration;
-import java.net.InetSocketAddress;
-import dev.torc.peers.FreePort;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.app.up.GreetingPort.Answer;
+import dev.torc.peers.FreePort;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,7 +181,8 @@ class MembershipTest {
         Answer old = new Answer(peer("b"), Greeting.decode("b 0 mark a:6379,b:6379,c:6379"), "", "");
         Membership a = machine("a", "old");
 
-        assertThat(a.hearAll(List.of(answer(a), old, withoutC.getLast()), List.of()).mayStart())
+        assertThat(a.hearAll(List.of(answer(a), old, withoutC.getLast()), List.of())
+                        .mayStart())
                 .isTrue();
         assertThat(a.greeting().encode()).startsWith("a 0 mark a:6379,b:6379,c:6379 ");
     }
@@ -190,7 +191,8 @@ class MembershipTest {
     void peersWithAnotherSecretAreNotLost() {
         Membership a = machine("a", "old");
         RollCall roll = a.hearAll(
-                List.of(answer(a), new Answer(peer("b"), null, "a", Answer.OTHER_SECRET), withoutC.getLast()), List.of());
+                List.of(answer(a), new Answer(peer("b"), null, "a", Answer.OTHER_SECRET), withoutC.getLast()),
+                List.of());
 
         assertThat(roll.mayStart()).isFalse();
         assertThat(roll.hasLostQuorum()).isFalse();
@@ -256,7 +258,9 @@ class MembershipTest {
         Membership d = machine("d", "old");
         d.advanceTo(new Generation(7, null));
 
-        assertThat(roll(d).recovery()).contains("empty machines at those addresses").doesNotContain("recover");
+        assertThat(roll(d).recovery())
+                .contains("empty machines at those addresses")
+                .doesNotContain("recover");
         assertThat(roll(a, d).mayStart()).isFalse();
         assertThat(roll(a, b, d).mayStart()).isTrue();
         assertThat(a.generation()).isEqualTo(d.generation());
@@ -312,7 +316,8 @@ class MembershipTest {
 
     @Test
     void theChoiceShowsWhichClusterIsOlder() {
-        assertThat(roll(machine("a", abc, "new", 9_000), machine("c", abc, "old", 1_000)).choice())
+        assertThat(roll(machine("a", abc, "new", 9_000), machine("c", abc, "old", 1_000))
+                        .choice())
                 .contains("a:6379, in use since 1970-01-01T00:00:09Z", "c:6379, in use since 1970-01-01T00:00:01Z");
     }
 
@@ -328,12 +333,16 @@ class MembershipTest {
         Membership successor = machine("next", returned.peers().replace(old, next), "shared", 0);
         successor.refound(next);
 
-        try (GreetingPort oldPort = new GreetingPort(new InetSocketAddress(old.host(), old.greetingPort()), credentials, null);
-                GreetingPort nextPort = new GreetingPort(new InetSocketAddress(next.host(), next.greetingPort()), credentials, null)) {
+        try (GreetingPort oldPort =
+                        new GreetingPort(new InetSocketAddress(old.host(), old.greetingPort()), credentials, null);
+                GreetingPort nextPort =
+                        new GreetingPort(new InetSocketAddress(next.host(), next.greetingPort()), credentials, null)) {
             oldPort.serve(returned::hear);
             nextPort.serve(successor::hear);
             PeerWatch watch = new PeerWatch(nextPort, successor, new Notices(directory, _ -> {}));
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> watch.greetAll().own().generation().equals(returned.generation()));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> watch.greetAll().own().generation().equals(returned.generation()));
         }
         assertThat(returned.peers().current()).containsExactly(next);
     }

@@ -2,7 +2,6 @@ package dev.torc.app.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.torc.app.process.ReloadRequests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,8 @@ class ServiceTest {
         UpOptions options = new UpOptions();
         options.secretFile = Files.writeString(root.resolve("secret"), "the secret of the machines");
         UpDirectory directory = new UpDirectory(root);
-        Configuration configuration = new Configuration(options, directory, new Credentials(options, directory), new Peer("a", 6379), 0);
+        Configuration configuration =
+                new Configuration(options, directory, new Credentials(options, directory), new Peer("a", 6379), 0);
         List<String> log = new ArrayList<>();
         Service proxy = new Service(Part.PROXY, List.of(), configuration, new Notices(directory, log::add));
         String closed = "2026-11-21 10:00:00.123 INFO  Client 127.0.0.1:50000 closed: ";

@@ -1,13 +1,13 @@
 package dev.torc.app.up;
 
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.torc.app.process.ArgumentFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +16,15 @@ import picocli.CommandLine;
 class UpOptionsTest {
     @ParameterizedTest
     @ValueSource(
-            strings = {" a,b,c", " a, b, c", "=a, b, c", " a , b ,c,", " 'a, b, c'", " a,\r\n  b,\r\n  c", " a --peers b,c"})
+            strings = {
+                " a,b,c",
+                " a, b, c",
+                "=a, b, c",
+                " a , b ,c,",
+                " 'a, b, c'",
+                " a,\r\n  b,\r\n  c",
+                " a --peers b,c"
+            })
     void thePeerListMayHaveSpaces(String list, @TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("up.options"), "--peers" + list + "\n--port 7000\n");
 
@@ -27,7 +35,9 @@ class UpOptionsTest {
 
     @Test
     void anOptionWithoutItsDashesAddsNoPeers() {
-        assertThatIOException().isThrownBy(() -> OptionsFile.parse("file", "--peers", "a,b,c", "memory", "8gb")).withMessageContaining("memory");
+        assertThatIOException()
+                .isThrownBy(() -> OptionsFile.parse("file", "--peers", "a,b,c", "memory", "8gb"))
+                .withMessageContaining("memory");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.torc.acceptance;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.app.process.Lifeline;
@@ -10,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.awaitility.Awaitility;
 
 /** {@code torc up} with a single peer, on free ports of this machine. */

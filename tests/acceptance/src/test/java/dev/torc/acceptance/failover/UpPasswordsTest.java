@@ -1,9 +1,9 @@
 package dev.torc.acceptance.failover;
 
-import dev.torc.app.cluster.MachineProblems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.acceptance.UpProcess;
+import dev.torc.app.cluster.MachineProblems;
 import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
@@ -66,12 +66,14 @@ class UpPasswordsTest {
         Path hidden = Files.move(tenant, home.resolve("hidden"));
         Files.writeString(home.resolve("secret"), "the-next-secret-of-the-machines");
         Files.writeString(home.resolve("password"), "next");
-        TestCluster.await("the proxy rejects the reload").until(() -> problems().contains("The proxy keeps its previous"));
+        TestCluster.await("the proxy rejects the reload")
+                .until(() -> problems().contains("The proxy keeps its previous"));
         assertThat(problems()).contains(tenant.toString(), "have yet to load");
         assertThat(opens(up.port, UpProcess.PASSWORD)).isTrue();
 
         Files.move(hidden, tenant);
-        TestCluster.await("the rotation is reported as done").until(() -> problems().isEmpty());
+        TestCluster.await("the rotation is reported as done")
+                .until(() -> problems().isEmpty());
         assertThat(opens(up.port + 1, oldAdmin)).isFalse();
         assertThat(opens(up.port, UpProcess.PASSWORD)).isFalse();
         assertThat(opens(up.port + 1, adminPassword())).isTrue();

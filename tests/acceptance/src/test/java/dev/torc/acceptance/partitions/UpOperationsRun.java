@@ -119,10 +119,16 @@ final class UpOperationsRun {
 
     private void adopt(String one, List<String> two) throws Exception {
         String redis = "redis-server %s & until redis-cli PING | grep PONG; do sleep 0.1; done; %s; wait";
-        machines.run(one, redis.formatted("--dir /var/lib/torc --appendonly yes", "redis-cli SAVE; sleep 0.1; redis-cli SET from aof; redis-cli SHUTDOWN NOSAVE"));
+        machines.run(
+                one,
+                redis.formatted(
+                        "--dir /var/lib/torc --appendonly yes",
+                        "redis-cli SAVE; sleep 0.1; redis-cli SET from aof; redis-cli SHUTDOWN NOSAVE"));
         operator.data.put("from", "aof");
-        String advice = machines.run(one, "! torc up --peers " + one + ".example --secret-file " + UpOperator.secretFile(one));
-        machines.run(one, redis.formatted(advice.replaceFirst("(?s).*plus: ([^\\n]*).*", "$1"), "redis-cli SHUTDOWN SAVE"));
+        String advice =
+                machines.run(one, "! torc up --peers " + one + ".example --secret-file " + UpOperator.secretFile(one));
+        machines.run(
+                one, redis.formatted(advice.replaceFirst("(?s).*plus: ([^\\n]*).*", "$1"), "redis-cli SHUTDOWN SAVE"));
         start(two);
         operator.start(one);
     }
@@ -204,7 +210,8 @@ final class UpOperationsRun {
         if (random.nextBoolean()) {
             operator.data.clear();
             operator.data.putAll(old);
-            operator.follow(one, operator.awaitStatus(List.of(one), null, status -> status.contains("Choose one")), one);
+            operator.follow(
+                    one, operator.awaitStatus(List.of(one), null, status -> status.contains("Choose one")), one);
             operator.awaitHealth(one, 200); // the choice needs no further decision
         } else {
             operator.settings.clear();
@@ -212,12 +219,19 @@ final class UpOperationsRun {
         }
     }
 
-    /** The only copy of the data is on a machine outside the peer list, which returns after a new cluster has formed. */
+    /**
+     * The only copy of the data is on a machine outside the peer list, which returns after a new cluster has formed.
+     */
     private void wipePeers(String one) throws Exception {
-        String unlisted = UpOperator.NAMES.stream().filter(name -> !peers.contains(name)).findFirst().orElseThrow();
+        String unlisted = UpOperator.NAMES.stream()
+                .filter(name -> !peers.contains(name))
+                .findFirst()
+                .orElseThrow();
         operator.wipe(unlisted);
         operator.start(unlisted);
-        hosts.await("the new node is a spare", () -> machines.run(one, "torc cluster nodes").contains("spare"));
+        hosts.await(
+                "the new node is a spare",
+                () -> machines.run(one, "torc cluster nodes").contains("spare"));
         machines.run(one, "torc cluster resize --shards 1 --replicas 3");
         operator.write(unlisted);
         machines.crash(unlisted);

@@ -42,7 +42,9 @@ class UpOperationsTest {
                         Action.ROTATE,
                         Action.WIPE_TWO,
                         Action.REPLACE_TWO),
-                Stream.of(Action.values()).filter(action -> !action.isFirst() && action != Action.WIPE_PEERS).toList()));
+                Stream.of(Action.values())
+                        .filter(action -> !action.isFirst() && action != Action.WIPE_PEERS)
+                        .toList()));
         Collections.shuffle(actions, new Random(SEED));
         actions.addFirst(SEED % 2 == 0 ? Action.ADOPT : Action.GROW);
         run(

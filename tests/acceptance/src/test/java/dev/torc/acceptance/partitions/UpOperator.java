@@ -106,7 +106,9 @@ final class UpOperator {
         boolean applies = true;
         for (String line : advice.lines().toList()) {
             if (line.contains("To keep the data of")) {
-                applies = line.contains(favorite + ".example") || line.contains(hosts.address(favorite) + ",") || (host.equals(favorite) && line.contains("this machine"));
+                applies = line.contains(favorite + ".example")
+                        || line.contains(hosts.address(favorite) + ",")
+                        || (host.equals(favorite) && line.contains("this machine"));
             }
             Matcher command = ON_MACHINE.matcher(line);
             if (applies && command.find()) {
