@@ -14,11 +14,13 @@ import dev.torc.terminal.Problem;
 import dev.torc.topology.Node;
 import dev.torc.topology.Request;
 import dev.torc.topology.Shard;
+import dev.torc.topology.Topology;
 import dev.torc.topology.operator.Draining;
 import dev.torc.topology.operator.Resizing;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
@@ -146,15 +148,25 @@ final class LocalView implements AutoCloseable {
             if (own == null || report.state(own) == NodeState.LOADING || report.state(own) == NodeState.ISOLATED) {
                 return false;
             }
-            Optional<Node> dead = report.nodes().stream()
-                    .filter(node -> report.state(node) == NodeState.DOWN
-                            && report.topology().shardOf(node.id()) != null)
+            List<Node> predecessors = report.nodes().stream()
+                    .filter(node -> report.state(node) == NodeState.DOWN)
                     .filter(node -> peers.predecessorsOf(self).stream().anyMatch(peer -> peer.runs(node)))
+                    .toList();
+            Optional<Node> dead = predecessors.stream()
+                    .filter(node -> report.topology().shardOf(node.id()) != null)
                     .findFirst();
             if (dead.isPresent() && report.idleSpares().contains(own)) {
                 observer()
                         .change(now -> new Resizing.Growth(
                                 Draining.replace(now.topology(), dead.get().id(), own.id())));
+            }
+            // The managers may have been first. Changes of users and settings wait for a node unless it is drained.
+            Topology topology = report.topology();
+            for (Node node : predecessors) {
+                boolean isReplaced = topology.shardOf(node.id()) == null || topology.isLeaving(node.id());
+                if (isReplaced && !topology.drained().contains(node.id())) {
+                    observer().change(now -> new Resizing.Growth(Draining.drain(now.topology(), node.id())));
+                }
             }
             return true;
         } catch (IOException | IllegalArgumentException _) {
