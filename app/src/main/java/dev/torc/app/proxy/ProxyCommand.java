@@ -141,12 +141,12 @@ public final class ProxyCommand extends TerminalCommand {
 
     /** Reads the configuration file and each {@code @FILE} again. If one has an error, nothing changes. */
     private synchronized void reload(ProxyServer proxy, @Nullable Path config) throws IOException {
-            ProxyOptions now = ProxyFile.read(config, arguments());
-            ProxySettings settings = now.settings();
-            Function<Consumer<Placement>, TopologySource> source = now.source(settings);
-            List<Object> next = now.backends();
-            proxy.reload(settings, next.equals(backends) ? null : source);
-            backends = next;
-            LOG.info("Configuration reloaded");
+        ProxyOptions now = ProxyFile.read(config, arguments());
+        ProxySettings settings = now.settings();
+        Function<Consumer<Placement>, TopologySource> source = now.source(settings);
+        List<Object> next = now.backends();
+        proxy.reload(settings, next.equals(backends) ? null : source);
+        backends = next;
+        LOG.info("Configuration reloaded");
     }
 }

@@ -109,7 +109,9 @@ final class Service implements Supervisor.Child {
     private void forward(Process process, ReloadRequests requests) {
         try {
             new Heartbeat(process, Heartbeat.INTERVAL)
-                    .follow(line -> forward(line, requests), () -> notices.log("The " + part + " is frozen, and will be restarted."));
+                    .follow(
+                            line -> forward(line, requests),
+                            () -> notices.log("The " + part + " is frozen, and will be restarted."));
         } catch (IOException e) {
             notices.log("The " + part + "'s log was cut off: " + e.getMessage());
         }
@@ -121,7 +123,8 @@ final class Service implements Supervisor.Child {
         }
         if (CLIENT_EVICTED.matcher(line).find() && System.nanoTime() - nextWarningNs >= 0) {
             nextWarningNs = System.nanoTime() + WARNING_INTERVAL_NS;
-            notices.log("Warning: the proxy is disconnecting clients whose requests or replies exceed its memory. Raise --memory, or set --proxy 'memory MB'.");
+            notices.log(
+                    "Warning: the proxy is disconnecting clients whose requests or replies exceed its memory. Raise --memory, or set --proxy 'memory MB'.");
         }
         lastLines.add(line);
         if (lastLines.size() > LINES_KEPT) {
