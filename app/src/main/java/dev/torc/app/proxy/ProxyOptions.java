@@ -9,6 +9,7 @@ import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.hotkeys.HotKeys;
 import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.sentinel.DiscoverySettings;
 import dev.torc.proxy.tenant.Tenant;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.AskedNodes;
@@ -296,6 +297,24 @@ final class ProxyOptions {
     private @Nullable String adminBind;
 
     @Option(
+            names = "--sentinel-port",
+            paramLabel = "N",
+            description = "port for Sentinel clients, with TLS if --tls-port is set; 0 disables it (default: 0)")
+    private int sentinelPort;
+
+    @Option(
+            names = "--sentinel-name",
+            paramLabel = "NAME",
+            description = "master name for Sentinel clients (default: ${DEFAULT-VALUE})")
+    private String sentinelName = DiscoverySettings.DEFAULT_NAME;
+
+    @Option(
+            names = "--own-node",
+            paramLabel = "HOST:PORT",
+            description = "this machine's node, if each node has a proxy; for Sentinel clients and /health/primary")
+    private @Nullable String ownNode;
+
+    @Option(
             names = "--memcached-port",
             paramLabel = "N",
             description = "port for memcached clients; 0 disables it (default: ${DEFAULT-VALUE})")
@@ -413,7 +432,18 @@ final class ProxyOptions {
                 isEncrypted() ? tlsToNodes() : null,
                 clients,
                 adminBind,
-                isolationTimeoutMs);
+                isolationTimeoutMs,
+                discovery());
+    }
+
+    private DiscoverySettings discovery() {
+        NodeAddress node;
+        try {
+            node = ownNode == null ? null : NodeAddress.parse(ownNode);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("--own-node " + ownNode + " (expected: HOST:PORT)", e);
+        }
+        return new DiscoverySettings(port == 0 && tlsPort == 0 ? 0 : sentinelPort, sentinelName, node);
     }
 
     /** Options win over the login in the address. */

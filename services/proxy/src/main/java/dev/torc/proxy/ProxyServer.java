@@ -6,6 +6,8 @@ import dev.torc.proxy.client.ProxyMetrics;
 import dev.torc.proxy.client.ProxyState;
 import dev.torc.proxy.link.LinkSettings;
 import dev.torc.proxy.link.LoopMemory;
+import dev.torc.proxy.sentinel.DiscoverySettings;
+import dev.torc.proxy.sentinel.Sentinel;
 import dev.torc.proxy.topology.AskedUsers;
 import dev.torc.proxy.topology.IsolationWatch;
 import dev.torc.proxy.topology.NodeLogin;
@@ -30,6 +32,7 @@ import dev.torc.transport.TransportConfig;
 import dev.torc.transport.Transports;
 import dev.torc.transport.tls.TlsClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,6 +64,7 @@ public final class ProxyServer implements AutoCloseable {
     private final @Nullable Listener encrypted;
     private volatile @Nullable Listener memcached;
     private final @Nullable AdminServer admin;
+    private volatile @Nullable Sentinel sentinel;
     private final AskedUsers users;
     private final IsolationWatch isolation;
     private volatile ProxySettings settings;
@@ -89,6 +93,7 @@ public final class ProxyServer implements AutoCloseable {
         plain = listen(settings.port(), false);
         encrypted = listen(settings.tlsPort(), true);
         memcached = listen(settings.memcachedPort(), false);
+        sentinel = openSentinel();
         Listener first = plain == null ? encrypted : plain;
         if (first != null) {
             state.process(new KeylessProcess(version, new Serving(transport, THREADS, pages, budget), first));
@@ -105,6 +110,9 @@ public final class ProxyServer implements AutoCloseable {
                         new ProxyMetrics(state, loops.values(), budget::used)::text,
                         this::isReady,
                         LOG);
+        if (admin != null) {
+            admin.serveHealth("primary", () -> isReady() && settings.discovery().isBesidePrimary(state.placement()));
+        }
         isolation = new IsolationWatch(users::login, state::placement, this::isolationTimeoutMs, state::isolated);
         isolation.start();
     }
@@ -143,17 +151,38 @@ public final class ProxyServer implements AutoCloseable {
         if (port == 0) {
             return null;
         }
-        Listener first = listen(addresses().getFirst(), Math.max(0, port), tls);
+        List<Listener> opened = new ArrayList<>(List.of(listen(addresses().getFirst(), Math.max(0, port), tls)));
         for (BindAddress address : addresses().stream().skip(1).toList()) {
             try {
-                listen(address, first.port(), tls);
-            } catch (AddressUnavailableException e) {
-                if (!address.optional()) {
+                opened.add(listen(address, opened.getFirst().port(), tls));
+            } catch (IOException e) {
+                if (!(e instanceof AddressUnavailableException && address.optional())) {
+                    opened.forEach(Listener::close);
                     throw e;
                 }
             }
         }
-        return first;
+        return opened.getFirst();
+    }
+
+    /** Returns null if the port is off or unavailable. A real Sentinel may still have it during a migration. */
+    private @Nullable Sentinel openSentinel() {
+        DiscoverySettings discovery = settings.discovery();
+        boolean tls = tlsPort() != 0;
+        try {
+            if (discovery.port() > 0 && discovery.port() == settings.adminPort()) {
+                throw new IOException("it is the admin port");
+            }
+            return listen(discovery.port(), tls) instanceof Listener listener
+                    ? new Sentinel(discovery, listener.port(), tls ? tlsPort() : port(), pages, this::isReady)
+                    : null;
+        } catch (IOException e) {
+            LOG.warn(
+                    "Port {} is unavailable, so Sentinel clients are not served. Free it and restart, or choose another --sentinel-port: {}",
+                    discovery.port(),
+                    e.getMessage());
+            return null;
+        }
     }
 
     private Listener listen(BindAddress address, int port, boolean tls) throws IOException {
@@ -167,6 +196,9 @@ public final class ProxyServer implements AutoCloseable {
     }
 
     private @Nullable ConnectionHandler open(Connection connection) {
+        if (sentinel instanceof Sentinel discovery && connection.localAddress().endsWith(":" + discovery.port())) {
+            return discovery.open(connection, settings.clients().clientsMax());
+        }
         ClientLoop clients = loops.get(connection.loop());
         int port = memcachedPort();
         boolean speaksMemcached = port != 0 && connection.localAddress().endsWith(":" + port);
@@ -180,6 +212,9 @@ public final class ProxyServer implements AutoCloseable {
     private void moveTo(Placement placement) {
         state.placement(placement);
         loops.forEach((loop, clients) -> loop.execute(() -> ProxyState.move(clients, placement)));
+        if (sentinel instanceof Sentinel discovery) {
+            discovery.moveTo(placement);
+        }
     }
 
     /** Whether clients can be served. Load balancers ask for it at {@code /health}. */
@@ -199,7 +234,7 @@ public final class ProxyServer implements AutoCloseable {
             throws IOException {
         if (!now.fits(settings)) {
             throw new IllegalArgumentException(
-                    "other ports, addresses, threads or hot-keys, or TLS for the first time, need a restart");
+                    "other ports, addresses, Sentinel names, threads or hot-keys, or TLS for the first time, need a restart");
         }
         NodeLogin login = login(now);
         if (topology.isKnown()) {
@@ -264,6 +299,11 @@ public final class ProxyServer implements AutoCloseable {
     /** Returns the port of {@code /metrics} and {@code /health}, or 0 if there is none. */
     public int adminPort() {
         return admin == null ? 0 : admin.port();
+    }
+
+    /** Returns the port for Sentinel clients, or 0 if there is none. */
+    public int sentinelPort() {
+        return sentinel instanceof Sentinel discovery ? discovery.port() : 0;
     }
 
     /** Returns how many clients are connected. */

@@ -1,6 +1,7 @@
 package dev.torc.proxy;
 
 import dev.torc.proxy.client.ClientSettings;
+import dev.torc.proxy.sentinel.DiscoverySettings;
 import dev.torc.transport.TlsConfig;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,8 @@ public record ProxySettings(
         @Nullable TlsConfig nodeTls,
         ClientSettings clients,
         @Nullable String adminBind,
-        long isolationTimeoutMs) {
+        long isolationTimeoutMs,
+        DiscoverySettings discovery) {
     public ProxySettings(
             String bind,
             int port,
@@ -45,7 +47,20 @@ public record ProxySettings(
             @Nullable TlsConfig tls,
             @Nullable TlsConfig nodeTls,
             ClientSettings clients) {
-        this(bind, port, tlsPort, memcachedPort, adminPort, loops, memoryBytes, tls, nodeTls, clients, null, 0);
+        this(
+                bind,
+                port,
+                tlsPort,
+                memcachedPort,
+                adminPort,
+                loops,
+                memoryBytes,
+                tls,
+                nodeTls,
+                clients,
+                null,
+                0,
+                DiscoverySettings.NONE);
     }
 
     boolean hasTls() {
@@ -60,6 +75,7 @@ public record ProxySettings(
                 && memcachedPort == running.memcachedPort
                 && adminPort == running.adminPort
                 && Objects.equals(adminBind, running.adminBind)
+                && discovery.equals(running.discovery)
                 && loops == running.loops
                 && clients.hotKeys() == running.clients.hotKeys()
                 && hasTls() == running.hasTls();

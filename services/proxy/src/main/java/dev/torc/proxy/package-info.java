@@ -12,6 +12,7 @@
  * client      a client's connection and its requests; its package-info.java shows the rooms
  * memcached   translates memcached's protocol for the nodes
  * merge       makes one reply from those of several nodes
+ * sentinel    tells Sentinel clients where the primary's machine is
  * hotkeys     answers GETs of the most read keys
  * tenant      who may log in, and their limits
  * resp        reads and writes RESP

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.peers.FakeServer;
 import dev.torc.proxy.client.ClientSettings;
+import dev.torc.proxy.sentinel.DiscoverySettings;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.IsolationWatch;
@@ -65,7 +66,20 @@ class IsolatedProxyTest {
                         .answer(words ->
                                 Collections.disjoint(words, List.of("jobs", "news", "torc:answered")) ? OK : "");
                 ProxyServer proxy = TestProxy.start(
-                        new ProxySettings("127.0.0.1", -1, 0, 0, -1, 2, 64 << 20, null, null, clients, null, 2_000),
+                        new ProxySettings(
+                                "127.0.0.1",
+                                -1,
+                                0,
+                                0,
+                                -1,
+                                2,
+                                64 << 20,
+                                null,
+                                null,
+                                clients,
+                                null,
+                                2_000,
+                                DiscoverySettings.NONE),
                         listener ->
                                 new RoutedSource(List.of(cluster(node, node)), List.of(), List.of(), null, listener));
                 TestClient subscriber = new TestClient(proxy.port());

@@ -574,6 +574,7 @@ class ArchitectureTest {
     private static LayeredArchitecture proxy() {
         return packages(
                         "proxy.client",
+                        "proxy.sentinel",
                         "proxy.memcached",
                         "proxy.merge",
                         "proxy.hotkeys",
@@ -585,6 +586,8 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("proxy.merge", "proxy.resp", "proxy.link", "proxy.topology")
                 .whereLayer("proxy.merge")
                 .mayOnlyAccessLayers("proxy.resp", "proxy.link")
+                .whereLayer("proxy.sentinel")
+                .mayOnlyAccessLayers("proxy.resp", "proxy.link", "proxy.topology")
                 .whereLayer("proxy.hotkeys")
                 .mayOnlyAccessLayers("proxy.resp", "proxy.link", "proxy.topology")
                 .whereLayer("proxy.tenant")

@@ -9,6 +9,7 @@ import dev.torc.proxy.ProxyServer;
 import dev.torc.proxy.ProxySettings;
 import dev.torc.proxy.client.ClientSettings;
 import dev.torc.proxy.link.LinkSettings;
+import dev.torc.proxy.sentinel.DiscoverySettings;
 import dev.torc.proxy.tenant.Tenants;
 import dev.torc.proxy.topology.WatchedManagers;
 import java.io.IOException;
@@ -35,7 +36,20 @@ class ProxyScriptsTest {
         try (TestCluster cluster = new TestCluster(home, 1, false);
                 ProxyServer proxy = new ProxyServer(
                         "test",
-                        new ProxySettings(TestCluster.HOST, -1, 0, 0, 0, 1, 64 << 20, null, null, clients, null, -1),
+                        new ProxySettings(
+                                TestCluster.HOST,
+                                -1,
+                                0,
+                                0,
+                                0,
+                                1,
+                                64 << 20,
+                                null,
+                                null,
+                                clients,
+                                null,
+                                -1,
+                                DiscoverySettings.NONE),
                         listener -> new WatchedManagers(
                                 CoordinationSettings.open(cluster.managerServers(), "torc"), false, null, listener));
                 RespConnection author = connect(proxy);

@@ -1,0 +1,128 @@
+package dev.torc.proxy.sentinel;
+
+import dev.torc.memory.PageHeap;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.request.RequestParser;
+import dev.torc.protocol.request.Requests;
+import dev.torc.proxy.link.LoopMemory;
+import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.sentinel.Group.Address;
+import dev.torc.proxy.topology.NodeAddress;
+import dev.torc.proxy.topology.Placement;
+import dev.torc.proxy.topology.Shard;
+import dev.torc.server.session.NetworkMemory;
+import dev.torc.transport.Connection;
+import dev.torc.transport.ConnectionHandler;
+import dev.torc.transport.EventLoop;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A proxy's Sentinel port, served by the proxy's event loops. Thread-safe. */
+public final class Sentinel {
+    /** Anonymous clients have their own budget, so that they cannot take the applications' memory. */
+    private static final long MEMORY_BYTES = 16 << 20;
+
+    /** The buffers that the connections of one event loop share. */
+    record Buffers(LoopMemory memory, Requests requests, RequestParser parser) {}
+
+    private final DiscoverySettings settings;
+    private final int port;
+    private final int clientPort;
+    private final PageHeap pages;
+    private final BooleanSupplier isReady;
+    private final NetworkMemory.Budget budget = new NetworkMemory.Budget(MEMORY_BYTES);
+    private final Map<EventLoop, Buffers> buffers = new ConcurrentHashMap<>();
+    private final Set<SentinelClient> clients = ConcurrentHashMap.newKeySet();
+    private final AtomicLong ids = new AtomicLong();
+    private volatile @Nullable Group machines;
+
+    /**
+     * @param port the Sentinel port in use
+     * @param clientPort this proxy's port for applications
+     */
+    public Sentinel(DiscoverySettings settings, int port, int clientPort, PageHeap pages, BooleanSupplier isReady) {
+        this.settings = settings;
+        this.port = port;
+        this.clientPort = clientPort;
+        this.pages = pages;
+        this.isReady = isReady;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    /** Serves an accepted connection, on its loop. Returns null if there are too many. */
+    public @Nullable ConnectionHandler open(Connection connection, int clientsMax) {
+        if (clients.size() >= clientsMax) {
+            connection.farewell(Answer.error(Errors.MAX_CLIENTS));
+            return null;
+        }
+        Buffers shared = buffers.computeIfAbsent(connection.loop(), _ -> {
+            Requests requests = new Requests(1);
+            return new Buffers(new LoopMemory(pages, budget), requests, new RequestParser(requests));
+        });
+        SentinelClient client = new SentinelClient(this, connection, shared, ids.incrementAndGet());
+        clients.add(client);
+        return client;
+    }
+
+    void closed(SentinelClient client) {
+        clients.remove(client);
+    }
+
+    /** Takes a new topology, and publishes {@code +switch-master} if the first shard has another primary. */
+    public synchronized void moveTo(Placement placement) {
+        if (!(settings.ownNode() instanceof NodeAddress own)
+                || placement.shards().isEmpty()) {
+            return;
+        }
+        Shard shard = Objects.requireNonNullElse(
+                placement.channelShard(), placement.shards().getFirst());
+        Address master = shifted(shard.primary(), clientPort - own.port());
+        Group before = machines;
+        machines = new Group(
+                settings.name(),
+                master,
+                shard.replicas().stream()
+                        .map(node -> shifted(node, clientPort - own.port()))
+                        .toList(),
+                Stream.concat(Stream.of(shard.primary()), shard.replicas().stream())
+                        .filter(node -> !node.equals(own))
+                        .map(node -> shifted(node, port - own.port()))
+                        .toList());
+        if (before != null && !before.master().equals(master)) {
+            String text = "%s %s %s %s %s"
+                    .formatted(
+                            settings.name(),
+                            before.master().host(),
+                            before.master().port(),
+                            master.host(),
+                            master.port());
+            clients.forEach(client -> client.publish("+switch-master", text));
+        }
+    }
+
+    private static Address shifted(NodeAddress node, int distance) {
+        return new Address(node.host(), node.port() + distance);
+    }
+
+    /** Returns null if this proxy's view may be outdated. */
+    @Nullable Group group(Connection asking) {
+        if (!isReady.getAsBoolean()) {
+            return null;
+        }
+        if (settings.ownNode() != null) {
+            return machines;
+        }
+        String host = asking.localAddress().replaceAll("^\\[|]?:\\d+$", "");
+        return new Group(settings.name(), new Address(host, clientPort), List.of(), List.of());
+    }
+}

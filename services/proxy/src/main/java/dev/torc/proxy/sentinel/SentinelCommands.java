@@ -1,0 +1,134 @@
+package dev.torc.proxy.sentinel;
+
+import dev.torc.commands.call.spec.RedisVersion;
+import dev.torc.protocol.reply.Errors;
+import dev.torc.protocol.text.Glob;
+import dev.torc.proxy.resp.Answer;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The commands of one Sentinel client. Credentials are accepted unchecked: they would unlock nothing, and a check would
+ * let anyone test passwords.
+ */
+final class SentinelCommands {
+    /** Bounds a client's heap. Libraries subscribe to a few short names. */
+    private static final int SUBSCRIBED_BYTES_MAX = 1024;
+
+    private static final int SUBSCRIPTION_OVERHEAD_BYTES = 48;
+
+    private final long id;
+    private final Set<String> channels = new LinkedHashSet<>();
+    private final Set<String> patterns = new LinkedHashSet<>();
+    private boolean resp3;
+
+    SentinelCommands(long id) {
+        this.id = id;
+    }
+
+    byte[] run(List<String> words, Group group) {
+        String name = words.getFirst().toLowerCase(Locale.ROOT);
+        List<String> arguments = words.subList(1, words.size());
+        if (arguments.isEmpty()
+                && Set.of("auth", "client", "sentinel", "subscribe", "psubscribe")
+                        .contains(name)) {
+            return Answer.error("ERR wrong number of arguments for '" + name + "' command");
+        }
+        Answer out = new Answer(resp3);
+        return switch (name) {
+            case "sentinel" -> group.answer(words, out);
+            case "subscribe", "psubscribe" ->
+                hasRoomFor(arguments)
+                        ? change(name, arguments, true)
+                        : Answer.error("ERR too many subscriptions; only +switch-master is published");
+            case "unsubscribe", "punsubscribe" -> change(name, arguments, false);
+            case "ping" -> ping(arguments, out);
+            case "hello" -> hello(arguments);
+            case "auth", "quit" -> Answer.OK;
+            case "role" ->
+                out.array(2).bulk("sentinel").array(1).bulk(group.name()).bytes();
+            case "info" -> out.verbatim(group.info()).bytes();
+            case "client" ->
+                switch (arguments.getFirst().toLowerCase(Locale.ROOT)) {
+                    case "setname", "setinfo" -> Answer.OK;
+                    case "id" -> out.integer(id).bytes();
+                    default -> Answer.error("ERR unknown subcommand '" + arguments.getFirst() + "'");
+                };
+            default ->
+                Answer.error(
+                        "ERR unknown command '" + words.getFirst() + "'. This port serves only Sentinel discovery");
+        };
+    }
+
+    private byte[] ping(List<String> arguments, Answer out) {
+        if (!resp3 && subscriptions() > 0) {
+            return out.array(2)
+                    .bulk("pong")
+                    .bulk(arguments.isEmpty() ? "" : arguments.getFirst())
+                    .bytes();
+        }
+        return arguments.isEmpty()
+                ? Answer.PONG
+                : out.bulk(arguments.getFirst()).bytes();
+    }
+
+    private byte[] hello(List<String> arguments) {
+        if (!arguments.isEmpty()) {
+            if (!Set.of("2", "3").contains(arguments.getFirst())) {
+                return Answer.error(Errors.NO_PROTOCOL);
+            }
+            resp3 = arguments.getFirst().equals("3");
+        }
+        Answer out = new Answer(resp3).map(6);
+        out.bulk("server").bulk("redis").bulk("version").bulk(RedisVersion.TEXT);
+        out.bulk("proto").integer(resp3 ? 3 : 2).bulk("id").integer(id);
+        return out.bulk("mode").bulk("sentinel").bulk("modules").array(0).bytes();
+    }
+
+    private int subscriptions() {
+        return channels.size() + patterns.size();
+    }
+
+    private boolean hasRoomFor(List<String> names) {
+        return Stream.of(channels, patterns, names)
+                        .flatMap(Collection::stream)
+                        .mapToInt(name -> SUBSCRIPTION_OVERHEAD_BYTES + name.length())
+                        .sum()
+                <= SUBSCRIBED_BYTES_MAX;
+    }
+
+    private byte[] change(String command, List<String> names, boolean subscribes) {
+        Set<String> held = command.startsWith("p") ? patterns : channels;
+        Answer out = new Answer(resp3);
+        if (names.isEmpty() && held.isEmpty()) {
+            out.push(3).bulk(command).nullValue().integer(subscriptions());
+        }
+        for (String name : names.isEmpty() ? List.copyOf(held) : names) {
+            if (subscribes) {
+                held.add(name);
+            } else {
+                held.remove(name);
+            }
+            out.push(3).bulk(command).bulk(name).integer(subscriptions());
+        }
+        return out.bytes();
+    }
+
+    /** Returns a message once for each matching subscription. */
+    byte[] message(String channel, String text) {
+        Answer out = new Answer(resp3);
+        if (channels.contains(channel)) {
+            out.push(3).bulk("message").bulk(channel).bulk(text);
+        }
+        for (String pattern : patterns) {
+            if (Glob.matches(pattern, channel, false)) {
+                out.push(4).bulk("pmessage").bulk(pattern).bulk(channel).bulk(text);
+            }
+        }
+        return out.bytes();
+    }
+}
