@@ -1,8 +1,8 @@
 package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.cluster.ClusterCursor;
+import dev.torc.commands.feature.hosting.ScanCursor;
 import dev.torc.protocol.reply.Errors;
-import dev.torc.proxy.merge.ScanCursor;
 import dev.torc.proxy.merge.ScanPage;
 import dev.torc.proxy.resp.CommandWords;
 import dev.torc.proxy.resp.Encoder;

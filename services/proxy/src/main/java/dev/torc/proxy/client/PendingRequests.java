@@ -2,7 +2,7 @@ package dev.torc.proxy.client;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import java.util.Objects;
 
 /** The requests that a client's session has not answered, kept so that another session can run them. */

@@ -2,9 +2,9 @@ package dev.torc.proxy.client;
 
 import dev.torc.commands.feature.shield.ProxyReads;
 import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.client.ClientRequest.State;
 import dev.torc.proxy.hotkeys.Freshness;
-import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.merge.Merge;

@@ -3,7 +3,7 @@ package dev.torc.proxy.client;
 import dev.torc.protocol.client.MalformedReplyException;
 import dev.torc.protocol.client.ReplyScanner;
 import dev.torc.protocol.reply.BufferPool;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.link.LinkTable;
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,7 @@ import dev.torc.protocol.client.MalformedReplyException;
 import dev.torc.protocol.client.MemcachedScanner;
 import dev.torc.protocol.client.ReplyEnds;
 import dev.torc.protocol.client.ReplyScanner;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.link.Request.Fate;
 import dev.torc.proxy.topology.NodeAddress;
 import dev.torc.transport.Connection;

@@ -2,8 +2,8 @@ package dev.torc.proxy.memcached;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.memcached.Verb;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.protocol.reply.MemcachedErrors;
-import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.merge.Merge;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.Resp;

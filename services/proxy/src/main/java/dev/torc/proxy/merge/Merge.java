@@ -1,6 +1,6 @@
 package dev.torc.proxy.merge;
 
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 
 /**
  * Merges the replies to a command's parts, which went to several nodes, into one. They are added in the order in which

@@ -9,7 +9,7 @@ import static dev.torc.proxy.resp.Resp.writeLine;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.resp.Answer;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

@@ -2,7 +2,7 @@ package dev.torc.proxy.merge;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.InfoReply;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.resp.Answer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

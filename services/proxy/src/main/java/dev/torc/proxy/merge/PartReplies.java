@@ -2,7 +2,7 @@ package dev.torc.proxy.merge;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.resp.Answer;
 
 /** Collects the replies to all parts of a command, one behind the other. */

@@ -6,7 +6,7 @@ import static dev.torc.proxy.resp.Resp.number;
 import static dev.torc.proxy.resp.Resp.writeLine;
 
 import dev.torc.commands.call.spec.CommandSpec;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.Resp;
 import java.util.LinkedHashSet;

@@ -1,8 +1,9 @@
 package dev.torc.proxy.merge;
 
 import dev.torc.commands.feature.cluster.ClusterCursor;
+import dev.torc.commands.feature.hosting.ScanCursor;
 import dev.torc.memory.Memory;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.proxy.resp.Resp;
 import dev.torc.store.KeyspaceWalks;

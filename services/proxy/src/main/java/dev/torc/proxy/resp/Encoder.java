@@ -2,7 +2,7 @@ package dev.torc.proxy.resp;
 
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.proxy.link.NodeLink;
 import dev.torc.proxy.link.Request;
 import java.nio.charset.StandardCharsets;

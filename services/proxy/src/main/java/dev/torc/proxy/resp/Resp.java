@@ -3,7 +3,7 @@ package dev.torc.proxy.resp;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.client.MalformedReplyException;
 import dev.torc.protocol.client.ReplyScanner;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.torc.proxy.sentinel;
 
 import dev.torc.memory.Memory;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
-import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.resp.Answer;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.memory.NativeBuffer;
 import dev.torc.memory.PageHeap;
-import dev.torc.proxy.link.Bytes;
+import dev.torc.protocol.reply.Bytes;
 import dev.torc.server.session.NetworkMemory;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package dev.torc.proxy.merge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.commands.feature.hosting.ScanCursor;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,6 +1,7 @@
 package dev.torc.protocol.reply;
 
 import dev.torc.memory.Memory;
+import dev.torc.memory.NativeBuffer;
 
 /**
  * A queue of bytes outside the Java heap, written at the end and read at the beginning. An empty queue owns no memory.
@@ -54,6 +55,23 @@ public final class Bytes {
         Memory.copy(from, 0, address + end, from.length);
         end += from.length;
         return true;
+    }
+
+    /** Inserts bytes before the first. Returns false if there is no memory for them. */
+    public boolean prepend(long from, int length) {
+        if (length == 0 || !reserve(length)) {
+            return length == 0;
+        }
+        Memory.copy(first(), first() + length, length());
+        Memory.copy(from, first(), length);
+        end += length;
+        return true;
+    }
+
+    public boolean prepend(byte[] from) {
+        try (NativeBuffer copy = NativeBuffer.copyOf(from)) {
+            return prepend(copy.address(), from.length);
+        }
     }
 
     /** Makes room for {@code length} bytes at {@link #room}. Returns false if there is no memory for them. */
