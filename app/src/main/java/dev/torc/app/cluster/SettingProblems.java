@@ -4,6 +4,7 @@ import dev.torc.manager.ClusterReport;
 import dev.torc.nodes.NodeAccess;
 import dev.torc.settings.ClusterScope;
 import dev.torc.settings.Settings;
+import dev.torc.settings.ShardLimit;
 import dev.torc.terminal.Json;
 import dev.torc.terminal.Quantity;
 import dev.torc.terminal.VisibleText;
@@ -42,7 +43,11 @@ final class SettingProblems {
             List<NodeSettings> members = nodes.stream()
                     .filter(each -> shard.members().contains(each.node().id()))
                     .toList();
-            members.forEach(member -> check(shard, member));
+            long shardBytes = members.stream()
+                    .filter(each -> each.node().id().equals(shard.primary()))
+                    .mapToLong(NodeSettings::usedBytes)
+                    .sum();
+            members.forEach(member -> check(shard, member, shardBytes));
             findBottleneck(shard, members);
             names.forEach(name -> compare(shard, members, name));
         }
@@ -64,7 +69,7 @@ final class SettingProblems {
         return Map.of();
     }
 
-    private void check(Shard shard, NodeSettings member) {
+    private void check(Shard shard, NodeSettings member, long shardBytes) {
         String address = member.node().address();
         if (member.clusterWide() == null && !clusterWide.isEmpty()) {
             problems.add(new Problem(
@@ -80,11 +85,20 @@ final class SettingProblems {
                     "TOO_SMALL",
                     shard.id(),
                     NodeSettings.MAXMEMORY,
-                    address + " is too small, and may run out of memory: it has room for "
+                    address + " is too small, and may stop replicating or run out of memory: it has room for "
                             + Quantity.written((double) member.capacityBytes()) + " of data, but the shard may hold "
                             + Quantity.written((double) member.limitBytes()) + ".",
                     "Give it more memory, or shrink every shard, which evicts the excess: "
                             + command(NodeSettings.MAXMEMORY, (member.capacityBytes() >> 20) + "mb")));
+        } else if (!ShardLimit.fits(shardBytes, member.capacityBytes())
+                && !ShardLimit.fits(shardBytes, Math.max(1, member.usedBytes()))) {
+            problems.add(new Problem(
+                    "TOO_SMALL",
+                    shard.id(),
+                    NodeSettings.MAXMEMORY,
+                    address + " is too small: it has room for " + Quantity.written((double) member.capacityBytes())
+                            + " of data, but the shard holds " + Quantity.written((double) shardBytes) + ".",
+                    "Give it more memory, or delete keys."));
         }
     }
 

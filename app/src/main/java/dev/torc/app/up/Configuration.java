@@ -18,6 +18,8 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
     /** Finds a {@code --proxy} option that replaces the applications' password. */
     private static final Pattern OWN_PASSWORD = Pattern.compile("^[\\s-]*(tenant[\\s=]+default\\s*,.*)?password-file");
 
+    private static final int SENTINEL_DISTANCE = 20_000;
+
     String managerPassword() {
         return credentials.secret().managerPassword(generation);
     }
@@ -55,6 +57,10 @@ record Configuration(UpOptions options, UpDirectory directory, Credentials crede
                 "--node-password-file=" + directory.adminPassword(),
                 "--memory=" + (new MemoryPlan(options).proxyBytes() >> 20),
                 "--multi-slot"));
+        words.add("--own-node=" + self.at(self.nodePort()));
+        if (self.port() + SENTINEL_DISTANCE <= 65_535) {
+            words.add("--sentinel-port=" + (self.port() + SENTINEL_DISTANCE));
+        }
         if (options.proxyOptions.stream().noneMatch(OWN_PASSWORD.asPredicate())) {
             words.addAll(
                     List.of("--extra-passwords-file=" + credentials.acceptedPasswordsFile(), "--follow-default-user"));

@@ -48,6 +48,9 @@ final class HealthPort implements AutoCloseable {
                     LoggerFactory.getLogger(HealthPort.class));
             server.serveHealth(
                     "warm", () -> isReady() && fetch(Part.NODE, "/health/warm").isPresent());
+            server.serveHealth(
+                    "primary",
+                    () -> admitsClients && fetch(Part.PROXY, "/health/primary").isPresent());
         } catch (IOException e) {
             if (options.adminPort != null) {
                 throw e;

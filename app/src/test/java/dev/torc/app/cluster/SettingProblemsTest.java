@@ -46,6 +46,13 @@ class SettingProblemsTest {
     }
 
     @Test
+    void aNodeStaysTooSmallIfALowerLimitEvictsNothing() {
+        NodeSettings stopped = new NodeSettings(B, Map.of("maxmemory", "419430400"), Map.of(), 400 << 20, 0);
+
+        assertThat(status(holding900Mb(A, 400, 1000), stopped)).contains("b:6379 is too small", "delete keys");
+    }
+
+    @Test
     void eachDifferenceHasARemedyThatWorks() {
         assertThat(status(
                         new NodeSettings(

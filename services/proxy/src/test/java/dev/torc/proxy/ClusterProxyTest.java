@@ -124,6 +124,7 @@ class ClusterProxyTest {
         assertThat(client.say("MSETNX a 1 b 2")).startsWith("-CROSSSLOT");
         assertThat(client.say("MSETNX {a}1 1 {a}2 2")).isEqualTo(":1 ");
         assertThat(client.say("SHUTDOWN")).startsWith("-ERR 'shutdown' is not served by the proxy");
+        assertThat(client.say("CONFIG SET maxmemory 1gb")).contains("torc cluster config set");
         assertThat(client.say("TORC FEED")).startsWith("-ERR 'torc feed' is not served by the proxy");
     }
 

@@ -257,7 +257,7 @@ class Session implements ConnectionHandler, ClientConnection {
         long until = Math.max(Math.max(seen, copied), wroteUnsafe ? after : Long.MIN_VALUE);
         if (until > Long.MIN_VALUE && !broken) {
             heldUntil = until;
-            heldSinceNs = context.loop.turnStartNs();
+            heldSinceNs = context.server.nanoTime(); // the turn may have begun before a long script
             held = true;
             context.held.add(this, copied > Long.MIN_VALUE);
         }

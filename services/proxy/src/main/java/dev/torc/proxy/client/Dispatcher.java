@@ -206,7 +206,8 @@ final class Dispatcher {
                     client.state().debugsNextScript = !words.is(2, "no"); // redis-cli --ldb ignores the error
                 }
                 yield client.refuse("ERR '" + spec.fullName().replace('|', ' ')
-                        + "' is not served by the proxy; send it directly to a node");
+                        + "' is not served by the proxy; send it directly to a node"
+                        + (spec.fullName().equals("config|set") ? ", or use 'torc cluster config set' for all" : ""));
             }
         };
     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.torc.acceptance.UpProcess;
 import dev.torc.peers.Large;
+import dev.torc.peers.Nightly;
 import dev.torc.peers.RedisServer;
 import dev.torc.peers.RespConnection;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -72,6 +74,21 @@ class UpApplicationsTest {
                     .isInstanceOf(KeeperException.SessionClosedRequireAuthException.class);
         } finally {
             stranger.close();
+        }
+    }
+
+    @Test
+    void loadBalancersFindThePrimary() throws IOException {
+        URI page = URI.create("http://" + TestCluster.HOST + ":" + up.adminPort + "/health/primary");
+        assertThat(page.toURL().openStream()).hasContent("primary");
+    }
+
+    /** The port cannot be reserved, because outgoing connections use the same range. */
+    @Nightly
+    @Test
+    void sentinelClientsFindThePrimary() throws IOException {
+        try (RespConnection sentinel = new RespConnection(TestCluster.HOST, up.port + 20_000, 60_000)) {
+            assertThat(sentinel.call("INFO").text()).contains("mymaster,status=ok,address=127.0.0.1:" + up.port);
         }
     }
 }
