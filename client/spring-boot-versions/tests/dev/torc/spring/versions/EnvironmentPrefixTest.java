@@ -2,7 +2,9 @@ package dev.torc.spring.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.testing.TestServer;
 import dev.torc.testing.WithTorc;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,10 +42,23 @@ class EnvironmentPrefixTest {
             return new StandardEnvironment() {
                 @Override
                 public Map<String, Object> getSystemEnvironment() {
-                    return Map.of("SHOP_SPRING_DATA_REDIS_SENTINEL_MASTER", "production", "SHOP_OWNER", "ann");
+                    return Map.of(
+                            "SHOP_SPRING_DATA_REDIS_SENTINEL_MASTER", "production",
+                            "SHOP_SPRING_DATA_REDIS_PASSWORD", "production",
+                            "SHOP_OWNER", "ann");
                 }
             };
         }
+    }
+
+    @Test
+    void placeholdersForVariablesNameTheTestServer(@Autowired Environment environment, @Autowired TestServer server) {
+        assertThat(List.of(
+                        "${TORC_URIS}",
+                        "redis://${SPRING_DATA_REDIS_HOST}:${SPRING_DATA_REDIS_PORT:6379}",
+                        "${SHOP_SPRING_DATA_REDIS_URL}${SHOP_SPRING_DATA_REDIS_PASSWORD}"))
+                .map(environment::resolvePlaceholders)
+                .containsOnly(server.uri());
     }
 
     @Test

@@ -2,9 +2,12 @@ package dev.torc.spring.versions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.torc.testing.TestServer;
 import dev.torc.testing.WithTorc;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -16,14 +19,22 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 @SpringBootTest(properties = {"spring.data.redis.password=production", "spring.main.lazy-initialization=true"})
 @WithTorc({"--requirepass", "open s@same"})
 class PasswordTest {
+    private static final Set<TestServer> SERVERS = new HashSet<>();
+
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Application {}
 
-    @Test
+    @RepeatedTest(2)
     void clientsGetTheTestServersPassword(
-            @Autowired StringRedisTemplate redis, @Value("${spring.data.redis.password}") String password) {
+            @Autowired TestServer server,
+            @Autowired StringRedisTemplate redis,
+            @Value("${spring.data.redis.password}") String password) {
         assertThat(password).isEqualTo("open s@same");
         assertThat(redis.opsForValue().increment("visits")).isOne();
+        server.empty();
+        assertThat(redis.opsForValue().increment("visits")).isOne();
+        SERVERS.add(server);
+        assertThat(SERVERS).hasSize(1);
     }
 }

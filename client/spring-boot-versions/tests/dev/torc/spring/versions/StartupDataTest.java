@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
@@ -25,10 +27,13 @@ class StartupDataTest {
         }
 
         @Bean
-        StringRedisTemplate seeded(LettuceConnectionFactory connections) {
-            StringRedisTemplate redis = new StringRedisTemplate(connections);
-            redis.opsForValue().increment("stock", 10);
-            return redis;
+        StringRedisTemplate redis(LettuceConnectionFactory connections) {
+            return new StringRedisTemplate(connections);
+        }
+
+        @EventListener
+        void seed(ContextRefreshedEvent last) {
+            last.getApplicationContext().getBean(StringRedisTemplate.class).opsForValue().increment("stock", 10);
         }
     }
 

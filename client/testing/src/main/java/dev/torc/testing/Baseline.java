@@ -2,7 +2,6 @@ package dev.torc.testing;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,31 +11,35 @@ import org.jspecify.annotations.Nullable;
  */
 final class Baseline {
     /** Administrative commands that only read, or that cluster nodes send to each other. */
-    private static final String HARMLESS = ".*\\|(get|list|len)|role|replconf|torc\\|.*";
+    private static final String HARMLESS = ".*\\|(get|list|len)|role|replconf|torc\\|(?!config).*";
 
     /** Other INFO lines that must not change. Functions survive FLUSHALL, but their commands are not administrative. */
     private static final String WATCHED = "(run_id|role|cmdstat_function\\|(load|restore|delete|flush)):.*";
 
-    private final int[] ports;
+    private final List<Resp> servers;
     private @Nullable List<String> expected;
+    private boolean keepsScripts;
 
-    Baseline(int... ports) {
-        this.ports = ports;
+    Baseline(List<Resp> servers) {
+        this.servers = servers;
     }
 
-    /** Empties the servers, or returns false if they must be replaced. The first call records the baseline. */
+    /** Empties the servers, or returns false if they must be replaced. Records the baseline if there is none. */
     synchronized boolean restore() {
         try {
             List<String> found = fingerprint();
-            boolean isShielded = !Resp.require(ports[0], "SHIELD LIST").isEmpty(); // the shield remembers flushed keys
-            if (expected != null && (isShielded || !expected.equals(found))) {
+            if (expected == null) {
+                keepsScripts = !servers.get(0).require("INFO memory").contains("number_of_cached_scripts:0");
+            } else if (isShielded() || !expected.equals(found)) {
                 return false;
             }
             expected = found;
-            for (int port : ports) {
-                Resp.require(port, "SCRIPT FLUSH");
-                if (Resp.require(port, "INFO replication").contains("role:master")) {
-                    Resp.require(port, "FLUSHALL");
+            for (Resp server : servers) {
+                if (!keepsScripts) {
+                    server.require("SCRIPT FLUSH");
+                }
+                if (server.require("INFO replication").contains("role:master")) {
+                    server.require("FLUSHALL");
                 }
             }
             return true;
@@ -45,44 +48,50 @@ final class Baseline {
         }
     }
 
-    /**
-     * Like {@link #restore}, but the first call keeps what an application has stored while it started. A flush would
-     * lose that, so such servers are replaced after each test.
-     */
-    synchronized boolean restoreAfterStartup() {
-        if (expected != null) {
-            return restore();
-        }
-        expected = List.of();
-        if (Arrays.stream(ports).allMatch(Baseline::isEmpty)) {
-            renew();
-        }
-        return true;
-    }
-
-    private static boolean isEmpty(int port) {
+    /** Returns whether a flush would recreate the servers' current data. */
+    boolean isEmpty() {
         try {
-            return !Resp.require(port, "INFO keyspace").contains("keys=")
-                    && Resp.require(port, "FT._LIST").isEmpty();
+            for (Resp server : servers) {
+                if (server.require("INFO keyspace").contains("keys=")
+                        || !server.require("FT._LIST").isEmpty()) {
+                    return false;
+                }
+            }
+            return !isShielded();
         } catch (IOException e) {
-            return false; // it may need a password
+            return false;
         }
     }
 
-    /** Accepts the servers' current state as the baseline. */
-    synchronized void renew() {
+    /** The shield remembers flushed keys. */
+    private boolean isShielded() throws IOException {
+        return !servers.get(0).require("SHIELD LIST").isEmpty();
+    }
+
+    synchronized void keepScripts() {
+        keepsScripts = true;
+    }
+
+    synchronized void forget() {
+        expected = null;
+    }
+
+    /** Accepts the servers' current state as the baseline, and returns whether it could be read. */
+    synchronized boolean renew() {
         try {
             expected = fingerprint();
+            return true;
         } catch (IOException e) {
             expected = List.of(); // matches no server
+            return false;
         }
     }
 
     private List<String> fingerprint() throws IOException {
-        List<String> admin = Resp.require(ports[0], "ACL CAT admin").lines().toList();
+        List<String> admin = servers.get(0).require("ACL CAT admin").lines().toList();
         List<String> lines = new ArrayList<>();
-        for (int port : ports) {
-            String info = Resp.require(port, "INFO server replication commandstats");
+        for (Resp server : servers) {
+            String info = server.require("INFO server replication commandstats");
             for (String line : info.split("\r\n", -1)) {
                 String command = line.replaceAll("^cmdstat_|:.*", "");
                 if (line.matches(WATCHED) || admin.contains(command) && !command.matches(HARMLESS)) {

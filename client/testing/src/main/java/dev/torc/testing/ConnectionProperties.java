@@ -1,23 +1,28 @@
 package dev.torc.testing;
 
 import java.lang.reflect.Method;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.config.PlaceholderConfigurerSupport;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Replaces an application's connection properties. Overriding them is not enough, because the mere presence of one such
@@ -40,10 +45,17 @@ final class ConnectionProperties implements InstantiationAwareBeanPostProcessor 
             Map.of("username", "", "password", "", "database", "0", "ssl", "false", "ssl.enabled", "false");
 
     private final ConfigurableEnvironment environment;
-    private final Map<String, Object> values = new HashMap<>();
+    private final Map<String, Object> values = new ConcurrentHashMap<>();
+    private final String variablePrefix;
 
-    ConnectionProperties(ConfigurableEnvironment environment, boolean cluster, String password, String... uris) {
+    ConnectionProperties(ConfigurableEnvironment environment, boolean cluster, List<Resp> servers) {
         this.environment = environment;
+        PropertySource<?> variables = environment.getPropertySources().get("systemEnvironment");
+        variablePrefix = variables == null ? "" : Objects.toString(prefixOf(variables), "");
+        String[] uris = servers.stream()
+                .map(server -> "redis://127.0.0.1:" + server.port())
+                .toArray(String[]::new);
+        String password = servers.get(0).password();
         String encoded = URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20");
         String login = password.isEmpty() ? "//" : "//default:" + encoded + "@";
         values.put("torc.uris", String.join(",", uris).replace("//", login));
@@ -53,14 +65,65 @@ final class ConnectionProperties implements InstantiationAwareBeanPostProcessor 
                 values.put(prefix + "password", password);
             }
             values.put(prefix + "host", "127.0.0.1");
-            values.put(prefix + "port", URI.create(uris[0]).getPort());
+            values.put(prefix + "port", servers.get(0).port());
             if (cluster) {
                 values.put(prefix + "cluster.nodes", String.join(",", uris).replace("redis://", ""));
                 values.computeIfAbsent(prefix + "cluster.max-redirects", environment::getProperty);
             }
         }
-        environment.getPropertySources().addFirst(new MapPropertySource(SOURCE, values));
+        addNeutralValues(environment::containsProperty); // keeps those of a parent context
+        environment.getPropertySources().addFirst(new MapPropertySource(SOURCE, values) {
+            @Override
+            public @Nullable Object getProperty(String name) {
+                return valueOf(name);
+            }
+        });
         hideOthers();
+    }
+
+    /** Returns the test's value for any spelling of a property, such as {@code SPRING_DATA_REDIS_PORT}. */
+    @Nullable String valueOf(String name) {
+        String wanted = withoutSeparators(name);
+        for (Map.Entry<String, Object> value : values.entrySet()) {
+            if (wanted.equalsIgnoreCase(withoutSeparators(value.getKey()))
+                    || wanted.equalsIgnoreCase(withoutSeparators(variablePrefix + value.getKey()))) {
+                return value.getValue().toString();
+            }
+        }
+        return null;
+    }
+
+    private static String withoutSeparators(String name) {
+        return StringUtils.deleteAny(name, "._-");
+    }
+
+    private void addNeutralValues(Predicate<String> isSet) {
+        NEUTRAL.forEach((name, none) -> {
+            for (String prefix : PREFIXES) {
+                if (isSet.test(prefix + name) || isSet.test(variablePrefix + "." + prefix + name)) {
+                    values.putIfAbsent(prefix + name, none);
+                }
+            }
+        });
+    }
+
+    /** A placeholder configurer's files bypass the environment, so this edits their contents before it applies them. */
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof PlaceholderConfigurerSupport configurer) {
+            Properties local = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(configurer, "mergeProperties"));
+            addNeutralValues(local::containsKey);
+            List<String> hidden = local.keySet().stream()
+                    .map(Object::toString)
+                    .filter(CONNECTION)
+                    .toList();
+            if (!hidden.isEmpty()) {
+                hidden.forEach(key -> local.compute(key, (same, old) -> valueOf(key)));
+                configurer.setLocations();
+                configurer.setProperties(local);
+            }
+        }
+        return bean;
     }
 
     /** Sources such as {@code @PropertySource} appear while the context starts, so this checks before each bean. */
@@ -73,13 +136,7 @@ final class ConnectionProperties implements InstantiationAwareBeanPostProcessor 
     private synchronized void hideOthers() {
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (needsFilter(source)) {
-                NEUTRAL.forEach((name, none) -> {
-                    for (String prefix : PREFIXES) {
-                        if (source.containsProperty(prefix + name)) {
-                            values.putIfAbsent(prefix + name, none);
-                        }
-                    }
-                });
+                addNeutralValues(source::containsProperty);
                 environment.getPropertySources().replace(source.getName(), filter(source));
             }
         }

@@ -20,13 +20,16 @@ public final class TestServer implements AutoCloseable {
     private final int port;
     private final Path directory;
     private final List<String> line;
+    private final Resp resp;
     private final Baseline baseline;
     private @Nullable Process process;
     private @Nullable Thread atExit;
 
     private TestServer(int port, String... settings) throws IOException {
         this.port = port;
-        baseline = new Baseline(port);
+        int option = List.of(settings).lastIndexOf("--requirepass");
+        resp = new Resp(port, option < 0 || option + 1 == settings.length ? "" : settings[option + 1]);
+        baseline = new Baseline(List.of(resp));
         directory = Files.createTempDirectory("torc-test");
         line = ServerCommand.line(ServerCommand.find(), port, directory, settings);
     }
@@ -74,12 +77,23 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
+    Resp resp() {
+        return resp;
+    }
+
+    /** Accepts the server's current configuration as the one that tests start with. */
+    synchronized Setup recordSetup() {
+        baseline.forget();
+        return Setup.of(resp);
+    }
+
     /** Undoes whatever a test did: with a flush if that is enough, or else with a new process on the same port. */
-    synchronized void reset() {
-        if (!baseline.restore()) {
+    synchronized void reset(Setup setup) {
+        if (!baseline.restore() || !setup.equals(Setup.of(resp))) {
             close();
             launch();
-            baseline.renew();
+            setup.applyTo(resp);
+            baseline.forget();
             baseline.restore(); // its settings may have loaded data from another directory
         }
     }
@@ -121,7 +135,7 @@ public final class TestServer implements AutoCloseable {
     /** Removes all keys. */
     public void empty() {
         try {
-            String reply = Resp.ask(port, "FLUSHALL");
+            String reply = resp.ask("FLUSHALL");
             if (!reply.equals("+OK")) {
                 throw new IllegalStateException("FLUSHALL: " + reply);
             }

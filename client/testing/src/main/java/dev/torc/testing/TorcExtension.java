@@ -1,5 +1,7 @@
 package dev.torc.testing;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -23,8 +25,11 @@ public final class TorcExtension implements BeforeAllCallback, BeforeEachCallbac
     private final String[] settings;
     private @Nullable TestServer server;
 
-    /** How many classes are being tested: JUnit announces each {@code @Nested} class too. */
-    private int classes;
+    /** What {@code @BeforeAll} configured for the current class. Null until its first test. */
+    private @Nullable Setup setup;
+
+    /** The setups of the classes around a {@code @Nested} class, innermost first. */
+    private final Deque<Setup> enclosing = new ArrayDeque<>();
 
     /** @param settings as on the command line of {@code torc server}: {@code "--maxmemory", "10mb"} */
     public TorcExtension(String... settings) {
@@ -47,21 +52,31 @@ public final class TorcExtension implements BeforeAllCallback, BeforeEachCallbac
 
     @Override
     public synchronized void beforeAll(ExtensionContext context) {
-        if (classes == 0) {
+        if (server == null) {
             server = TestServer.start(settings);
+        } else {
+            enclosing.push(reset());
         }
-        classes++;
+        setup = null;
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        server().reset();
+        reset();
+    }
+
+    private synchronized Setup reset() {
+        if (setup == null) {
+            setup = server().recordSetup();
+        }
+        server().reset(setup);
+        return setup;
     }
 
     @Override
     public synchronized void afterAll(ExtensionContext context) {
-        classes--;
-        if (classes == 0 && server != null) {
+        setup = enclosing.poll();
+        if (setup == null && server != null) {
             server.close();
             server = null;
         }

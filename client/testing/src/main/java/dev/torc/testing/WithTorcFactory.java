@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
@@ -34,28 +35,36 @@ final class WithTorcFactory implements ContextCustomizerFactory {
     /** Tests with equal customizers share a context. */
     private record Customizer(WithTorc wanted) implements ContextCustomizer {
         @Override
-        public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration unused) {
-            if (wanted.shards() == 0) {
-                TestServer server = TestServer.start(wanted.value());
-                register(context, server, server.uri());
-            } else {
-                TestCluster cluster = TestCluster.start(wanted.shards(), wanted.replicas());
-                register(context, cluster, cluster.uris());
+        public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration level) {
+            ConfigurableListableBeanFactory beans = context.getBeanFactory();
+            ApplicationContext parent = level.getParentApplicationContext();
+            if (parent != null && !parent.containsBean(BEAN)) {
+                AddressCheck.requireNoSettingsIn(parent);
             }
+            MergedContextConfiguration above = level.getParent();
+            boolean isShared = above != null && above.getContextCustomizers().contains(this);
+            Object torc = parent != null && isShared ? parent.getBean(BEAN) : start(beans);
+            List<Resp> servers = torc instanceof TestServer server
+                    ? List.of(server.resp())
+                    : Arrays.stream(((TestCluster) torc).uris())
+                            .map(uri -> new Resp(URI.create(uri).getPort(), ""))
+                            .toList();
+
+            ConnectionProperties properties =
+                    new ConnectionProperties(context.getEnvironment(), wanted.shards() > 0, servers);
+            beans.addBeanPostProcessor(properties);
+            beans.addBeanPostProcessor(new AddressCheck(beans, properties));
+            beans.registerSingleton(BEAN, torc);
+            beans.registerSingleton(BEAN + "Startup", new StartupState(context, servers));
         }
 
         /** The first disposable bean is destroyed last, after the clients. */
-        private void register(ConfigurableApplicationContext context, AutoCloseable torc, String... uris) {
-            int[] ports =
-                    Arrays.stream(uris).map(URI::create).mapToInt(URI::getPort).toArray();
-            ConfigurableListableBeanFactory beans = context.getBeanFactory();
-            int option = List.of(wanted.value()).lastIndexOf("--requirepass");
-            String password = option < 0 ? "" : wanted.value()[option + 1];
-            beans.addBeanPostProcessor(
-                    new ConnectionProperties(context.getEnvironment(), wanted.shards() > 0, password, uris));
-            beans.registerSingleton(BEAN, torc);
-            beans.registerSingleton(BEAN + "Baseline", new Baseline(ports));
+        private AutoCloseable start(ConfigurableListableBeanFactory beans) {
+            AutoCloseable torc = wanted.shards() == 0
+                    ? TestServer.start(wanted.value())
+                    : TestCluster.start(wanted.shards(), wanted.replicas());
             ((DefaultSingletonBeanRegistry) beans).registerDisposableBean(BEAN, torc::close);
+            return torc;
         }
     }
 }

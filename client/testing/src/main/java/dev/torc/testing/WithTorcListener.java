@@ -20,7 +20,7 @@ final class WithTorcListener extends AbstractTestExecutionListener {
     @Override
     public void beforeTestMethod(TestContext test) {
         if (!reset(test)) {
-            reset(test); // records the new context's baseline
+            test.getApplicationContext().getBean(StartupState.class).restore(); // marks the new context as used
         }
     }
 
@@ -36,7 +36,7 @@ final class WithTorcListener extends AbstractTestExecutionListener {
         WithTorc wanted = TestContextAnnotationUtils.findMergedAnnotation(test.getTestClass(), WithTorc.class);
         if (wanted == null
                 || !wanted.reset()
-                || test.getApplicationContext().getBean(Baseline.class).restoreAfterStartup()) {
+                || test.getApplicationContext().getBean(StartupState.class).restore()) {
             return true;
         }
         test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,13 +79,45 @@ class IsolationTest {
     @Test
     void theShieldForgetsAnEarlierTestsDeletes() throws IOException {
         try (TestServer server = TestServer.start("--shield", "p:*")) {
-            server.reset();
+            Setup setup = server.recordSetup();
+            server.reset(setup);
             Resp.require(server.port(), "DEL p:1");
-            server.reset();
+            server.reset(setup);
 
             Resp.require(server.port(), "SET p:1 v");
             assertThat(Resp.require(server.port(), "PTTL p:1")).isEqualTo(":-1");
         }
+    }
+
+    @Test
+    void aClusterWideSettingIsNoticed() throws IOException {
+        try (TestCluster cluster = TestCluster.start(1, 0)) {
+            int port = URI.create(cluster.uris()[0]).getPort();
+            Baseline baseline = new Baseline(List.of(new Resp(port, "")));
+            baseline.renew();
+            assertThat(baseline.restore()).isTrue();
+
+            Resp.require(port, "TORC CONFIG SET maxmemory-policy noeviction");
+            assertThat(baseline.restore()).isFalse();
+        }
+    }
+
+    @Test
+    void whatBeforeAllConfiguresHoldsForExactlyItsClass() throws Exception {
+        String outer = run(STATE);
+        TORC.beforeAll(null); // as for a nested class
+        try {
+            run("CONFIG SET notify-keyspace-events Ex;ACL SETUSER ann on >secret ~a:* +get (~b:* +set);"
+                    + LOAD_FUNCTION);
+            assertUndone(() -> run("SET a 1"));
+            assertUndone(() -> run("CONFIG SET maxmemory 1"));
+            assertUndone(TORC.server()::restart);
+            dataIsRemovedWithoutARestart("SET a 1");
+        } finally {
+            TORC.afterAll(null);
+        }
+        TORC.beforeEach(null);
+        assertThat(run(STATE)).isEqualTo(outer);
     }
 
     @Test

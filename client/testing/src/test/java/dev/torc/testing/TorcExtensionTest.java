@@ -7,6 +7,7 @@ import dev.torc.peers.Large;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
@@ -20,6 +21,11 @@ class TorcExtensionTest {
     @RegisterExtension
     static final TorcExtension TORC = new TorcExtension("--maxmemory-policy", "noeviction");
 
+    @BeforeAll
+    static void loadAScript() throws IOException {
+        ask("SCRIPT LOAD \"return 1\"");
+    }
+
     @Test
     @Order(1)
     void serverHasItsSettings() throws IOException {
@@ -31,6 +37,12 @@ class TorcExtensionTest {
     @Order(2)
     void eachTestBeginsEmpty() throws IOException {
         assertThat(ask("DBSIZE")).startsWith(":0");
+    }
+
+    @Test
+    @Order(2)
+    void scriptsFromBeforeAllStay() throws IOException {
+        assertThat(ask("EVALSHA e0e1f9fabfc9d4800c877a703b823ac0578ff8db 0")).startsWith(":1");
     }
 
     @Test
