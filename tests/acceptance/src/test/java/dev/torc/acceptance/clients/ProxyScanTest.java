@@ -6,7 +6,7 @@ import dev.torc.peers.Large;
 import dev.torc.peers.RespConnection;
 import dev.torc.peers.RespReply;
 import dev.torc.proxy.ProxyServer;
-import dev.torc.proxy.merge.ScanCursor;
+import dev.torc.commands.feature.hosting.ScanCursor;
 import dev.torc.proxy.topology.ClusterPlacement;
 import dev.torc.proxy.topology.ClusterPlacement.Range;
 import dev.torc.proxy.topology.NodeAddress;
