@@ -28,8 +28,8 @@ final class RawAddresses {
             # A request's way from the socket to its handler and back, in a server and in the proxy.
             transport.epoll transport.netty transport.tls
             protocol.request protocol.reply protocol.text protocol.memcached
-            protocol.client server.session proxy.client proxy.link proxy.topology
-            proxy.resp proxy.merge proxy.hotkeys proxy.memcached
+            protocol.client server.session server.hosting proxy.client proxy.link proxy.topology
+            proxy.resp proxy.merge proxy.hotkeys proxy.memcached proxy.sentinel
             commands.call commands.call.spec commands.call.client commands.execution commands.feature.users
             commands.feature.events commands.feature.blocking commands.feature.tracking commands.feature.stats
             commands.feature.shield commands.feature.survey

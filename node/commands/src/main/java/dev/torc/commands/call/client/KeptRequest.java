@@ -4,6 +4,8 @@ import dev.torc.commands.call.spec.Arguments;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.memory.Memory;
 import dev.torc.protocol.reply.BufferPool;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Copies of requests for later: of those that MULTI queues. A copy lies in the client's network memory, so that it
@@ -81,6 +83,18 @@ public final class KeptRequest {
     /** Returns the number of arguments, the command's name included. */
     public static int count(long copy) {
         return Memory.getInt(copy + COUNT);
+    }
+
+    /** Returns the arguments on the heap, in a list that the caller may change. */
+    public static List<byte[]> words(long copy) {
+        long[] addresses = new long[count(copy)];
+        int[] lengths = new int[addresses.length];
+        find(copy, addresses, lengths);
+        List<byte[]> words = new ArrayList<>();
+        for (int i = 0; i < addresses.length; i++) {
+            words.add(Memory.toArray(addresses[i], lengths[i]));
+        }
+        return words;
     }
 
     /** Writes the addresses and lengths of the copied arguments into arrays of at least {@link #count} elements. */

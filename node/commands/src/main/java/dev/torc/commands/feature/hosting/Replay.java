@@ -7,7 +7,6 @@ import dev.torc.commands.feature.blocking.BlockedCommand;
 import dev.torc.commands.feature.pubsub.Kind;
 import dev.torc.commands.feature.pubsub.Subscriptions;
 import dev.torc.commands.feature.tracking.ClientTracking;
-import dev.torc.memory.Memory;
 import dev.torc.protocol.client.RespClient;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +67,7 @@ public final class Replay {
         if (resolved.isEmpty()) {
             return null;
         }
-        List<byte[]> words = wordsOf(command.request);
+        List<byte[]> words = KeptRequest.words(command.request);
         resolved.forEach((index, word) -> words.set(index, bytesOf(word)));
         return RespClient.encode(words);
     }
@@ -100,7 +99,7 @@ public final class Replay {
         }
         add("MULTI");
         for (long at = transaction.first(); at != 0; at = KeptRequest.next(at)) {
-            commands.writeBytes(RespClient.encode(wordsOf(at)));
+            commands.writeBytes(RespClient.encode(KeptRequest.words(at)));
         }
     }
 
@@ -111,17 +110,6 @@ public final class Replay {
     private void add(String line, List<byte[]> arguments) {
         Stream<byte[]> start = Arrays.stream(line.split(" ")).map(Replay::bytesOf);
         commands.writeBytes(RespClient.encode(Stream.concat(start, arguments.stream()).toList()));
-    }
-
-    private static List<byte[]> wordsOf(long request) {
-        long[] addresses = new long[KeptRequest.count(request)];
-        int[] lengths = new int[addresses.length];
-        KeptRequest.find(request, addresses, lengths);
-        List<byte[]> words = new ArrayList<>();
-        for (int i = 0; i < addresses.length; i++) {
-            words.add(Memory.toArray(addresses[i], lengths[i]));
-        }
-        return words;
     }
 
     private static byte[] bytesOf(String word) {
