@@ -1,12 +1,12 @@
 package dev.torc.proxy.sentinel;
 
-import dev.torc.memory.Memory;
 import dev.torc.protocol.request.PartialRequest;
 import dev.torc.protocol.request.RequestLimits;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.proxy.link.Bytes;
 import dev.torc.proxy.resp.Answer;
+import dev.torc.proxy.resp.CommandWords;
 import dev.torc.transport.Connection;
 import dev.torc.transport.ConnectionHandler;
 import java.util.List;
@@ -78,9 +78,10 @@ final class SentinelClient implements ConnectionHandler {
         RequestParser.Outcome outcome =
                 buffers.parser().parse(input.first(), input.length(), new PartialRequest(), RequestLimits.DEFAULT, 1);
         if (requests.commands() > 0) {
-            List<String> words = IntStream.range(requests.first(0), requests.first(0) + requests.count(0))
-                    .mapToObj(i -> Memory.toLatin1(requests.addresses()[i], requests.lengths()[i]))
-                    .toList();
+            CommandWords command = new CommandWords(requests);
+            command.turnTo(0, input.first());
+            List<String> words =
+                    IntStream.range(0, command.count()).mapToObj(command::text).toList();
             // Client libraries try the next Sentinel after a lost connection, but not all do after an error.
             Group group = sentinel.group(connection);
             isClosing = group == null || words.getFirst().equalsIgnoreCase("quit");
