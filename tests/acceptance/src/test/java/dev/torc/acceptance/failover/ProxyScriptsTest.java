@@ -15,11 +15,12 @@ import dev.torc.proxy.topology.WatchedManagers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A long script behind a proxy, with the default timeouts of nodes, managers and proxy. */
+/** Scripts that outlast the proxy's default timeouts. Beyond the cluster's node timeout, a replica would take over. */
 @Nightly
 @Timeout(300)
 class ProxyScriptsTest {
@@ -29,11 +30,12 @@ class ProxyScriptsTest {
             while os.clock() < stop do end
             return 'done'""";
 
-    @Test
-    void aLongScriptIsNoFailure(@TempDir Path home) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"1, 6", "0, 20"})
+    void aLongScriptIsNoFailure(int replicas, int seconds, @TempDir Path home) throws IOException {
         ClientSettings clients = new ClientSettings(
                 Tenants.open(), 100, 0, 10_000, -1, new LinkSettings(null, null, false, 1_000, 5_000));
-        try (TestCluster cluster = new TestCluster(home, 1, false);
+        try (TestCluster cluster = TestCluster.calm(home, 1, replicas);
                 ProxyServer proxy = new ProxyServer(
                         "test",
                         new ProxySettings(
@@ -56,23 +58,23 @@ class ProxyScriptsTest {
                 RespConnection writer = connect(proxy);
                 RespConnection subscriber = connect(proxy)) {
             subscriber.expect("SUBSCRIBE", "news");
-            for (int seconds : List.of(6, Integer.getInteger("torc.seconds", 60))) {
-                StringBuilder request = new StringBuilder();
-                RespConnection.encode(List.of("EVAL", SCRIPT, "1", "key", Integer.toString(seconds)), request);
-                author.send(request.toString());
-                writer.send("SET other value\r\n");
-                if (seconds > 6) {
-                    try (RespConnection late = connect(proxy)) {
-                        TestCluster.await("the script runs")
-                                .until(() -> late.call("SCRIPT", "KILL").text().startsWith("UNKILLABLE"));
-                        assertThat(late.call("GET", "key").text()).startsWith("BUSY");
-                    }
+
+            StringBuilder request = new StringBuilder();
+            RespConnection.encode(List.of("EVAL", SCRIPT, "1", "key", Integer.toString(seconds)), request);
+            author.send(request.toString());
+            writer.send("SET other value\r\n");
+            if (seconds > 6) {
+                try (RespConnection late = connect(proxy)) {
+                    TestCluster.await("the script runs")
+                            .until(() -> late.call("SCRIPT", "KILL").text().startsWith("UNKILLABLE"));
+                    assertThat(late.call("GET", "key").text()).startsWith("BUSY");
                 }
-                assertThat(author.read().text()).isEqualTo("done");
-                assertThat(writer.read().text()).isEqualTo("OK");
-                assertThat(writer.call("WAIT", "1", "0").text()).isEqualTo("1");
-                assertThat(writer.call("PUBLISH", "news", "over").text()).isEqualTo("1");
             }
+            assertThat(author.read().text()).isEqualTo("done");
+            assertThat(writer.read().text()).isEqualTo("OK");
+            assertThat(writer.call("WAIT", Integer.toString(replicas), "0").text())
+                    .isEqualTo(Integer.toString(replicas));
+            assertThat(writer.call("PUBLISH", "news", "over").text()).isEqualTo("1");
         }
     }
 
