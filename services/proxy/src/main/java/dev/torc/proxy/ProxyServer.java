@@ -256,7 +256,7 @@ public final class ProxyServer implements AutoCloseable {
 
     private void moveTo(Placement placement) {
         state.placement(placement);
-        loops.forEach((loop, clients) -> loop.execute(() -> ProxyState.move(clients, placement)));
+        loops.forEach((loop, clients) -> loop.execute(() -> clients.moveTo(placement)));
         if (sentinel instanceof Sentinel discovery) {
             discovery.moveTo(placement);
         }

@@ -158,7 +158,7 @@ final class ScriptedCluster {
     }
 
     void place(Placement placement) {
-        ProxyState.move(proxy, placement);
+        proxy.moveTo(placement);
     }
 
     /** Returns the connection on which a node has got commands that match a pattern. Commas separate them. */

@@ -4,6 +4,7 @@ import dev.torc.protocol.reply.Errors;
 import dev.torc.protocol.request.RequestParser;
 import dev.torc.protocol.request.Requests;
 import dev.torc.proxy.hotkeys.HotKeys;
+import dev.torc.proxy.link.Handover;
 import dev.torc.proxy.link.LinkTable;
 import dev.torc.proxy.link.LoopMemory;
 import dev.torc.proxy.link.NodeStats;
@@ -45,7 +46,7 @@ public final class ClientLoop {
     private final RequestParser parser = new RequestParser(requests);
     private final Dispatcher dispatcher;
     private final WarmUp warmUp;
-    private final NodesPolicy nodesPolicy;
+    private final PrimariesInfo primariesInfo;
     private final ReplicaReads replicaReads = new ReplicaReads();
     private final SearchTurns searches = new SearchTurns();
     private final @Nullable HotKeys hotKeys;
@@ -72,7 +73,7 @@ public final class ClientLoop {
         this.memcached = new MemcachedDispatcher(this);
         this.sessions = new SessionRoutes(this);
         this.warmUp = new WarmUp(this);
-        this.nodesPolicy = new NodesPolicy(this);
+        this.primariesInfo = new PrimariesInfo(this);
         int hot = proxy.settings().hotKeys();
         this.hotKeys = hot == 0 ? null : new HotKeys(links.own(), placement, proxy.written(), hot);
         this.nextTrackingCheckNs = loop.turnStartNs();
@@ -130,6 +131,7 @@ public final class ClientLoop {
 
     /** Applies a new placement of the keys. */
     public void moveTo(Placement now) {
+        Handover.follow(links(), placement, now);
         recent.addLast(placement);
         placement = now;
         sessions.update();
@@ -246,8 +248,8 @@ public final class ClientLoop {
         return replicaReads;
     }
 
-    NodesPolicy nodesPolicy() {
-        return nodesPolicy;
+    PrimariesInfo primariesInfo() {
+        return primariesInfo;
     }
 
     WarmUp warmUp() {

@@ -40,7 +40,7 @@ record InfoText(ClientLoop loop) {
             return false;
         }
         Consumer<byte[]> later = client.queue().answerLater();
-        loop.nodesPolicy().ask(() -> later.accept(answer.verbatim(text(wanted)).bytes()));
+        loop.primariesInfo().ask(() -> later.accept(answer.verbatim(text(wanted)).bytes()));
         return true;
     }
 
@@ -48,7 +48,7 @@ record InfoText(ClientLoop loop) {
         if (loop.placement().isMemcached()) {
             return false;
         }
-        NodesPolicy nodes = loop.nodesPolicy();
+        PrimariesInfo nodes = loop.primariesInfo();
         boolean isCheap = nodes.isComplete() && loop.placement().shards().size() <= ALWAYS_ASKED_MAX;
         return wanted.contains("keyspace")
                 || wanted.contains("memory") && nodes.isOld()
@@ -58,7 +58,7 @@ record InfoText(ClientLoop loop) {
     private String text(Set<String> wanted) {
         boolean all = wanted.contains("all") || wanted.contains("everything");
         boolean byDefault = all || wanted.contains("default");
-        InfoTotals totals = loop.nodesPolicy().totals();
+        InfoTotals totals = loop.primariesInfo().totals();
         return Stream.of(
                         loop.proxy().info(wanted, fields(totals)),
                         (all || wanted.contains("commandstats"))
@@ -66,7 +66,7 @@ record InfoText(ClientLoop loop) {
                                 ? totals.commandStats()
                                 : "",
                         (byDefault || wanted.contains("keyspace"))
-                                        && loop.nodesPolicy().isComplete()
+                                        && loop.primariesInfo().isComplete()
                                 ? totals.keyspace()
                                 : "",
                         byDefault || wanted.contains("proxy") ? proxySection() : "")

@@ -15,7 +15,7 @@
  *
  * <pre>
  * loop: what the clients of one event loop share, and those of all loops
- *   shared  ClientLoop ProxyState ClientSettings Budgets Pause NodesPolicy
+ *   shared  ClientLoop ProxyState ClientSettings Budgets Pause PrimariesInfo
  *   own     UserLinks
  *   uses    connection routing pubsub tracking memcached sessions statistics
  *

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Fetches the primaries' INFO for one loop, whose clients share each round of questions. */
-final class NodesPolicy {
+final class PrimariesInfo {
     /** How long an answer may be reused. Some frameworks ask once for each web request. */
     private static final long KEPT_NS = 1_000_000_000;
 
@@ -37,7 +37,7 @@ final class NodesPolicy {
     private boolean isComplete;
     private long oldFromNs;
 
-    NodesPolicy(ClientLoop loop) {
+    PrimariesInfo(ClientLoop loop) {
         this.loop = loop;
         this.oldFromNs = loop.nowNs();
     }
