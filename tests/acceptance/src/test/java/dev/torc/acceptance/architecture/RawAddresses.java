@@ -29,7 +29,7 @@ final class RawAddresses {
             transport.epoll transport.netty transport.tls
             protocol.request protocol.reply protocol.text protocol.memcached
             protocol.client server.session server.hosting proxy.client proxy.link proxy.topology
-            proxy.resp proxy.merge proxy.hotkeys proxy.memcached proxy.sentinel
+            proxy.resp proxy.merge proxy.hotkeys proxy.memcached
             commands.call commands.call.spec commands.call.client commands.execution commands.feature.users
             commands.feature.events commands.feature.blocking commands.feature.tracking commands.feature.stats
             commands.feature.shield commands.feature.survey
