@@ -17,10 +17,6 @@ import java.util.stream.LongStream;
  * result is better.
  */
 final class DictionaryTraining implements AutoCloseable {
-    /** A dictionary is at most {@code maxmemory} divided by this. */
-    private static final int MEMORY_SHARE = 512;
-
-    private static final int MIN_SIZE_LIMIT = 16 << 10;
     private static final int HELD_OUT_SHARE = 8;
     private static final int MAX_RECENT_KEYS = 16_384;
     private static final int MAX_BUCKETS = 16_384;
@@ -44,11 +40,7 @@ final class DictionaryTraining implements AutoCloseable {
     DictionaryTraining(Keyspace keyspace, Codec codec) {
         this.keyspace = keyspace;
         this.codec = codec;
-        long limit = keyspace.memory().maxmemory();
-        int size = limit == 0
-                ? Dictionary.MAX_BYTES
-                : Math.clamp(limit / MEMORY_SHARE, MIN_SIZE_LIMIT, Dictionary.MAX_BYTES);
-        int capacity = size * Samples.BYTES_PER_DICTIONARY_BYTE;
+        int capacity = Dictionary.maxBytes(keyspace.memory().maxmemory()) * Samples.BYTES_PER_DICTIONARY_BYTE;
         training = new Samples(capacity);
         heldOut = new Samples(capacity / 4);
     }
@@ -60,7 +52,7 @@ final class DictionaryTraining implements AutoCloseable {
     /** Returns a dictionary that is clearly better than the current one, if it finds one. No lock may be held. */
     Optional<Result> run(Dictionary current, LongSupplier random) {
         sample(random);
-        return training.train().flatMap(bytes -> judge(bytes, current));
+        return training.train(Dictionary.MAX_BYTES).flatMap(bytes -> judge(bytes, current));
     }
 
     /** Alternates between the two sources, because zstd tunes its parameters on the last samples. */

@@ -37,8 +37,14 @@ final class SampledValues implements AutoCloseable {
 
     private static final int MAX_HEADER_BYTES = 256;
 
-    /** @param sample its number in its half, or -1 if a server would not compress it */
-    private record Entry(String pattern, long length, int half, int sample, boolean hasMagic) {}
+    /** A payload that shrinks below this share of its length only looked compressed. */
+    private static final double MIN_PRECOMPRESSED_SHARE = 0.8;
+
+    /**
+     * @param sample its number in its half, or -1 if a server would not compress it
+     * @param magicShare the share of its bytes that look compressed
+     */
+    private record Entry(String pattern, long length, int half, int sample, double magicShare) {}
 
     private final List<Samples> halves =
             List.of(new Samples(HALF_BYTES + SPARE_BYTES), new Samples(HALF_BYTES + SPARE_BYTES));
@@ -59,6 +65,11 @@ final class SampledValues implements AutoCloseable {
 
     /** @param start the value's first bytes */
     void add(byte[] key, long length, byte[] start) {
+        add(key, length, start, start);
+    }
+
+    /** @param payload the part that a client may have compressed, such as the longest field of a hash */
+    void add(byte[] key, long length, byte[] start, byte[] payload) {
         int half = halves.get(0).bytes() <= halves.get(1).bytes() ? 0 : 1;
         try (NativeBuffer value = NativeBuffer.copyOf(start)) {
             boolean isKept =
@@ -69,17 +80,23 @@ final class SampledValues implements AutoCloseable {
                     half,
                     isKept ? halves.get(half).count() - 1 : -1,
                     MAGIC.matcher(new String(
-                                    start, 0, Math.min(start.length, MAX_HEADER_BYTES), StandardCharsets.ISO_8859_1))
-                            .find()));
+                                            payload,
+                                            0,
+                                            Math.min(payload.length, MAX_HEADER_BYTES),
+                                            StandardCharsets.ISO_8859_1))
+                                    .find()
+                            ? (double) payload.length / start.length
+                            : 0));
         }
     }
 
     /** @param weight how many keys each sampled one stands for */
-    List<Savings.Kind> compress(double weight) {
+    List<Savings.Kind> compress(double weight, int dictionaryBytes) {
         Map<String, Savings.Kind> byPattern = new TreeMap<>();
         try (Dictionaries dictionaries = new Dictionaries(_ -> {})) {
             List<Dictionary> trained = halves.stream()
-                    .map(half -> half.train().map(dictionaries::add).orElse(Dictionary.NONE))
+                    .map(half ->
+                            half.train(dictionaryBytes).map(dictionaries::add).orElse(Dictionary.NONE))
                     .toList();
             Codec codec = dictionaries.take();
             for (Entry entry : entries) {
@@ -95,7 +112,9 @@ final class SampledValues implements AutoCloseable {
                                 weight,
                                 weight * entry.length,
                                 weight * entry.length * share,
-                                entry.hasMagic && share >= 1 ? weight * entry.length : 0),
+                                share >= MIN_PRECOMPRESSED_SHARE * entry.magicShare
+                                        ? weight * entry.length * entry.magicShare
+                                        : 0),
                         Savings.Kind::plus);
             }
         }

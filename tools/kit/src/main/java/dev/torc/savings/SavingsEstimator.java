@@ -4,6 +4,7 @@ import dev.torc.nodes.NodeClient;
 import dev.torc.nodes.RefusedException;
 import dev.torc.protocol.client.InfoReply;
 import dev.torc.protocol.client.RespValue;
+import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.Samples;
 import dev.torc.topology.Node;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class SavingsEstimator {
     private long usedBytes;
     private long unreadableKeys;
     private boolean isOn;
+    private int dictionaryBytes = Dictionary.MAX_BYTES;
 
     private SavingsEstimator(Servers servers) {
         this.servers = servers;
@@ -72,12 +74,14 @@ public final class SavingsEstimator {
                 .text();
         InfoReply info = InfoReply.parse(text);
         if ("proxy".equals(info.fields().get("torc_role"))) {
-            throw new IOException(node.address() + " is a proxy; name one of the nodes behind it");
+            String example = info.text("shard0").replaceFirst("primary=([^,]*).*", ", such as $1");
+            throw new IOException(node.address() + " is a proxy; name one of the nodes behind it" + example);
         }
         usedBytes += info.number("used_memory")
                 + info.number("ssd_value_bytes")
                 + info.number("compression_plain_bytes")
                 - info.number("compression_stored_bytes");
+        dictionaryBytes = Math.min(dictionaryBytes, Dictionary.maxBytes(info.number("maxmemory")));
         isOn |= info.number("compression_enabled") == 1;
         NodeClient.databasesIn(text).forEach((number, size) -> {
             keys += size;
@@ -104,7 +108,7 @@ public final class SavingsEstimator {
                     unreadableKeys,
                     usedBytes,
                     isOn,
-                    values.compress((double) keys / Math.max(1, seen.size())));
+                    values.compress((double) keys / Math.max(1, seen.size()), dictionaryBytes));
         }
     }
 

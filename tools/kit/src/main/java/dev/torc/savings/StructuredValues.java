@@ -49,7 +49,7 @@ final class StructuredValues {
         });
         fetch(within(StoredForm.MAX_FIELDS, hashes, key -> NodeClient.words("HLEN", key)), "HGETALL", (key, hash) -> {
             byte[] packed = pack(hash.items());
-            into.add(key, packed.length, packed);
+            into.add(key, packed.length, packed, longest(hash.items()));
         });
         fetch(documents, "JSON.GET", (key, document) -> {
             if (document.bytes() instanceof byte[] text) {
@@ -91,6 +91,16 @@ final class StructuredValues {
                 to.take(keys.get(i), replies.get(i));
             }
         }
+    }
+
+    private static byte[] longest(List<RespValue> namesAndValues) throws IOException {
+        byte[] longest = {};
+        for (RespValue each : namesAndValues) {
+            if (each.bytes() instanceof byte[] bytes && bytes.length > longest.length) {
+                longest = bytes;
+            }
+        }
+        return longest;
     }
 
     /** Approximates a hash's bytes in Torc, where each name and value follows its length. */

@@ -20,6 +20,11 @@ public final class Dictionary implements AutoCloseable {
     /** Saves about 10% more than the fast level, for five times the CPU time. */
     static final int STRONG_LEVEL = 7;
 
+    /** A dictionary is at most {@code maxmemory} divided by this. */
+    private static final int MEMORY_SHARE = 512;
+
+    private static final int MIN_SIZE_LIMIT = 16 << 10;
+
     private final int id;
     private final byte[] bytes;
     private final AtomicLong references = new AtomicLong(1);
@@ -35,6 +40,11 @@ public final class Dictionary implements AutoCloseable {
         this.id = id;
         this.bytes = bytes;
         forReading = bytes.length == 0 ? null : new ZstdDictDecompress(bytes);
+    }
+
+    /** Returns the size of the largest dictionary that a server trains; {@code maxmemory} is 0 for no limit. */
+    public static int maxBytes(long maxmemory) {
+        return maxmemory == 0 ? MAX_BYTES : Math.clamp(maxmemory / MEMORY_SHARE, MIN_SIZE_LIMIT, MAX_BYTES);
     }
 
     public int id() {

@@ -64,8 +64,8 @@ public final class Samples implements AutoCloseable {
     /**
      * Returns a dictionary's bytes, or nothing if the samples are too few or incompressible. Takes up to two seconds.
      */
-    public Optional<byte[]> train() {
-        int size = Math.min(bytes() / BYTES_PER_DICTIONARY_BYTE, Dictionary.MAX_BYTES);
+    public Optional<byte[]> train(int maxBytes) {
+        int size = Math.min(bytes() / BYTES_PER_DICTIONARY_BYTE, maxBytes);
         if (count < MIN_COUNT || size < MIN_DICTIONARY_BYTES || !areCompressible()) {
             return Optional.empty();
         }

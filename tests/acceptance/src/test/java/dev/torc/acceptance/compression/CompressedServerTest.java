@@ -254,6 +254,18 @@ class CompressedServerTest {
             }
             assertThat(torc(0, new CompressionCommand(), "--server", server.address()))
                     .contains("Clients already compress");
+
+            for (int i = 0; i < 200; i++) {
+                server.client()
+                        .expect(
+                                "EVAL",
+                                "redis.call('HSET', KEYS[1], 'tags', ARGV[1], 'data', redis.call('GETDEL', KEYS[1]))",
+                                "1",
+                                "view:" + i,
+                                "node:7 ".repeat(50));
+            }
+            assertThat(torc(0, new CompressionCommand(), "--server", server.address()))
+                    .contains("Clients already compress");
         }
     }
 
