@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class CompressionThread implements Compression.Host, AutoCloseable {
     private static final long TICK_NS = 1_000_000_000;
     private static final long IDLE_NS = 100_000_000;
+    private static final long SNAPSHOT_WAIT_NS = 5_000_000;
 
     /** The unused budget that may be saved up for a burst of writes. */
     private static final long MAX_CREDIT_NS = 5 * TICK_NS;
@@ -114,11 +115,22 @@ final class CompressionThread implements Compression.Host, AutoCloseable {
         compression.updateNote();
         creditNs -= threadCpuNs() - startNs;
         if (isAwaited.getAndSet(false)) {
+            if (!hasMore && compression.awaitsSnapshot()) {
+                awaitSnapshot();
+            }
             server.waitingForRoom().release();
         } else if (!hasMore) {
             LockSupport.parkNanos(this, IDLE_NS);
         } else if (creditNs < 0) {
             LockSupport.parkNanos(this, Math.min(IDLE_NS, (long) (-creditNs / cores)));
+        }
+    }
+
+    /** Keeps waiting writers from retrying in a busy loop. Each of them would cut a single park short. */
+    private void awaitSnapshot() {
+        long endNs = System.nanoTime() + SNAPSHOT_WAIT_NS;
+        for (long leftNs = SNAPSHOT_WAIT_NS; leftNs > 0; leftNs = endNs - System.nanoTime()) {
+            LockSupport.parkNanos(this, leftNs);
         }
     }
 

@@ -36,8 +36,8 @@ final class FileDictionaries implements AutoCloseable {
     Change adopt(Change set) {
         long trailer = StoredForm.trailerOf(set.value(), set.valueLength());
         return withValue(set, set.value(), set.valueLength())
-                .trailer(StoredForm.trailer(
-                        StoredForm.plainLength(trailer), dictionaryOf(trailer).id(), StoredForm.isStrong(trailer)));
+                .trailer(StoredForm.trailerLike(
+                        trailer, dictionaryOf(trailer).id(), StoredForm.overlayEntries(trailer)));
     }
 
     /** Replaces the value of a compressed SET by its plain bytes in a codec. */

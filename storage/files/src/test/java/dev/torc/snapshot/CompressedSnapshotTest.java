@@ -7,8 +7,11 @@ import dev.torc.memory.Memory;
 import dev.torc.peers.CachedRecords;
 import dev.torc.snapshot.rdb.RdbFormatException;
 import dev.torc.store.Change;
+import dev.torc.store.CollectionEditor;
 import dev.torc.store.Compression;
+import dev.torc.store.Partition.Access;
 import dev.torc.store.Record;
+import dev.torc.store.ValueLookup;
 import dev.torc.store.compression.StoredForm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -177,5 +180,44 @@ class CompressedSnapshotTest {
         assertThat(copy.keyspace.useCompression().stats().keys()).isEqualTo(KEYS + 5);
         copy.keyspace.check();
         assertThat(copy.entries()).isEqualTo(data.entries());
+    }
+
+    /** Sets a field whose name is the first letter of its value, as HSET does. */
+    private void setField(String text) {
+        ValueLookup values = new ValueLookup(data.keyspace, () -> false);
+        data.withKey(0, "session", Data.NOW, (_, key, _) -> {
+            long record = values.toEdit(0, key, Record.HASH, Data.NOW, Access.WRITE);
+            long bytes = data.value(text);
+            try (CollectionEditor editor = new CollectionEditor(data.keyspace)) {
+                editor.open(0, key, Record.HASH, record, values.address(record), Data.NOW)
+                        .put(bytes, 1, bytes, text.length());
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSnapshotHasTheOverlayOfItsMoment(boolean isBase) throws Exception {
+        compression.mode(Compression.Mode.FORCED);
+        setField("seen at 1000");
+        compression.drain();
+        setField("seen at 1001");
+        Snapshot snapshot = data.begin(isBase ? Data.ENTRIES : Data.PLAIN);
+        setField("seen at 1002");
+        assertThat(compression.stats().keys()).isEqualTo(KEYS + 1);
+
+        Data.FileBytes file = new Data.FileBytes();
+        while (snapshot.write(file) != Snapshot.Written.ALL) {
+            Data.step(snapshot, 4_096);
+        }
+        loadAsBase(copy, file.toByteArray());
+
+        copy.edit(
+                0,
+                "session",
+                Record.HASH,
+                Data.NOW,
+                hash -> assertThat(Memory.toLatin1(hash.value(hash.entry(0)), 12))
+                        .isEqualTo("seen at 1001"));
     }
 }

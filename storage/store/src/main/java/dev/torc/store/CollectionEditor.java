@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.store.Change.Cause;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
@@ -28,6 +29,7 @@ public final class CollectionEditor implements AutoCloseable {
     private final Key key = new Key();
     private final RecordSpace space;
     private final Operations log;
+    private final HashDraft draft;
     private final Collection collection;
     private Partition partition;
     private int db;
@@ -38,6 +40,7 @@ public final class CollectionEditor implements AutoCloseable {
         this.keyspace = keyspace;
         this.partition = keyspace.partition(0);
         this.space = new RecordSpace(key, partition);
+        this.draft = new HashDraft(keyspace.pages());
         this.log = new Operations(keyspace.pages());
         this.collection = new Collection(space, keyspace.hasher().valueSeed());
     }
@@ -51,11 +54,24 @@ public final class CollectionEditor implements AutoCloseable {
      *     collection
      */
     public Collection open(int inDb, Key of, int ofType, long record, long nowMs) {
+        return open(inDb, of, ofType, keyspace.partitionOf(of).compressed().inflate(inDb, of, record), 0, nowMs);
+    }
+
+    /**
+     * Opens a collection whose record may be a compressed hash from {@link ValueLookup#toEdit}. Such a record changes
+     * only with {@link #close}.
+     *
+     * @param plain the plain bytes of a compressed record, or else 0
+     */
+    public Collection open(int inDb, Key of, int ofType, long record, long plain, long nowMs) {
         key.set(of.address(), of.length(), of.hash());
         partition = keyspace.partitionOf(of);
         db = inDb;
         type = ofType;
-        space.open(partition, inDb, ofType, partition.compressed().inflate(inDb, key, record), nowMs);
+        space.open(partition, inDb, ofType, record, nowMs);
+        if (plain != 0) {
+            space.useDraft(draft, plain);
+        }
         collection.open(Kind.of(ofType), keyspace.sink() == null ? null : log);
         sizeBefore = record == 0 ? Change.MISSING : collection.count();
         return collection;
@@ -64,6 +80,7 @@ public final class CollectionEditor implements AutoCloseable {
     /** Frees the memory that the editor keeps for its next use. */
     public void free() {
         log.close();
+        draft.close();
     }
 
     /** Reports the changes, if there are any. */
@@ -74,7 +91,11 @@ public final class CollectionEditor implements AutoCloseable {
 
     void close(Cause cause) {
         if (!collection.isChanged()) {
+            draft.trim();
             return;
+        }
+        if (!collection.isEmpty()) {
+            commit();
         }
         long record = space.record();
         if (collection.changes() > 0) {
@@ -95,11 +116,26 @@ public final class CollectionEditor implements AutoCloseable {
                 partition.fields.noteExpiry(db, key.hash(), FieldExpiry.earliestMs(collection));
             } else if (collection.count() > sizeBefore) {
                 partition.compressed().written(db, key.hash(), record);
-            } else {
+            } else if (!Record.isCompressed(record)) {
                 partition.compressed().accessedInPart(db, key.hash(), record);
             }
         }
+        end();
+    }
+
+    private void commit() {
+        try {
+            space.commit();
+        } catch (MemoryExhaustedException e) {
+            log.clear(); // the key keeps its old value
+            end();
+            throw e;
+        }
+    }
+
+    private void end() {
         space.close();
+        draft.trim();
         collection.open(collection.kind(), null); // makes a second close report nothing
     }
 

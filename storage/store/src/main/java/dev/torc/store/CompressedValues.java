@@ -40,6 +40,10 @@ final class CompressedValues {
         this.buffer = new Scratch(keyspace.pages());
     }
 
+    boolean isActive() {
+        return queue != null;
+    }
+
     void used(long hash, long record) {
         if (queue != null) {
             queue.used(hash, record);
@@ -130,16 +134,47 @@ final class CompressedValues {
      */
     long forReading(int db, Key key, long record, boolean isInPart, boolean mayReplace) {
         reads++;
+        return mayReplace ? promote(db, key, record, isInPart) : record;
+    }
+
+    /** Counts a search result as a use of its value, which becomes plain once it is hot. */
+    void foundBySearch(int db, Key key, long record) {
+        used(key.hash(), record);
+        if (Record.isCompressed(record)) {
+            promote(db, key, record, false);
+        }
+    }
+
+    /** Whether a record is compressed and should stay so through an edit, see {@link HashDraft}. */
+    boolean takesDraft(int db, Key key, long record) {
+        if (!Record.isCompressed(record) || !HashDraft.takes(record)) {
+            return false;
+        }
+        return !prefersPlain(key, record, true)
+                || keyspace.memory().isShortOf(partition.memory().plainBytes(record) + spareBytes(db, record));
+    }
+
+    private boolean prefersPlain(Key key, long record, boolean isInPart) {
+        return queue == null
+                ? keyspace.memory().hasPlentyOfRoom(Record.stringLength(record))
+                : queue.isHot(key.hash()) || isInPart && queue.mayDefer(Record.stringLength(record));
+    }
+
+    /** A cache that evicts never has headroom. What this partition has yet to publish must still fit. */
+    private long spareBytes(int db, long record) {
         KeyspaceMemory memory = keyspace.memory();
-        long bytes = partition.memory().plainBytes(record);
-        boolean prefersPlain = queue == null
-                ? memory.hasPlentyOfRoom(bytes)
-                : queue.isHot(key.hash()) || isInPart && queue.mayDefer(bytes);
-        // A cache that evicts never has headroom. What this partition has yet to publish must still fit.
-        long spareBytes = partition.stats().evicted() > 0 && memory.mayEvict(db, record)
+        return partition.stats().evicted() > 0 && memory.mayEvict(db, record)
                 ? memory.publishStep()
                 : memory.maxmemory() / Compression.HEADROOM_SHARE;
-        if (!mayReplace || !prefersPlain || !memory.tryReserveRoom(bytes, spareBytes)) {
+    }
+
+    private long promote(int db, Key key, long record, boolean isInPart) {
+        if (!prefersPlain(key, record, isInPart)) {
+            return record;
+        }
+        KeyspaceMemory memory = keyspace.memory();
+        long bytes = partition.memory().plainBytes(record);
+        if (!memory.tryReserveRoom(bytes, spareBytes(db, record))) {
             return record;
         }
         try {
@@ -155,7 +190,7 @@ final class CompressedValues {
             return record;
         }
         try (decompressed) {
-            return inflate(db, key, record, decompressed.plainAddress(keyspace, record));
+            return inflate(db, key, record, decompressed.plainAddress(keyspace, record), Record.stringLength(record));
         }
     }
 
@@ -163,18 +198,29 @@ final class CompressedValues {
      * Replaces a compressed record by its plain bytes. A hash stays packed until an edit, so its fields keep their
      * order.
      */
-    long inflate(int db, Key key, long record, long plain) {
-        int length = Record.stringLength(record);
-        long target = copy(record, plain, length, Record.expireAtMs(record), 0);
-        Objects.requireNonNull(keyspace.compression()).inflation.add((long) length - Record.storedLength(record));
-        replace(db, key.hash(), record, target);
-        accessedInPart(db, key.hash(), target);
-        return target;
+    long inflate(int db, Key key, long record, long plain, int length) {
+        return inflated(db, key.hash(), record, copy(record, plain, length, Record.expireAtMs(record), 0));
     }
 
-    /** Replaces a value by an equal one in {@link StoredForm}. */
-    void store(int db, long hash, long record, long stored, int length) {
-        store(db, hash, record, stored, length, Record.expireAtMs(record), 0);
+    /** Replaces a compressed record by a new, plain one, whose value need not be complete yet. */
+    long inflated(int db, long hash, long record, long target) {
+        if (queue != null) {
+            queue.inflated(hash, record); // first, so that no thread sees the growth without a backlog
+        }
+        Objects.requireNonNull(keyspace.compression())
+                .inflation
+                .add((long) Record.stringLength(record) - Record.storedLength(record));
+        return replace(db, hash, record, target);
+    }
+
+    /** Compresses a key's value without releasing the lock, unless it is hot. */
+    void compressNow(int db, long hash) {
+        Objects.requireNonNull(keyspace.compression()).compressLocked(partition, db, hash);
+    }
+
+    /** Replaces a value by one in {@link StoredForm}. */
+    long store(int db, long hash, long record, long stored, int length) {
+        return store(db, hash, record, stored, length, Record.expireAtMs(record), 0);
     }
 
     /** Copies a compressed record, with another expiry time and spare bytes for an extension. */

@@ -4,6 +4,7 @@ import dev.torc.store.compression.Codec;
 import dev.torc.store.compression.Dictionaries;
 import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.Feedback;
+import dev.torc.store.compression.HotBudget;
 import dev.torc.store.compression.HotValues;
 import dev.torc.store.compression.Samples;
 import dev.torc.store.compression.StoredForm;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * A write stores the plain value and adds its key to a {@link CompressionQueue}. A background thread calls
  * {@link #work}, which compresses queued values unless they are {@linkplain HotValues hot}, trains dictionaries, and
  * recompresses what earlier dictionaries hold. A read decompresses into a buffer and leaves the record as it is. Values
- * that are accessed in parts stay plain while there is room ({@link Inflation}).
+ * that are accessed in parts stay plain while there is room ({@link Inflation}). Without room, a small edit leaves a
+ * hash compressed ({@link HashDraft}).
  *
  * <h2>When memory is short</h2>
  *
@@ -82,8 +84,8 @@ public final class Compression {
     /** Imports and hot values leave {@code maxmemory} divided by this free, so that they cause no eviction. */
     static final int HEADROOM_SHARE = 64;
 
-    /** A transaction or script cannot wait halfway, so what it decompresses may exceed the limit by this much. */
-    private static final long MAX_INFLATED_EXCESS_BYTES = 64 << 20;
+    /** A transaction or script cannot wait halfway. Beyond this excess, it compresses what it has edited itself. */
+    static final long MAX_INFLATED_EXCESS_BYTES = 64 << 20;
 
     private static final int MAX_DICTIONARIES = 16;
     private static final int TICKS_PER_DECAY = 10;
@@ -93,8 +95,12 @@ public final class Compression {
     /** The queues that have work, plus the steps that are running. */
     final AtomicInteger unfinished = new AtomicInteger();
 
+    /** Whether values have become plain because they are hot, since {@link #recallHotValues}. */
+    volatile boolean hasInflatedHot;
+
     final Keyspace keyspace;
     final Inflation inflation;
+    final HotBudget hotBudget;
     private final CompressionNote note;
     private final KeyspaceMemory memory;
     private final Host host;
@@ -127,6 +133,7 @@ public final class Compression {
         this.memory = keyspace.memory();
         this.host = host;
         this.inflation = new Inflation(keyspace);
+        this.hotBudget = new HotBudget(memory::maxmemory);
         this.note = keyspace.compressionNote();
         dictionaries = new Dictionaries(memory::chargeDictionaries);
         dictionaries.give(dictionaries.take()); // fails now if zstd cannot be loaded
@@ -181,7 +188,7 @@ public final class Compression {
                 partition.compressed().queue = queue == null ? new CompressionQueue(this, partition) : queue;
                 partition.compressed().queue.requestScan();
             } else if (queue != null) {
-                queue.setHasWork(false);
+                queue.close();
                 partition.compressed().queue = null;
             }
         });
@@ -253,7 +260,7 @@ public final class Compression {
             if (compressQueued(false)) {
                 return true;
             }
-            inflation.queuesDrained();
+            queuesDrained();
         }
         if (feedback.isTrainingDue()) {
             withCodec((dictionary, codec) -> train(dictionary, codec, random));
@@ -262,7 +269,10 @@ public final class Compression {
         if (compressQueued(isSqueezing && recompression == null)) {
             return true;
         }
-        inflation.queuesDrained();
+        queuesDrained();
+        if (awaitsSnapshot()) {
+            return false;
+        }
         if (recompression instanceof IndexCursor cursor) {
             recompression = advance(cursor, false);
             return true;
@@ -272,6 +282,36 @@ public final class Compression {
             return true;
         }
         return false;
+    }
+
+    private void queuesDrained() {
+        long bytes = inflation.bytes(); // read first, because commands may be decompressing more
+        if (unfinished.get() == 0) {
+            inflation.repay(bytes);
+        }
+    }
+
+    /** The queues of an overloaded cache never drain, so there any saving makes up for decompressed values. */
+    void reclaimed(long bytes) {
+        if (isEvicting) {
+            inflation.repay(bytes);
+        }
+    }
+
+    /** Whether some of the backlog has to wait until a snapshot has saved the values that were compressed last. */
+    public boolean awaitsSnapshot() {
+        return unfinished.get() > 0
+                && keyspace.sum(partition ->
+                                partition.compressed().queue instanceof CompressionQueue queue && queue.isStalled()
+                                        ? 1
+                                        : 0)
+                        > 0;
+    }
+
+    /** Unlike the other methods that compress, this one needs the partition's lock. */
+    void compressLocked(Partition partition, int db, long hash) {
+        withCodec((dictionary, codec) ->
+                new CompressionStep(this, partition, dictionary, codec, false).runLocked(db, hash));
     }
 
     private void scanForDeferred() {
@@ -286,7 +326,8 @@ public final class Compression {
 
     /** Runs once per second, on the thread that calls {@link #work}. */
     public void tick() {
-        boolean decays = ++ticks % TICKS_PER_DECAY == 0;
+        boolean isCrowded = hotBudget.takeCrowded();
+        boolean decays = ++ticks % TICKS_PER_DECAY == 0 || isCrowded;
         forEachQueue(queue -> queue.tick(decays));
         keyspace.forEachPartition(partition -> partition.compressed().releaseBuffer());
         dictionaries.freeUnused();
@@ -314,7 +355,7 @@ public final class Compression {
     private boolean compressQueued(boolean isStrong) {
         for (int i = 0, first = nextPartition.get(); i < keyspace.partitions() && unfinished.get() > 0; i++) {
             Partition partition = keyspace.partition((first + i) % keyspace.partitions());
-            if (partition.compressed().queue instanceof CompressionQueue queue && queue.hasWork()) {
+            if (partition.compressed().queue instanceof CompressionQueue queue && queue.isReady()) {
                 nextPartition.set(partition.number() + 1);
                 withCodec((dictionary, codec) ->
                         partition.runLocked(new CompressionStep(this, partition, dictionary, codec, isStrong)::run));
@@ -441,9 +482,18 @@ public final class Compression {
         return hasBacklog();
     }
 
-    /** Whether so much was decompressed in a cache that has held all its keys that {@link #delaysWrite} may apply. */
+    /** Queues hot values for compression if a write needs their room, in a cache that has held all its keys. */
+    public void recallHotValues(long bytes) {
+        if (hasInflatedHot && evictedKeys == 0 && memory.isShortOf(bytes + headroom() / 4) && evictedKeys() == 0) {
+            forEachQueue(CompressionQueue::addHotAndSkipped);
+            inflation.add(2 * headroom()); // makes writers wait, however few the values are
+            hasInflatedHot = false;
+        }
+    }
+
+    /** Whether so much was decompressed that {@link #delaysWrite} may apply. */
     public boolean isInflated() {
-        return isActive && !isEvicting && memory.maxmemory() != 0 && inflation.bytes() > headroom();
+        return isActive && memory.maxmemory() != 0 && inflation.bytes() > headroom();
     }
 
     /**
@@ -516,8 +566,7 @@ public final class Compression {
 
     /** Whether data beyond the limit should be left to compression. A command still evicts as much as it adds. */
     boolean willRemoveExcess() {
-        return memory.usedBytes() <= toleratedBytes && hasBacklog()
-                || isInflated() && !memory.isShortOf(-MAX_INFLATED_EXCESS_BYTES) && hasPlainBacklog();
+        return memory.usedBytes() <= toleratedBytes && hasBacklog() || isInflated() && hasPlainBacklog();
     }
 
     /** Like {@link #hasBacklog}, but without training and recompression that have yet to start. */

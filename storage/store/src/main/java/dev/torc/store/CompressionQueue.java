@@ -18,8 +18,8 @@ final class CompressionQueue {
     /** Their entries fit into the smallest ring, and take about ten microseconds to visit. */
     private static final int BUCKETS_PER_REFILL = 16;
 
-    /** Hot values may take a partition's share of {@code maxmemory} divided by this. */
-    private static final int HOT_SHARE = 16;
+    /** Compressing a value that a snapshot has yet to save keeps both forms in memory, up to this many bytes in all. */
+    private static final long MAX_SNAPSHOT_BYTES = 16 << 20;
 
     /** The longest string that servers below {@link FormatLevel#COMPRESSED_COLLECTIONS} compress. */
     private static final int OLDER_MAX_LENGTH = (256 << 10) - 1;
@@ -51,6 +51,15 @@ final class CompressionQueue {
     /** Whether values were left plain for an older server. */
     private boolean awaitsUpgrade;
 
+    /** Whether values that an older server cannot compress were compressed before, and fit only in that form. */
+    private boolean ignoresOlderServers;
+
+    /** The snapshot for which a value was last passed over. Scans pause while it holds too much memory. */
+    private @Nullable Cut awaited;
+
+    /** That snapshot, while a paused scan is all that is left to do. */
+    private volatile @Nullable Cut stalledBy;
+
     private volatile boolean hasWork;
 
     CompressionQueue(Compression compression, Partition partition) {
@@ -58,7 +67,7 @@ final class CompressionQueue {
         this.partition = partition;
         int partitions = compression.keyspace.partitions();
         ring = new long[SERVER_RING_ENTRIES / partitions];
-        hot = new HotValues(SERVER_HOT_CELLS / partitions, this::add);
+        hot = new HotValues(SERVER_HOT_CELLS / partitions, compression.hotBudget, this::add);
         tick(false);
     }
 
@@ -82,6 +91,23 @@ final class CompressionQueue {
         } else if (isPlainCandidate(record) && !isHot(hash)) {
             compression.inflation.defer();
         }
+    }
+
+    /** Takes a compressed record that is about to become plain. It is known to shrink, so it is never skipped. */
+    void inflated(long hash, long record) {
+        if (isHot(hash)) {
+            compression.hasInflatedHot = true;
+            return;
+        }
+        if (mayDefer(Record.stringLength(record))) {
+            compression.inflation.defer();
+            return;
+        }
+        if (!allServersCompress(record)) {
+            ignoresOlderServers = true;
+            requestScan();
+        }
+        add(hash);
     }
 
     void written(long hash, long record) {
@@ -119,6 +145,9 @@ final class CompressionQueue {
         if (head != tail && ring[(int) (tail - 1) & ring.length - 1] == hash) {
             return; // several edits in a row
         }
+        if (stalledBy != null) {
+            stalledBy = null;
+        }
         if (tail - head < ring.length) {
             ring[(int) tail++ & ring.length - 1] = hash;
         } else {
@@ -138,6 +167,7 @@ final class CompressionQueue {
     /** An older server would need more memory for a value that it cannot compress, and evict after a failover. */
     private boolean allServersCompress(long record) {
         boolean isAllowed = !hasOlderServers()
+                || ignoresOlderServers
                 || Record.type(record) == Record.STRING && Record.stringLength(record) <= OLDER_MAX_LENGTH;
         awaitsUpgrade |= !isAllowed;
         return isAllowed;
@@ -147,13 +177,39 @@ final class CompressionQueue {
         return compression.keyspace.formatLimit() < FormatLevel.COMPRESSED_COLLECTIONS;
     }
 
-    /** Needs no lock. */
-    boolean hasWork() {
-        return hasWork;
+    /** Whether there is work that can be done now. Needs no lock. */
+    boolean isReady() {
+        return hasWork && !isStalled();
+    }
+
+    /** Whether the remaining work waits for a snapshot. Needs no lock. */
+    boolean isStalled() {
+        return isFull(stalledBy);
+    }
+
+    private static boolean isFull(@Nullable Cut snapshot) {
+        return snapshot != null && snapshot.heldBytes() > MAX_SNAPSHOT_BYTES;
+    }
+
+    /** Returns whether a value that the snapshot still needs has to wait. If so, a later scan finds it again. */
+    boolean postponesForSnapshot() {
+        if (!(partition.cut() instanceof PartitionCut part) || !isFull(part.whole())) {
+            return false;
+        }
+        awaited = part.whole();
+        requestScan();
+        return true;
     }
 
     /** Returns whether {@link #remove} has a key. If not, it continues a scan. */
     boolean hasNext() {
+        if (head == tail && awaited != null) {
+            awaited = isFull(awaited) && partition.cut() != null ? awaited : null;
+            stalledBy = awaited;
+            if (awaited != null) {
+                return false;
+            }
+        }
         if (head == tail && scan == null && needsScan) {
             needsScan = false;
             scan = new IndexCursor(partition, compression.keyspace.databases());
@@ -221,21 +277,25 @@ final class CompressionQueue {
     /** Runs once per second. */
     void tick(boolean decays) {
         probesLeft = PROBES_PER_TICK;
-        long budget = compression.keyspace.memory().budgetFor(partition.memory().usedBytes());
-        hot.limit(budget == 0 ? Long.MAX_VALUE : budget / HOT_SHARE);
+        ignoresOlderServers &= hasOlderServers();
         if (awaitsUpgrade && !hasOlderServers()) {
             awaitsUpgrade = false;
             requestScan();
         }
-        if (decays || hot.isCrowded()) {
+        if (decays) {
             hot.decay();
         }
-        if (!compression.feedback.isResting() && partition.cut() == null) {
+        if (!compression.feedback.isResting()) {
             scanIfSkipped();
         }
     }
 
-    void setHasWork(boolean has) {
+    void close() {
+        hot.clear();
+        setHasWork(false);
+    }
+
+    private void setHasWork(boolean has) {
         if (hasWork != has) {
             hasWork = has;
             compression.unfinished.addAndGet(has ? 1 : -1);

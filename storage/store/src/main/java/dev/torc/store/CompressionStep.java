@@ -1,5 +1,6 @@
 package dev.torc.store;
 
+import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.store.compression.Codec;
 import dev.torc.store.compression.Dictionary;
 import dev.torc.store.compression.Feedback;
@@ -11,9 +12,6 @@ final class CompressionStep {
     private static final int MAX_BYTES = 32 << 10;
 
     private static final int MAX_KEYS = 64;
-
-    /** Compressing a value that a snapshot has yet to save keeps both forms in memory, up to this many bytes in all. */
-    private static final long MAX_SNAPSHOT_BYTES = 16 << 20;
 
     private final Compression compression;
     private final Partition partition;
@@ -60,6 +58,28 @@ final class CompressionStep {
         partition.memory().publishNow();
     }
 
+    /** Compresses one value, and keeps the lock meanwhile. */
+    void runLocked(int db, long hash) {
+        CompressedValues values = partition.compressed();
+        long record = partition.index(db) instanceof Index index ? index.recordWithHash(hash) : 0;
+        if (record == 0
+                || !(values.queue instanceof CompressionQueue queue)
+                || !queue.isPlainCandidate(record)
+                || queue.isHot(hash)) {
+            return;
+        }
+        int length = values.compressibleLength(record);
+        try {
+            codec.setInput(values.packedAddress(record, codec), length);
+            int stored = codec.compress(dictionary, isStrong);
+            if (compression.keeps(length, stored)) {
+                values.store(db, hash, record, codec.compressed(), stored);
+            }
+        } catch (MemoryExhaustedException _) {
+            // The command has succeeded, and its value is still queued.
+        }
+    }
+
     /** Returns a key's record if it should be compressed now, or 0. */
     private long candidate(CompressionQueue queue, int db, long hash) {
         Index index = partition.index(db);
@@ -67,14 +87,14 @@ final class CompressionStep {
         if (index == null || record == 0) {
             return 0;
         }
-        if (partition.memory().snapshotBytes() * compression.keyspace.partitions() > MAX_SNAPSHOT_BYTES
-                && index.isOwed(hash, record)) {
-            queue.skipped();
-            return 0;
+        if (compression.keyspace.memory().isOverdrawnBy(record)) {
+            return 0; // it would forget its place on the SSD
         }
         boolean isWanted =
                 queue.isPlainCandidate(record) ? !queue.isHot(hash) : isImprovable(record, dictionary, isStrong);
-        return isWanted ? record : 0;
+        // An edited tree has a record of its own, but still shares nodes with the snapshot.
+        boolean isShared = isWanted && (LargeCollections.isLarge(record) || index.isOwed(hash, record));
+        return !isWanted || isShared && queue.postponesForSnapshot() ? 0 : record;
     }
 
     private void compress(CompressionQueue queue, int db, long hash, long record, boolean isFromWrite) {
@@ -101,6 +121,7 @@ final class CompressionStep {
             queue.skipped(); // a flush may have withdrawn the dictionary
         } else if (isPlain || stored < Record.storedLength(now) || compression.mayGrowToFreeDictionaries()) {
             values.store(db, hash, now, codec.compressed(), stored);
+            compression.reclaimed(isPlain ? length - stored : 0);
         }
     }
 

@@ -42,7 +42,7 @@ public final class IndexedRecords {
     }
 
     /**
-     * Counts a use of a key for eviction, but no hit.
+     * Counts a use of a key for eviction and compression, but no hit.
      *
      * @return the place of its value if that is on the SSD only, or null
      */
@@ -55,7 +55,11 @@ public final class IndexedRecords {
         long value = Memory.getLong(slot);
         Index.setState(slot, value, partition.evictor().onHit(Index.state(value), key.hash(), nowMs));
         long record = Index.recordAt(slot);
-        return Record.isOffloaded(record) ? SsdTier.place(DB, key.hash(), record) : null;
+        if (Record.isOffloaded(record)) {
+            return SsdTier.place(DB, key.hash(), record);
+        }
+        partition.compressed().foundBySearch(DB, key, record);
+        return null;
     }
 
     /**

@@ -84,9 +84,10 @@ final class Inflation {
         return true;
     }
 
-    void queuesDrained() {
+    /** Notes that the compressor has won back so much. Deferred values keep their memory until a scan. */
+    void repay(long reclaimedBytes) {
         if (!hasDeferred) {
-            bytes.set(0);
+            bytes.accumulateAndGet(reclaimedBytes, (owed, paid) -> Math.max(0, owed - paid));
         }
     }
 }

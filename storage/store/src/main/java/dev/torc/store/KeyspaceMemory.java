@@ -421,7 +421,7 @@ public final class KeyspaceMemory {
         }
         long before = used.get();
         return evict(0, 0, entries, null, nowMs, random)
-                && isShortOf(0)
+                && mustEvictFor(0)
                 && !willShrink()
                 && (keyspace.mayDelete() || used.get() < before);
     }
@@ -442,7 +442,7 @@ public final class KeyspaceMemory {
         long freed = 0;
         int barren = 0;
         boolean someAreOffloadable = keyspace.ssd() != null;
-        for (int i = 0; isShortOf(bytes) && (freed < owed || barren > 0 || i < entries && !willShrink()); i++) {
+        for (int i = 0; mustEvictFor(bytes) && (freed < owed || barren > 0 || i < entries && !willShrink()); i++) {
             if (barren > 2 * partitions.length || !evictionPolicy.evicts()) {
                 nothingToMoveUntilMs = nowMs + REST_MS;
                 return !keyspace.mayDelete() && mayExceed(bytes);
@@ -475,6 +475,30 @@ public final class KeyspaceMemory {
             }
         }
         return true;
+    }
+
+    /** Like {@link #isShortOf}, but without the memory that values from the SSD have borrowed. */
+    private boolean mustEvictFor(long bytes) {
+        if (!(keyspace.ssd() instanceof SsdTier tier)) {
+            return isShortOf(bytes);
+        }
+        long borrowed;
+        boolean isShort;
+        do {
+            borrowed = tier.overdraftBytes();
+            isShort = isShortOf(bytes - borrowed);
+        } while (isShort && borrowed != tier.overdraftBytes());
+        return isShort;
+    }
+
+    /** Whether a record's value has come from the SSD without room, and will go back once it has been read. */
+    boolean isOverdrawnBy(long record) {
+        return keyspace.ssd() instanceof SsdTier tier && isShortOf(0) && tier.isAwaited(record);
+    }
+
+    /** Whether memory is over its limit, and eviction has just failed to make room. */
+    boolean isExhausted(long nowMs) {
+        return nowMs < nothingToMoveUntilMs && mustEvictFor(0);
     }
 
     /**

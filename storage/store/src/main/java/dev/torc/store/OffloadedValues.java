@@ -96,10 +96,27 @@ final class OffloadedValues {
         long slot = find(db, from, false);
         boolean isOffloaded = slot != 0
                 && !tier.log().isOver(from.position())
+                && !tier.isAwaited(Index.recordAt(slot))
                 && keyspace.memory().mayChoose(Index.recordAt(slot))
                 && offload(tier, db, slot, from.hash(), true);
         partition.memory().publishNow();
         return isOffloaded;
+    }
+
+    /** Undoes a fetch for which there is no room, whatever the eviction policy. Returns whether it did. */
+    boolean sendBack(SsdTier tier, Place from) {
+        int db = keyspace.inner(from.db());
+        long slot = find(db, from, false);
+        boolean isOffloaded = slot != 0 && offload(tier, db, slot, from.hash(), true);
+        partition.memory().publishNow();
+        return isOffloaded;
+    }
+
+    /** Notes that a command has found a record, for which it may have waited. */
+    void used(long record) {
+        if (keyspace.ssd() instanceof SsdTier tier && tier.overdraftBytes() > 0 && Record.isOnSsd(record)) {
+            tier.overdraft.addReaders(Record.ssdPosition(record), -1);
+        }
     }
 
     /** Brings an offloaded value back, and waits for the SSD. Returns the new record, or 0 if the value is lost. */
@@ -107,7 +124,7 @@ final class OffloadedValues {
         SsdTier tier = Objects.requireNonNull(keyspace.ssd());
         tier.blockingReads.increment();
         long slot = databases.indexForWriting(db).locateRecord(hash, record);
-        long fetched = tier.read(SsdTier.place(db, hash, record), value -> endRead(db, slot, hash, value));
+        long fetched = tier.read(SsdTier.place(db, hash, record), value -> endRead(db, slot, hash, value, 0));
         if (fetched != 0 && !keyspace.memory().isShortOf(0)) {
             partition.compressed().written(db, hash, fetched);
         }
@@ -124,10 +141,12 @@ final class OffloadedValues {
     }
 
     /** Ends a read like {@link #endRead}, if a key of this database still needs it. */
-    void arrived(int db, Place from, long value) {
+    void arrived(int db, Place from, long value, int waiters) {
         long slot = find(db, from, true);
         if (slot != 0) {
-            endRead(db, slot, from.hash(), value);
+            endRead(db, slot, from.hash(), value, Math.max(1, waiters)); // a prefetch expects one
+        } else if (keyspace.compression() != null && keyspace.ssd() instanceof SsdTier tier) {
+            tier.overdraft.addReaders(from.position(), waiters);
         }
     }
 
@@ -148,15 +167,27 @@ final class OffloadedValues {
      * Ends a read: brings the value back to memory, or evicts the key if the value is lost.
      *
      * @param value address of its bytes, or 0 if it is lost
+     * @param readers how many commands will look the key up for this value
      * @return the key's new record, or 0
      */
-    private long endRead(int db, long slot, long hash, long value) {
+    private long endRead(int db, long slot, long hash, long value, int readers) {
         long record = Index.recordAt(slot);
         if (value != 0) {
             long expireAtMs = Record.expireAtMs(record);
+            long bytes = Heap.roundUp(
+                    Record.sizeOnSsd(record, false, expireAtMs) + Extension.length(Record.extension(record)));
+            KeyspaceMemory memory = keyspace.memory();
+            boolean borrows = keyspace.compression() != null && !memory.hasPlentyOfRoom(bytes);
+            if (borrows) {
+                Objects.requireNonNull(keyspace.ssd())
+                        .overdraft
+                        .borrow(SsdTier.place(db, hash, record), bytes, memory.isShortOf(bytes), readers);
+            }
             long fetched = replace(db, slot, value, Record.ssdPosition(record), true, expireAtMs, 0);
-            if (keyspace.compression() != null) {
-                accountFor(db, hash, fetched);
+            if (borrows) {
+                partition.memory().publishNow();
+            } else {
+                partition.compressed().written(db, hash, fetched);
             }
             return fetched;
         }
@@ -165,15 +196,6 @@ final class OffloadedValues {
             partition.evict(db, hash, slot);
         }
         return 0;
-    }
-
-    private void accountFor(int db, long hash, long fetched) {
-        partition.memory().publishNow();
-        if (keyspace.memory().isShortOf(0)) {
-            Objects.requireNonNull(keyspace.ssd()).overdraw(SsdTier.place(db, hash, fetched));
-        } else if (keyspace.memory().hasPlentyOfRoom(0)) {
-            partition.compressed().written(db, hash, fetched);
-        }
     }
 
     /** Copies a record whose value is offloaded, with another expiry time and surplus bytes for an extension. */

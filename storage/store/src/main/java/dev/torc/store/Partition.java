@@ -318,6 +318,7 @@ public final class Partition extends PartitionCounters {
             }
             if (keyspace.compression() != null) {
                 compressed.used(key.hash(), record);
+                offloaded.used(record);
             }
         }
         if (access == Access.READ || access == Access.INSPECT) {

@@ -42,6 +42,10 @@ final class PartitionCut {
         partition.cut(this);
     }
 
+    Cut whole() {
+        return cut;
+    }
+
     Partition partition() {
         return partition;
     }

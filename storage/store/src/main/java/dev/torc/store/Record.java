@@ -341,10 +341,11 @@ public final class Record {
             return 0;
         }
         long layout = layout(record);
-        if (isCompressed(record)) {
-            return StoredForm.plainLength(trailer(record));
+        long trailer = hasTrailer(record) ? trailer(record, layout) : 0;
+        if (trailer < 0) {
+            return StoredForm.plainLength(trailer);
         }
-        return isOffloaded(record) ? Memory.getInt(record + size(layout) - Integer.BYTES) : valueLength(layout);
+        return (trailer & OFFLOADED) != 0 ? Memory.getInt(record + size(layout) - Integer.BYTES) : valueLength(layout);
     }
 
     /** Returns the size in bytes that {@link #writeOnSsd} needs. */
@@ -405,8 +406,9 @@ public final class Record {
      * {@link #STREAM}, {@link #EXPIRING_HASH}, or one from {@link #FIRST_OPAQUE} on.
      */
     public static int type(long record) {
-        if (isCompressed(record)) {
-            return (int) (trailer(record) >>> TRAILER_TYPE_SHIFT) & 15;
+        long trailer = hasTrailer(record) ? trailer(record) : 0;
+        if (trailer < 0) {
+            return (int) (trailer >>> TRAILER_TYPE_SHIFT) & 15;
         }
         return isOpaque(record) ? opaqueType(record) : typeInHeader(record);
     }

@@ -5,6 +5,7 @@ import dev.torc.memory.MemoryExhaustedException;
 import dev.torc.store.hashing.Key;
 import dev.torc.values.Nodes;
 import dev.torc.values.Space;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory of a collection that is a key's value: the key's record, which is created with the first entry. If a
@@ -28,6 +29,9 @@ final class RecordSpace extends Space {
     private boolean owned;
     private long fresh;
 
+    /** Holds the collection's bytes while its record is compressed. */
+    private @Nullable HashDraft draft;
+
     /** @param key the key whose record this object uses; it is set before {@link #open} */
     RecordSpace(Key key, Partition any) {
         this.key = key;
@@ -42,10 +46,26 @@ final class RecordSpace extends Space {
         nowMs = now;
         record = found;
         owned = false;
+        draft = null;
         base = 0;
         length = 0;
         if (record != 0) {
             point();
+        }
+    }
+
+    /** Lets edits of the compressed record go to a copy of its plain bytes, until {@link #commit}. */
+    void useDraft(HashDraft to, long plain) {
+        base = to.open(record, plain);
+        length = Record.stringLength(record);
+        draft = to;
+        owned = true;
+    }
+
+    /** Brings the record up to date with the edits of a draft. */
+    void commit() {
+        if (draft != null) {
+            record = draft.commit(partition, partition.databases.indexForWriting(db), db, key, record, length);
         }
     }
 
@@ -87,6 +107,10 @@ final class RecordSpace extends Space {
 
     @Override
     protected boolean resizeInPlace(int newLength) {
+        if (draft != null) {
+            length = Math.min(length, newLength);
+            return length == newLength;
+        }
         if (record == 0 || isOwed()) {
             return false;
         }
@@ -140,7 +164,10 @@ final class RecordSpace extends Space {
 
     @Override
     protected void settle() {
-        if (record != 0) {
+        if (draft != null) {
+            draft = null;
+            partition.compressed().inflated(db, key.hash(), record, fresh);
+        } else if (record != 0) {
             partition.replace(db, key.hash(), record, fresh);
         }
         record = fresh;

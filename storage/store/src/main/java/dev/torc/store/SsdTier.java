@@ -44,8 +44,8 @@ public final class SsdTier extends SsdReader {
     private final LongSupplier random;
     final LongAdder blockingReads = new LongAdder();
     private final ReadOnceValues readOnce;
-    private final SsdOverdraft overdraft = new SsdOverdraft();
-    private final Consumer<Place> repayment = this::keepOrOffloadAgain;
+    final SsdOverdraft overdraft;
+    private final Consumer<SsdOverdraft.Loan> repayment = this::keepOrOffloadAgain;
 
     private final ValueLog.Owner owner = new ValueLog.Owner() {
         @Override
@@ -71,6 +71,7 @@ public final class SsdTier extends SsdReader {
         this.keyspace = keyspace;
         this.nowMs = nowMs;
         this.random = random;
+        this.overdraft = new SsdOverdraft(nowMs);
         this.readOnce = new ReadOnceValues(keyspace.memory()::maxmemory);
     }
 
@@ -140,7 +141,7 @@ public final class SsdTier extends SsdReader {
         return locked(lost, values -> {
             int db = values.databaseOf(lost);
             if (db >= 0) {
-                values.arrived(db, lost, 0);
+                values.arrived(db, lost, 0, 0);
             }
             return mayLeaveOut() && (db >= 0 || partialWrites() == partialWritesAtHold);
         });
@@ -166,7 +167,7 @@ public final class SsdTier extends SsdReader {
     }
 
     @Override
-    protected void arrived(Place from, long value, boolean mayOffloadSoon) {
+    protected void arrived(Place from, long value, boolean mayOffloadSoon, int waiters) {
         Place staying = null;
         if (value != 0) {
             offloadReadOnce(from.length());
@@ -180,7 +181,7 @@ public final class SsdTier extends SsdReader {
             staying = mayOffloadSoon ? readOnce.add(from) : from;
         }
         Partition partition = keyspace.partitionOf(from.hash());
-        partition.runLocked(() -> partition.offloaded().arrived(keyspace.inner(from.db()), from, value));
+        partition.runLocked(() -> partition.offloaded().arrived(keyspace.inner(from.db()), from, value, waiters));
         if (staying != null
                 && keyspace.compression() != null
                 && !keyspace.memory().isShortOf(0)) {
@@ -188,9 +189,14 @@ public final class SsdTier extends SsdReader {
         }
     }
 
-    /** Called under the partition's lock for a fetched value that exceeds {@code maxmemory}. */
-    void overdraw(Place from) {
-        overdraft.add(from);
+    /** Returns the memory that fetched values have borrowed, and for which nothing may be evicted. */
+    long overdraftBytes() {
+        return overdraft.bytes();
+    }
+
+    /** Whether a record's value was fetched for a command that has yet to read it. */
+    boolean isAwaited(long record) {
+        return overdraft.bytes() > 0 && Record.isOnSsd(record) && overdraft.isAwaited(Record.ssdPosition(record));
     }
 
     /** Frees the memory that fetched values took beyond the limit, without evicting a key. No lock may be held. */
@@ -198,9 +204,11 @@ public final class SsdTier extends SsdReader {
         overdraft.repay(repayment);
     }
 
-    private void keepOrOffloadAgain(Place place) {
-        if (keyspace.memory().offloadFor(0, nowMs.getAsLong(), random)
-                || !locked(place, values -> values.offloadAgain(this, place))) {
+    private void keepOrOffloadAgain(SsdOverdraft.Loan loan) {
+        Place place = loan.place;
+        boolean stays = keyspace.memory().offloadFor(0, nowMs.getAsLong(), random)
+                || !locked(place, values -> values.sendBack(this, place));
+        if (stays && loan.isOverLimit) {
             offerForCompression(place);
         }
     }

@@ -5,6 +5,8 @@ import dev.torc.store.hashing.Key;
 import dev.torc.values.Collection;
 import dev.torc.values.Kind;
 import dev.torc.values.View;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -16,6 +18,7 @@ import java.util.function.BooleanSupplier;
  * metadata (Partition.find)   untouched  untouched                    untouched
  * a read-only view            in place   decompressed into a buffer   fetched
  * a value to modify           in place   decompressed in the store    fetched
+ * a collection to edit        in place   the same, or edited in a draft
  * </pre>
  *
  * <p>A view is a record whose bytes are read through {@link #address}. It takes no memory, and stays valid until the
@@ -23,6 +26,8 @@ import java.util.function.BooleanSupplier;
  * only two at a time. Viewing a hot value makes it plain if there is room ({@link CompressedValues#forReading}).
  */
 public final class ValueLookup {
+    private record Modified(int db, long hash) {}
+
     private final Keyspace keyspace;
     private final BooleanSupplier mayRerun;
     private final PackedValue first;
@@ -30,6 +35,10 @@ public final class ValueLookup {
     private final View hashBytes = new View();
     private final Collection hash;
     private boolean readsPart;
+    private boolean modifiesCompressed;
+
+    /** The keys that the command has decompressed while memory was far over its limit. */
+    private final List<Modified> excess = new ArrayList<>();
 
     /** A Bloom filter of the keys whose compressed records the command holds, and which must not be replaced. */
     private long viewed;
@@ -47,6 +56,33 @@ public final class ValueLookup {
     public void releaseViews() {
         viewed = 0;
         readsPart = false;
+        if (modifiesCompressed) {
+            modifiesCompressed = false;
+            excess.clear();
+        }
+    }
+
+    /**
+     * Ends a command of a transaction or script, whose locks keep the compressor out. If decompressed values have taken
+     * too much memory, this thread compresses those of the command.
+     */
+    public void endNestedCommand() {
+        while (modifiesCompressed && !excess.isEmpty()) {
+            Modified key = excess.removeLast();
+            keyspace.partitionOf(key.hash).compressed().compressNow(key.db, key.hash);
+        }
+    }
+
+    /**
+     * Declares that the value to modify will not be compressed again. Commands like HEXPIRE are admitted without free
+     * memory, so nothing else would limit that growth.
+     *
+     * @throws MaxmemoryException if the value was compressed, and eviction can make no room
+     */
+    public void requireRoomToStayPlain(long nowMs) {
+        if (modifiesCompressed && keyspace.memory().isExhausted(nowMs)) {
+            throw new MaxmemoryException();
+        }
     }
 
     /** Declares that the command reads only a small part of its value, which should stay plain while there is room. */
@@ -68,14 +104,33 @@ public final class ValueLookup {
      * as it is.
      */
     public long toModify(int db, Key key, int type, long nowMs, Access access) {
+        return toModify(db, key, type, nowMs, access, false);
+    }
+
+    /** Like {@link #toModify} for a {@link CollectionEditor}, which can edit a hash without making its record plain. */
+    public long toEdit(int db, Key key, int type, long nowMs, Access access) {
+        return toModify(db, key, type, nowMs, access, true);
+    }
+
+    private long toModify(int db, Key key, int type, long nowMs, Access access, boolean mayUseDraft) {
         Partition partition = keyspace.partitionOf(key);
         long record = partition.find(db, key, nowMs, access);
         if (record == 0 || !Record.hasTrailer(record) || Record.type(record) != type) {
             return record;
         }
-        return Record.isCompressed(record)
-                ? partition.compressed().inflate(db, key, record, address(record))
-                : fetch(db, key, record, access);
+        if (!Record.isCompressed(record)) {
+            return fetch(db, key, record, access);
+        }
+        modifiesCompressed = true;
+        CompressedValues values = partition.compressed();
+        if (!values.isActive()) {
+            requireRoomToStayPlain(nowMs);
+        } else if (keyspace.memory().isShortOf(-Compression.MAX_INFLATED_EXCESS_BYTES)) {
+            excess.add(new Modified(db, key.hash()));
+        }
+        return mayUseDraft && values.takesDraft(db, key, record)
+                ? record
+                : values.inflate(db, key, record, address(record), Record.stringLength(record));
     }
 
     private long viewCompressed(int db, Key key, long record, Access access) {

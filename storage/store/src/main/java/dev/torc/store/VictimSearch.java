@@ -208,7 +208,9 @@ final class VictimSearch {
         if (tier.isLost(record) && !keyspace.mustStay(db, record)) {
             lost = slot;
         }
-        return wantsOffloadable ? isOffloadable : isAllowed && !isOffloadable && keyspace.mayDelete(db, record);
+        return wantsOffloadable
+                ? isOffloadable && !tier.isAwaited(record)
+                : isAllowed && !isOffloadable && keyspace.mayDelete(db, record);
     }
 
     /**

@@ -42,7 +42,7 @@
  * editors: read values, and change them in place
  *   shared  StringEditor ExtensionEditor CollectionEditor CollectionView CollectionBuffer
  *   shared  LargeCollections LargeCollectionWriter PackedValue
- *   own     EntryMoves RecordSpace OpaqueView ValueLookup ValueOffloadedException
+ *   own     EntryMoves RecordSpace OpaqueView ValueLookup ValueOffloadedException MaxmemoryException
  *   uses    records index keyspace expiry maxmemory ssd compression tags changes sampling
  *
  * walks: visit many keys, for SCAN, copies, counts and prefetching
@@ -65,7 +65,7 @@
  *   uses    records index keyspace editors maxmemory compression
  *
  * compression: compresses cold values in the background
- *   shared  Compression CompressedValues CompressionNote
+ *   shared  Compression CompressedValues CompressionNote HashDraft
  *   own     CompressionQueue CompressionStep DictionaryTraining IndexCursor Inflation
  *   uses    records index keyspace editors maxmemory cuts changes
  *
@@ -90,7 +90,7 @@
  *
  * search: shows records to search indexes
  *   own     IndexedRecords
- *   uses    records index keyspace expiry ssd
+ *   uses    records index keyspace expiry ssd compression
  *
  * sampling: feeds the hit curve
  *   shared  SampledKeys StoreFigures

@@ -6,6 +6,7 @@ import dev.torc.peers.CachedRecords;
 import dev.torc.store.compression.Dictionary;
 import dev.torc.store.eviction.EvictionPolicy;
 import dev.torc.store.notes.Notes;
+import dev.torc.store.ssd.Place;
 import dev.torc.tier.MemoryDrive;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ class CompressionTest {
     private final Keyspace keyspace = store.keyspace;
     private final Compression compression = keyspace.useCompression();
     private final SplittableRandom random = new SplittableRandom(1);
+    private long ssdNowMs = NOW;
 
     @BeforeEach
     void turnOn() {
@@ -302,7 +304,7 @@ class CompressionTest {
     }
 
     private SsdTier offloadedRecords(int count) {
-        SsdTier tier = store.addSsd(new MemoryDrive(4 << 20, random), 64 << 10, () -> NOW);
+        SsdTier tier = store.addSsd(new MemoryDrive(4 << 20, random), 64 << 10, () -> ssdNowMs);
         keyspace.memory().evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW);
         write(1, 0, count);
         settle();
@@ -313,15 +315,15 @@ class CompressionTest {
         return tier;
     }
 
+    private void awaitFetch(SsdTier tier, int number) {
+        Place place = store.locked(
+                key(number), (partition, key) -> SsdTier.place(partition, 0, partition.findDeadOrAlive(0, key)));
+        tier.threads().fetch(place, true, () -> {});
+    }
+
     private void fetch(SsdTier tier, int number, boolean blocks) {
         if (!blocks) {
-            tier.threads()
-                    .fetch(
-                            store.locked(
-                                    key(number),
-                                    (partition, key) -> SsdTier.place(partition, 0, partition.findDeadOrAlive(0, key))),
-                            true,
-                            () -> {});
+            awaitFetch(tier, number);
         }
         assertThat(store.get(0, key(number), NOW)).asString().isEqualTo(CachedRecords.json(1, number));
     }
@@ -338,15 +340,20 @@ class CompressionTest {
         assertThat(compression.stats().keys()).isEqualTo(200);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void readingFromTheSsdEvictsNothing(boolean blocks) {
+    private SsdTier offloadedRecordsInAFullCache() {
         SsdTier tier = offloadedRecords(200);
         writeNoise(200, KEYS); // too short for the SSD
         settle();
-        KeyspaceMemory memory = keyspace.memory();
-        memory.maxmemory(memory.usedBytesNow() + 300);
+        keyspace.memory().maxmemory(keyspace.memory().usedBytesNow() + 300);
         settle();
+        return tier;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readingFromTheSsdEvictsNothing(boolean blocks) {
+        SsdTier tier = offloadedRecordsInAFullCache();
+        KeyspaceMemory memory = keyspace.memory();
         for (int i = 0; i < 200; i++) {
             fetch(tier, i, blocks);
             memory.makeRoom(0, NOW, random::nextLong); // as the next command does
@@ -354,5 +361,108 @@ class CompressionTest {
         }
 
         assertThat(keyspace.size()).isEqualTo(KEYS);
+    }
+
+    @Test
+    void fetchedValuesStayUntilTheirCommandsHaveRun() {
+        SsdTier tier = offloadedRecordsInAFullCache();
+        for (int i = 0; i < 50; i++) {
+            awaitFetch(tier, i);
+        }
+        for (int i = 0; i < 50; i++) {
+            keyspace.memory().makeRoom(0, NOW, random::nextLong);
+            assertThat(store.get(0, key(i), NOW)).asString().isEqualTo(CachedRecords.json(1, i));
+        }
+
+        assertThat(tier.blockingReads()).isZero();
+        assertThat(keyspace.size()).isEqualTo(KEYS);
+    }
+
+    @Test
+    void fetchedValuesThatNobodyReadsReturnToTheSsd() {
+        SsdTier tier = offloadedRecordsInAFullCache();
+        for (int i = 0; i < 50; i++) {
+            awaitFetch(tier, i);
+        }
+        compression.mode(Compression.Mode.YES); // scans for plain values
+        settle();
+        ssdNowMs += 2_000;
+        keyspace.memory().evictSome(100, NOW, random::nextLong);
+
+        assertThat(keyspace.memory().isShortOf(0)).isFalse();
+        assertThat(keyspace.size()).isEqualTo(KEYS);
+    }
+
+    @Test
+    void aFetchedValueReturnsToTheSsdEvenIfThePolicyNowSparesIt() {
+        SsdTier tier = offloadedRecordsInAFullCache();
+        keyspace.memory().evictionPolicy(EvictionPolicy.VOLATILE_LRU, 5, 10, 1, NOW);
+        fetch(tier, 0, true);
+
+        assertThat(keyspace.memory().makeRoom(0, NOW, random::nextLong)).isTrue();
+        assertThat(tier.keys()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLargeValueBecomesHotOnASmallNode(boolean isFoundBySearch) {
+        store.set(0, key(0), new byte[500_000], Record.NEVER, NOW);
+        writeNoise(1, KEYS);
+        settle();
+        assertThat(compression.stats().keys()).isOne();
+        for (int i = 0; i < 100; i++) {
+            if (isFoundBySearch) {
+                assertThat(store.<Boolean>locked(
+                                key(0), (partition, key) -> IndexedRecords.touch(partition, key, NOW) == null))
+                        .isTrue();
+            } else {
+                read(0);
+            }
+        }
+        settle();
+
+        assertThat(compression.stats().keys()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void decompressedMemoryIsReclaimedAsASnapshotProceeds(boolean areHashes) {
+        keyspace.memory().maxmemory(64 << 20);
+        byte[] value = new byte[200_000];
+        for (int round = 0; round < 2; round++) { // the second one leaves them plain
+            settle();
+            value[1]++;
+            for (int i = 0; i < 200; i++) {
+                store.locked(key(i), (partition, key) -> {
+                    long record = partition.findDeadOrAlive(0, key);
+                    long bytes = store.put(value);
+                    if (!areHashes) {
+                        return partition.strings().setRange(0, key, record, value.length, bytes, 2, NOW);
+                    }
+                    try (CollectionEditor editor = store.editor) {
+                        return editor.open(0, key, Record.HASH, record, NOW)
+                                .put(bytes, 1, bytes, value.length - value[1]);
+                    }
+                });
+            }
+        }
+        keyspace.lockAll();
+        keyspace.freeDiscarded();
+        Cut cut = new Cut(keyspace);
+        keyspace.unlockAll();
+
+        for (int number = 0; compression.delaysWrite(55 << 20); number++) {
+            settle();
+            Partition partition = keyspace.partition(number);
+            partition.runLocked(() -> {
+                while (cut.step(partition.number(), 1 << 20, (_, _, _, _) -> true) != Cut.Step.DONE) {
+                    cut.settle(partition.number());
+                }
+            });
+        }
+        cut.abandon();
+
+        assertThat(keyspace.memory().isShortOf(55 << 20)).isFalse();
+        assertThat(cut.heldBytesMax()).isBetween(1L << 20, 17L << 20);
     }
 }

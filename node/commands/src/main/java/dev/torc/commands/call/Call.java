@@ -475,12 +475,16 @@ public final class Call implements Arguments {
      * @throws CommandException if the key has another type
      */
     public Collection open(Key of, int type, Partition.Access access) {
-        long record = access == Partition.Access.WRITE ? findToModify(of, type) : findView(of, access);
+        boolean writes = access == Partition.Access.WRITE;
+        long record = writes ? values.toEdit(db(), of, type, nowMs, modifying(access)) : findView(of, access);
         if (record != 0 && Record.type(record) != type) {
             if (Record.plainType(record) == type) {
                 return openExpiring(of, record, access);
             }
             throw new CommandException(Errors.WRONG_TYPE);
+        }
+        if (writes && record != 0 && !ValueLookup.isInPlace(record)) {
+            return collections.open(db(), of, type, record, values.address(record), nowMs);
         }
         return open(of, type, record);
     }
@@ -501,7 +505,7 @@ public final class Call implements Arguments {
         if (record != 0 && !ValueLookup.isInPlace(record)) {
             return values.hash(record);
         }
-        return collections.open(db(), of, type, record, nowMs);
+        return collections.open(db(), of, type, record, 0, nowMs);
     }
 
     /**
@@ -677,10 +681,14 @@ public final class Call implements Arguments {
     }
 
     public long findToModify(Key of, int type, Partition.Access access) {
+        return values.toModify(db(), of, type, nowMs, modifying(access));
+    }
+
+    private Partition.Access modifying(Partition.Access access) {
         if (CheckedMode.ON && spec().isReadonly()) {
             throw new AssertionError(spec() + " is read-only, but looks up a value to modify");
         }
-        return values.toModify(db(), of, type, nowMs, effective(access));
+        return effective(access);
     }
 
     /** Finds a string like {@link #findToModify}, or throws Redis's error if the key has another type. */

@@ -26,11 +26,11 @@ final class OpenCollections {
         this.stream = new Stream(keyspace.pages());
     }
 
-    Collection open(int db, Key key, int type, long record, long nowMs) {
+    Collection open(int db, Key key, int type, long record, long plain, long nowMs) {
         if (open == editors.size()) {
             editors.add(new CollectionEditor(keyspace));
         }
-        return editors.get(open++).open(db, key, type, record, nowMs);
+        return editors.get(open++).open(db, key, type, record, plain, nowMs);
     }
 
     Stream stream(Collection rows) {

@@ -26,6 +26,9 @@ record CompressionCheck(ServerState server, Demand demand, MemoryCheck memory) i
         if (isImport && compression.delaysImport(demand.memoryBytes())) {
             return awaitNextStep(call, compression);
         }
+        if (demand.memoryBytes() > 0) {
+            compression.recallHotValues(demand.memoryBytes());
+        }
         if (compression.isInflated() && mayGrowOrInflate(call) && compression.delaysWrite(demand.memoryBytes())) {
             return awaitNextStep(call, compression);
         }

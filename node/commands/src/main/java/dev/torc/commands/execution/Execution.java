@@ -41,6 +41,7 @@ import dev.torc.protocol.reply.Reply;
 import dev.torc.settings.SlotStatsSetting;
 import dev.torc.store.KeyGuard;
 import dev.torc.store.Keyspace;
+import dev.torc.store.MaxmemoryException;
 import dev.torc.store.Partition;
 import dev.torc.store.ReadAhead;
 import dev.torc.store.Record;
@@ -174,6 +175,7 @@ final class Execution {
         }
         long errorsBefore = errors();
         run(spec, handler, Locking.NONE, 0, nowMs);
+        call.values().endNestedCommand();
         nestedErrors += errors() - errorsBefore;
     }
 
@@ -190,6 +192,7 @@ final class Execution {
             fail(spec, e, mark);
         }
         endShort(spec, mark, shieldedBefore, errorsBefore);
+        call.values().endNestedCommand();
         nestedErrors += errors() - errorsBefore;
     }
 
@@ -320,6 +323,7 @@ final class Execution {
         reply.truncate(mark);
         switch (problem) {
             case MemoryExhaustedException _ -> reply.error(Errors.MEMORY_EXHAUSTED);
+            case MaxmemoryException _ -> reply.error(Errors.OUT_OF_MEMORY);
             case HeapExhaustedException _ -> reply.error(HeapExhaustedException.REPLY);
             case TextTooLongException _ -> reply.error(Errors.ARGUMENTS_TOO_LONG);
             case ValueOffloadedException offloaded -> {

@@ -3,6 +3,7 @@ package dev.torc.commands.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.torc.commands.CommandFixture;
+import dev.torc.commands.FakeProcess;
 import dev.torc.commands.call.client.Client;
 import dev.torc.commands.call.spec.CommandSpec;
 import dev.torc.commands.feature.formats.FormatLimit;
@@ -39,6 +40,8 @@ class CompressedReadsTest {
 
     @BeforeEach
     void turnOn() {
+        cache.server().process(new FakeProcess());
+        plain.server().process(new FakeProcess());
         memory.evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, cache.nowMs());
         compression.mode(Compression.Mode.YES);
     }
@@ -120,7 +123,8 @@ class CompressedReadsTest {
         runOnBoth("multi");
         runOnBoth(words);
         runOnBoth("exec");
-        runOnBoth("eval", "return redis.call('" + String.join("','", words) + "')", "0");
+        assertThat(runOnBoth("eval", "return redis.call('" + String.join("','", words) + "')", "0"))
+                .doesNotStartWith("-");
 
         assertThat(compression.stats().keys()).isEqualTo(4);
         assertThat(memory.usedBytesNow()).isEqualTo(used);
@@ -392,6 +396,173 @@ class CompressedReadsTest {
         compression.tick();
         compression.drain();
         assertThat(compression.stats().keys()).isEqualTo(3);
+    }
+
+    @Test
+    void updatingAFieldInAFullCacheNeedsNoRecompression() {
+        storeHashesAndDocument();
+        runOnBoth("hset", "h1", "seen", "1700000000000");
+        settle();
+        long used = memory.usedBytesNow();
+        memory.maxmemory(used + 500);
+
+        for (int i = 0; i < READS; i++) {
+            runOnBoth("hincrby", "h1", "seen", "997");
+            runOnBoth("hset", "h1", "n", String.valueOf(i % 10));
+            runOnBoth("hsetnx", "h1", "n", "none");
+            runOnBoth("hgetall", "h1");
+            assertThat(compression.stats().keys()).isEqualTo(5);
+        }
+
+        assertThat(memory.usedBytesNow()).isEqualTo(used + 16);
+    }
+
+    @Test
+    void randomEditsOfACompressedHashMatchThoseOfAPlainOne() {
+        compression.mode(Compression.Mode.FORCED);
+        Random random = new Random(GeneratedCommandsTest.SEED);
+        for (int i = 0; i < 3_000; i++) {
+            int number = random.nextInt(6);
+            String field = "f".repeat(number);
+            String value = String.valueOf(random.nextInt(10)).repeat(number * number * number);
+            switch (random.nextInt(40)) {
+                case 0, 1, 2 -> runOnBoth("hdel", "h", field, "f", "ff");
+                case 3 -> runOnBoth("hset", "h", "f", "1", field, value + "longer");
+                case 4 -> runOnBoth("hgetdel", "h", "fields", "1", field);
+                case 5 -> runOnBoth("expire", "h", "100");
+                case 6 -> runOnBoth("copy", "h", "copy", "replace");
+                case 7 -> runOnBoth("rename", "copy", "h");
+                case 8 -> runOnBoth("hincrby", "h", field, "1");
+                default -> runOnBoth("hset", "h", field, value);
+            }
+            runOnBoth("hgetall", "h");
+            runOnBoth("object", "encoding", "h");
+        }
+        runOnBoth("del", "h", "copy");
+
+        assertThat(compression.stats().storedBytes()).isZero();
+        cache.keyspace().check();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void editsThatDecompressFarBeyondTheLimitEvictNothing(boolean isScript) {
+        memory.maxmemory(4 << 20);
+        for (int i = 0; i < 90; i++) {
+            cache.run("setbit", "day:" + i, "8000000", "1");
+            compression.drain();
+        }
+        settle();
+        if (isScript) {
+            assertThat(cache.run("eval", "for i = 0, 89 do redis.call('setbit', 'day:' .. i, 7, 1) end return 1", "0"))
+                    .isEqualTo(":1\r\n");
+        } else {
+            cache.run("multi");
+            IntStream.range(0, 90).forEach(i -> cache.run("setbit", "day:" + i, "7", "1"));
+            cache.run("exec");
+        }
+        long peak = memory.usedBytesNow();
+
+        for (int i = 0; i < 90; i++) {
+            assertThat(cache.run("getbit", "day:" + i, "7")).isEqualTo(":1\r\n");
+        }
+        assertThat(peak).isLessThan(70L << 20);
+        settle();
+        assertThat(memory.isShortOf(0)).isFalse();
+    }
+
+    private void fillWithHashes(int count) {
+        memory.maxmemory(1 << 20);
+        for (int i = 0; i < count; i++) {
+            cache.run("hset", "h:" + i, "n", "1", "data", "milk".repeat(1_000));
+            compression.drain();
+        }
+        settle();
+        compression.tick();
+    }
+
+    /** Runs a command on each hash, and the compressor only when the command waits. Returns the last reply. */
+    private String editHashes(int count, String command) {
+        String reply = "";
+        for (int i = 0; i < count; i++) {
+            String[] words = command.replace("KEY", "h:" + i).split(" ");
+            Client client = cache.newClient();
+            reply = cache.run(client, words);
+            cache.disconnect(client);
+            if (reply.isEmpty()) {
+                settle();
+                reply = cache.run(words);
+            }
+        }
+        return reply;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void editsThatLeaveValuesPlainRespectTheLimit(boolean isTurnedOff) {
+        memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());
+        fillWithHashes(500);
+        compression.mode(isTurnedOff ? Compression.Mode.NO : Compression.Mode.YES);
+
+        assertThat(editHashes(500, isTurnedOff ? "hdel KEY n" : "hexpire KEY 99 fields 1 n"))
+                .startsWith("-OOM command not allowed");
+        assertThat(cache.run("httl", "h:499", "fields", "1", "n")).contains(":-1");
+        assertThat(memory.isShortOf(-20_000)).isFalse();
+    }
+
+    @Test
+    void editsInAnEvictingCacheWaitForCompression() {
+        fillWithHashes(3_000);
+        memory.maxmemory(memory.usedBytesNow() - 1_000);
+        cache.run("set", "one", "more");
+        compression.tick();
+        assertThat(cache.keyspace().size()).isBetween(2_900L, 3_000L);
+
+        editHashes(300, "hdel KEY n");
+
+        assertThat(cache.keyspace().size()).isGreaterThan(2_800);
+    }
+
+    @Test
+    void anOlderReplicaDoesNotMakeEditsEvict() {
+        fillWithHashes(500);
+        OlderServers.of(cache.server()).replicas(new FormatLimit(FormatLevel.COMPRESSED_COLLECTIONS - 1, "a replica"));
+
+        editHashes(500, "hdel KEY n");
+
+        assertThat(cache.keyspace().size()).isEqualTo(500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hdel KEY none", "hgetex KEY fields 1 n", "hexpire KEY 9 xx fields 1 n"})
+    void writesThatChangeNothingEvictNothingAfterCompressionIsTurnedOff(String command) {
+        memory.maxmemory(1 << 20);
+        for (int i = 0; i < 60; i++) {
+            String text = "milk".repeat(i % 2 == 0 ? 5_000 : 20_000);
+            cache.run("hset", "h:" + i, "n", "1", "data", text);
+            compression.drain();
+        }
+        compression.mode(Compression.Mode.NO);
+
+        editHashes(60, command);
+
+        assertThat(cache.keyspace().size()).isEqualTo(60);
+    }
+
+    @Test
+    void aWriteWaitsForTheRoomThatHotValuesHaveTaken() {
+        fillWithHashes(500);
+        memory.maxmemory(0);
+        cache.run("rpush", "filler", "f".repeat(1 << 20));
+        memory.maxmemory(memory.usedBytesNow() + 80_000);
+        for (int i = 0; i < 15 * READS; i++) {
+            cache.run("hgetall", "h:" + i % 15);
+        }
+        settle();
+        assertThat(memory.isShortOf(40_000)).isTrue();
+
+        assertThat(editHashes(1, "set new " + "v".repeat(40_000))).contains("OK");
+        assertThat(cache.keyspace().size()).isEqualTo(502);
     }
 
     private void settle() {

@@ -98,7 +98,8 @@ public final class Codec implements AutoCloseable {
      * @throws IllegalArgumentException if the stored form is damaged
      */
     public synchronized long decompress(Dictionary dictionary, long stored, int storedLength) {
-        int expected = StoredForm.plainLength(StoredForm.trailerOf(stored, storedLength));
+        long trailer = StoredForm.trailerOf(stored, storedLength);
+        int expected = StoredForm.plainLength(trailer);
         if (dictionary != readsWith) {
             reader.reset();
             reader.setMagicless(true);
@@ -111,7 +112,7 @@ public final class Codec implements AutoCloseable {
         }
         lastReadLength = 0;
         reading.ensure(Math.max(storedLength, expected));
-        int frameLength = storedLength - StoredForm.TRAILER_BYTES;
+        int frameLength = StoredForm.frameLength(trailer, storedLength);
         Memory.copy(stored, reading.stored, storedLength);
         int length;
         try {
@@ -123,6 +124,7 @@ public final class Codec implements AutoCloseable {
         if (length != expected) {
             throw new IllegalArgumentException("compressed value of " + length + " bytes (expected: " + expected + ")");
         }
+        Overlay.apply(stored + frameLength, StoredForm.overlayEntries(trailer), reading.plain(), length);
         lastReadLength = storedLength;
         return reading.plain();
     }

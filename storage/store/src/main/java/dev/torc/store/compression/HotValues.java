@@ -19,24 +19,19 @@ public final class HotValues {
     /** Two words per cell: the key's hash, and {@code bytes << 4 | count}. Only a hot cell has bytes. */
     private final long[] table;
 
+    private final HotBudget budget;
     private final LongConsumer onCooled;
     private long random = GOLDEN_RATIO;
     private long hotBytes;
-    private long maxBytes = Long.MAX_VALUE;
-    private boolean isCrowded;
 
     /**
      * @param cells a power of two
      * @param onCooled receives the hash of each key that is no longer hot
      */
-    public HotValues(int cells, LongConsumer onCooled) {
+    public HotValues(int cells, HotBudget budget, LongConsumer onCooled) {
         this.table = new long[2 * cells];
+        this.budget = budget;
         this.onCooled = onCooled;
-    }
-
-    /** Limits the total length of hot values. */
-    public void limit(long bytes) {
-        maxBytes = bytes;
     }
 
     /** Returns whether to {@link #count} this use. */
@@ -50,9 +45,7 @@ public final class HotValues {
         int count = countAt(cell);
         if (table[cell] == hash) {
             boolean deserves = count + 1 >= HOT_COUNT || bytesAt(cell) > 0;
-            boolean fits = hotBytes - bytesAt(cell) + length <= maxBytes;
-            isCrowded |= deserves && !fits;
-            set(cell, Math.min(count + 1, MAX_COUNT), deserves && fits ? length : 0);
+            set(cell, Math.min(count + 1, MAX_COUNT), deserves && budget.admits(length - bytesAt(cell)) ? length : 0);
         } else if (count > 1) {
             table[cell + 1]--;
         } else {
@@ -69,14 +62,8 @@ public final class HotValues {
         return table[cell] == hash && bytesAt(cell) > 0;
     }
 
-    /** Whether the limit has kept a key from becoming hot since the last {@link #decay}. */
-    public boolean isCrowded() {
-        return isCrowded;
-    }
-
     /** Halves all counts. */
     public void decay() {
-        isCrowded = false;
         for (int cell = 0; cell < table.length; cell += 2) {
             set(cell, countAt(cell) / 2, countAt(cell) > 2 ? bytesAt(cell) : 0);
         }
@@ -106,7 +93,10 @@ public final class HotValues {
         if (bytes == 0 && bytesAt(cell) > 0) {
             onCooled.accept(table[cell]);
         }
-        hotBytes += bytes - bytesAt(cell);
+        if (bytes != bytesAt(cell)) {
+            budget.add(bytes - bytesAt(cell));
+            hotBytes += bytes - bytesAt(cell);
+        }
         table[cell + 1] = bytes << BYTES_SHIFT | count;
     }
 

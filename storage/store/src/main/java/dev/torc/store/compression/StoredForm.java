@@ -4,13 +4,14 @@ import dev.torc.memory.Memory;
 
 /**
  * The bytes of a compressed value, in a record and in a base snapshot: a zstd frame without magic number, content size
- * or dictionary ID, followed by an 8-byte trailer.
+ * or dictionary ID, followed by an optional {@link Overlay} and an 8-byte trailer.
  *
  * <pre>
  * bits 0-2    belong to the record
  * bit  3      compressed at the strong level
  * bits 8-15   the dictionary's ID
  * bits 16-19  belong to the record
+ * bits 20-23  the number of overlay entries
  * bits 32-52  the plain length
  * bit  63     always set, which distinguishes the trailer from a position on the SSD
  * </pre>
@@ -30,6 +31,7 @@ public final class StoredForm {
     private static final int LENGTH_MASK = 2 * MAX_LENGTH - 1;
 
     private static final int STRONG = 8;
+    private static final int ENTRIES_SHIFT = 20;
 
     private StoredForm() {}
 
@@ -65,5 +67,23 @@ public final class StoredForm {
 
     public static boolean isStrong(long trailer) {
         return (trailer & STRONG) != 0;
+    }
+
+    public static int overlayEntries(long trailer) {
+        return (int) (trailer >>> ENTRIES_SHIFT) & 15;
+    }
+
+    /** Returns a trailer for the same frame, without the bits that belong to the record. */
+    public static long trailerLike(long trailer, int dictionary, int overlayEntries) {
+        return trailer(plainLength(trailer), dictionary, isStrong(trailer)) | (long) overlayEntries << ENTRIES_SHIFT;
+    }
+
+    /** @throws IllegalArgumentException if the trailer names an impossible overlay */
+    public static int frameLength(long trailer, int storedLength) {
+        int length = storedLength - TRAILER_BYTES - overlayEntries(trailer) * Overlay.ENTRY_BYTES;
+        if (length <= 0 || overlayEntries(trailer) > Overlay.MAX_ENTRIES) {
+            throw new IllegalArgumentException("compressed value with too many edits");
+        }
+        return length;
     }
 }

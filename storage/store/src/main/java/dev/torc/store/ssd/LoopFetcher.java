@@ -117,7 +117,7 @@ public final class LoopFetcher implements Fetcher {
                     underWayCount++;
                     return;
                 }
-                tier.arrived(from, value, fetch.mayOffloadSoon);
+                tier.arrived(from, value, fetch.mayOffloadSoon, fetch.whenDone.size());
             }
             end(fetch);
         } catch (RuntimeException e) {
@@ -144,7 +144,7 @@ public final class LoopFetcher implements Fetcher {
         Place from = fetch.place;
         try {
             long value = log.endRead(from.position(), from.hash(), from.length(), buffers[number]);
-            tier.arrived(from, value, fetch.mayOffloadSoon);
+            tier.arrived(from, value, fetch.mayOffloadSoon, fetch.whenDone.size());
             end(fetch);
         } catch (RuntimeException e) {
             leaveToThreads(fetch);

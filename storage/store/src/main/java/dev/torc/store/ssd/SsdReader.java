@@ -34,8 +34,9 @@ public abstract class SsdReader {
      * Makes room for a value that was read, and stores it if its key still needs it. No lock may be held.
      *
      * @param value its address, or 0 if it is lost
+     * @param waiters how many commands wait for it
      */
-    protected abstract void arrived(Place from, long value, boolean mayOffloadSoon);
+    protected abstract void arrived(Place from, long value, boolean mayOffloadSoon, int waiters);
 
     /** Deletes a key whose value a snapshot could not read. Returns whether the snapshot may leave the key out. */
     public abstract boolean drop(Place lost);
