@@ -49,6 +49,9 @@ public final class CompressionNote {
             return;
         }
         boolean hasValues = keyspace.sum(partition -> partition.compressed().keys) > 0;
+        if (isInherited && !hasValues) {
+            return; // the data fits so far, but may grow to the size that its source allowed
+        }
         long wanted = !hasValues ? 0 : isOn ? ON : LEFT_OVER;
         if (wanted != number) {
             keyspace.runAllLocked(() -> {

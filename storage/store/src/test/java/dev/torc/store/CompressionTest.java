@@ -303,6 +303,22 @@ class CompressionTest {
         assertThat(keyspace.notes().all()).isEmpty();
     }
 
+    @Test
+    void aReplicaThatIsPromotedWithRoomCompressesOnceItFillsUp() {
+        compression.mode(Compression.Mode.NO);
+        keyspace.memory().maxmemory(1 << 20);
+        keyspace.hold(Keyspace.Hold.REPLICA, true);
+        keyspace.runAllLocked(() -> keyspace.note(0, Notes.COMPRESSION, CompressionNote.ON));
+        keyspace.hold(Keyspace.Hold.REPLICA, false);
+        compression.updateNote();
+
+        write(1, 0, KEYS);
+        compression.tick();
+        settle();
+
+        assertThat(compression.stats().keys()).isEqualTo(KEYS);
+    }
+
     private SsdTier offloadedRecords(int count) {
         SsdTier tier = store.addSsd(new MemoryDrive(4 << 20, random), 64 << 10, () -> ssdNowMs);
         keyspace.memory().evictionPolicy(EvictionPolicy.ALLKEYS_LRU, 5, 10, 1, NOW);
