@@ -504,7 +504,7 @@ public final class Compression {
             return false;
         }
         inflation.recall();
-        return hasPlainBacklog();
+        return hasPlainBacklog() && !(isEvicting && awaitsSnapshot());
     }
 
     /** Compresses on the calling thread while a load or a replica's data exceeds the limit. */

@@ -51,7 +51,7 @@ final class CompressionQueue {
     /** Whether values were left plain for an older server. */
     private boolean awaitsUpgrade;
 
-    /** Whether values that an older server cannot compress were compressed before, and fit only in that form. */
+    /** Whether values that an older server cannot compress were compressed before, and may fit only in that form. */
     private boolean ignoresOlderServers;
 
     /** The snapshot for which a value was last passed over. Scans pause while it holds too much memory. */
@@ -95,6 +95,10 @@ final class CompressionQueue {
 
     /** Takes a compressed record that is about to become plain. It is known to shrink, so it is never skipped. */
     void inflated(long hash, long record) {
+        if (!allServersCompress(record)) {
+            ignoresOlderServers = true;
+            requestScan();
+        }
         if (isHot(hash)) {
             compression.hasInflatedHot = true;
             return;
@@ -102,10 +106,6 @@ final class CompressionQueue {
         if (mayDefer(Record.stringLength(record))) {
             compression.inflation.defer();
             return;
-        }
-        if (!allServersCompress(record)) {
-            ignoresOlderServers = true;
-            requestScan();
         }
         add(hash);
     }

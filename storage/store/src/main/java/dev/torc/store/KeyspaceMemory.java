@@ -496,9 +496,10 @@ public final class KeyspaceMemory {
         return keyspace.ssd() instanceof SsdTier tier && isShortOf(0) && tier.isAwaited(record);
     }
 
-    /** Whether memory is over its limit, and eviction has just failed to make room. */
+    /** Whether eviction has just failed, or a script or transaction is far over a limit that allows no eviction. */
     boolean isExhausted(long nowMs) {
-        return nowMs < nothingToMoveUntilMs && mustEvictFor(0);
+        long toleratedBytes = nowMs < nothingToMoveUntilMs ? 0 : 2 * Compression.MAX_INFLATED_EXCESS_BYTES;
+        return (toleratedBytes == 0 || !evictionPolicy.evicts()) && mustEvictFor(-toleratedBytes);
     }
 
     /**

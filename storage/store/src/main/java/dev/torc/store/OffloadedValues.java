@@ -181,11 +181,12 @@ final class OffloadedValues {
             if (borrows) {
                 Objects.requireNonNull(keyspace.ssd())
                         .overdraft
-                        .borrow(SsdTier.place(db, hash, record), bytes, memory.isShortOf(bytes), readers);
+                        .borrow(SsdTier.place(db, hash, record), bytes, memory.isShortOf(bytes), readers + 1);
             }
             long fetched = replace(db, slot, value, Record.ssdPosition(record), true, expireAtMs, 0);
             if (borrows) {
                 partition.memory().publishNow();
+                used(fetched); // only now may the loan become due
             } else {
                 partition.compressed().written(db, hash, fetched);
             }

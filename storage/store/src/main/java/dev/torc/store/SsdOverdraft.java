@@ -54,12 +54,12 @@ final class SsdOverdraft {
         return bytes.get();
     }
 
-    /** Call it before the value takes its memory. A loan without readers is due immediately. */
+    /** Call it before the value takes its memory. */
     synchronized void borrow(Place place, long loanBytes, boolean isOverLimit, int readers) {
         Loan loan = new Loan(place, isOverLimit, loanBytes, nowMs.getAsLong());
         loan.readers = readers;
         bytes.addAndGet(loanBytes);
-        Loan ended = readers == 0 ? loan : awaitedByPosition.put(place.position(), loan);
+        Loan ended = awaitedByPosition.put(place.position(), loan);
         if (ended != null) {
             due.add(ended);
         }

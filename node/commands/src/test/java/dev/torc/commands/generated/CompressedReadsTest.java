@@ -565,6 +565,21 @@ class CompressedReadsTest {
         assertThat(cache.keyspace().size()).isEqualTo(502);
     }
 
+    @Test
+    void aTransactionCannotLeaveUnlimitedHashesPlain() {
+        memory.evictionPolicy(EvictionPolicy.NOEVICTION, 5, 10, 1, cache.nowMs());
+        memory.maxmemory(8 << 20);
+        for (int i = 0; i < 150; i++) {
+            cache.run("hset", "h:" + i, "n", "1", "data", "milk".repeat(250_000));
+            compression.drain();
+        }
+        cache.run("multi");
+        IntStream.range(0, 150).forEach(i -> cache.run("hexpire", "h:" + i, "99", "fields", "1", "n"));
+
+        assertThat(cache.run("exec")).contains(":1", "-OOM");
+        assertThat(memory.usedBytesNow()).isLessThan(140L << 20);
+    }
+
     private void settle() {
         Random random = new Random(1);
         for (int steps = 0; compression.work(random::nextLong); steps++) {
