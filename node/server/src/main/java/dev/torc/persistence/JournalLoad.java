@@ -42,7 +42,7 @@ final class JournalLoad {
                 UnknownDatabaseException.check(effects.of(frame), keyspace.databases(), position);
         int workers = Runtime.getRuntime().availableProcessors();
         try (ExecutorService threads = Recovery.loadThreads(workers)) {
-            keyspace.beginBulk();
+            keyspace.bulkLoad().begin();
             try (Replay replay = new Replay(keyspace, misfits, threads, workers, nowMs)) {
                 try {
                     return JournalScan.replay(storage, from, voidFrom, replay, checkDatabases, progress);
@@ -51,7 +51,7 @@ final class JournalLoad {
                     misfits.finish();
                 }
             } finally {
-                keyspace.endBulk(threads);
+                keyspace.bulkLoad().end(threads);
             }
         }
     }

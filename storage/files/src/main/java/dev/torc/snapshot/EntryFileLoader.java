@@ -36,12 +36,12 @@ final class EntryFileLoader implements Replay.Applier {
      * @throws DivergedValueException if an effect cannot be applied
      */
     void load(EntryFileReader reader, long fileBytes, Executor executor, int workers, long nowMs) throws IOException {
-        keyspace.beginBulk();
+        keyspace.bulkLoad().begin();
         try (Replay replay = new Replay(keyspace, this, executor, workers, nowMs)) {
             expectKeys(reader, fileBytes / ENTRY_BYTES_MIN);
             reader.replay(replay);
         } finally {
-            keyspace.endBulk(executor);
+            keyspace.bulkLoad().end(executor);
         }
     }
 
@@ -52,7 +52,7 @@ final class EntryFileLoader implements Replay.Applier {
             if (text.matches("\\d{1,18}")) {
                 long keys = Math.min(Long.parseLong(text), left);
                 left -= keys;
-                keyspace.expect(db, keys);
+                keyspace.bulkLoad().expect(db, keys);
             }
         }
     }

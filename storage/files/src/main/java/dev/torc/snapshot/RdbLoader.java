@@ -57,14 +57,14 @@ final class RdbLoader {
 
     SnapshotLoader.Result load(SnapshotSource source, Executor executor, int workers) throws IOException {
         keysLeft = source.length() / ENTRY_BYTES_MIN;
-        keyspace.beginBulk();
+        keyspace.bulkLoad().begin();
         try (Replay replay = new Replay(keyspace, load, executor, workers, load.nowMs());
                 ChunkWindows windows = new ChunkWindows(source, replay)) {
             cut(windows, replay);
             replay.finish();
         } finally {
             decoders.forEach(RdbDecoder::close);
-            keyspace.endBulk(executor);
+            keyspace.bulkLoad().end(executor);
         }
         SnapshotLoader.checkSum(reader.checksum(), sum, reader.offset());
         notes.forEach(this::note);
@@ -142,7 +142,7 @@ final class RdbLoader {
             case RESIZE_DB -> {
                 long keys = Math.min(reader.size(), keysLeft);
                 keysLeft -= keys;
-                keyspace.expect(reader.db(), keys);
+                keyspace.bulkLoad().expect(reader.db(), keys);
             }
             case ENTRY, PASSED, NEED_MORE, END -> {}
         }

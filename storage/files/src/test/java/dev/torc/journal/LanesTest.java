@@ -187,10 +187,10 @@ class LanesTest {
     void eachPartitionsIndexIsTrimmedByATaskOfItsOwn() {
         Keyspace copy = keyspace(16);
         long empty = copy.memory().usedBytes();
-        copy.beginBulk();
-        copy.expect(0, 1_000_000);
+        copy.bulkLoad().begin();
+        copy.bulkLoad().expect(0, 1_000_000);
         List<Long> used = new ArrayList<>();
-        copy.endBulk(task -> {
+        copy.bulkLoad().end(task -> {
             task.run();
             used.add(copy.memory().usedBytes());
         });

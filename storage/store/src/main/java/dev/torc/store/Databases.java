@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One partition's part of all databases. Each database has its own index, created with its first key. This class also
- * handles operations on whole indexes, such as bulk loads ({@link Keyspace#beginBulk}).
+ * handles operations on whole indexes, such as bulk loads ({@link BulkLoad}).
  *
  * <p>Guarded by the partition's lock. Only {@link #index} is also called without it, by {@link ReadAhead} and for
  * totals over all partitions.

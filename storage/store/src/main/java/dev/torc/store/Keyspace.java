@@ -16,10 +16,7 @@ import dev.torc.store.notes.NotesEditor;
 import dev.torc.store.notes.PassingNotes;
 import dev.torc.values.EncodingLimits;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -344,41 +341,9 @@ public final class Keyspace {
 
     // ---- whole databases
 
-    /** Starts a bulk load. Until {@link #endBulk}, indexes grow faster and use more memory. Takes the locks. */
-    public void beginBulk() {
-        forEachPartition(partition -> partition.databases.beginBulk());
-    }
-
-    /**
-     * Prepares a database for about this many keys of a bulk load, if it has had none yet. A number that is too high
-     * costs some bytes of memory for each key until the load ends. Takes the locks.
-     */
-    public void expect(int db, long keys) {
-        forEachPartition(partition -> partition.databases.expect(db, keys / partitions.length));
-    }
-
-    /**
-     * Ends a bulk load and frees surplus memory. Takes each partition's lock for as long as it takes to visit its
-     * indexes.
-     */
-    public void endBulk() {
-        endBulk(Runnable::run);
-    }
-
-    /** Ends a bulk load like {@link #endBulk()} with a task for each partition, and waits for them. */
-    public void endBulk(Executor executor) {
-        CompletableFuture.allOf(Arrays.stream(partitions)
-                        .map(CompletableFuture::completedFuture)
-                        .map(partition -> partition.thenAcceptAsync(Keyspace::endBulkOf, executor))
-                        .toArray(CompletableFuture<?>[]::new))
-                .join();
-    }
-
-    private static void endBulkOf(Partition partition) {
-        partition.runLocked(() -> {
-            partition.databases.endBulk();
-            partition.memory().publishNow();
-        });
+    /** Returns the object that prepares the indexes for loading many keys. */
+    public BulkLoad bulkLoad() {
+        return new BulkLoad(this);
     }
 
     /** Runs an action on one partition after the other, each under its lock. */

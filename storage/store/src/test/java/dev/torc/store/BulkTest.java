@@ -40,13 +40,13 @@ class BulkTest {
 
     @Test
     void takesAsMuchAsOneThatHasGrown() {
-        store.keyspace.beginBulk();
-        store.keyspace.expect(0, KEYS);
+        store.keyspace.bulkLoad().begin();
+        store.keyspace.bulkLoad().expect(0, KEYS);
         assertThat(indexBytes(store)).as("before the first key").isZero();
         fill(store, 1000);
         long early = indexBytes(store);
         fill(store, KEYS);
-        store.keyspace.endBulk();
+        store.keyspace.bulkLoad().end();
         fill(grown, KEYS);
         assertThat((double) indexBytes(store) / indexBytes(grown)).isBetween(0.95, 1.02);
         assertThat((double) early / indexBytes(store)).as("has its shape early").isGreaterThan(0.8);
@@ -55,10 +55,10 @@ class BulkTest {
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1, KEYS / 100, KEYS * 20L})
     void holdsAllKeysHoweverManyWereExpected(long expected) {
-        store.keyspace.beginBulk();
-        store.keyspace.expect(0, expected);
+        store.keyspace.bulkLoad().begin();
+        store.keyspace.bulkLoad().expect(0, expected);
         fill(store, KEYS);
-        store.keyspace.endBulk();
+        store.keyspace.bulkLoad().end();
         store.keyspace.check();
         assertThat(store.keyspace.size(0)).isEqualTo(KEYS);
         for (int i = 0; i < KEYS; i += 17) {
@@ -74,10 +74,10 @@ class BulkTest {
 
     @Test
     void givesBackWhatItTookTooMuch() {
-        store.keyspace.beginBulk();
+        store.keyspace.bulkLoad().begin();
         fill(store, KEYS);
         long before = indexBytes(store);
-        store.keyspace.endBulk();
+        store.keyspace.bulkLoad().end();
         fill(grown, KEYS);
         assertThat((double) indexBytes(store) / indexBytes(grown)).isBetween(0.95, 1.02);
         assertThat((double) before / indexBytes(grown)).isBetween(1.05, 1.6);
@@ -86,14 +86,14 @@ class BulkTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 100, 1_000_000})
     void wrongNumbersCostNothingInTheEnd(int times) {
-        store.keyspace.beginBulk();
-        store.keyspace.expect(0, (long) KEYS / 100 * times);
-        store.keyspace.expect(3, KEYS);
+        store.keyspace.bulkLoad().begin();
+        store.keyspace.bulkLoad().expect(0, (long) KEYS / 100 * times);
+        store.keyspace.bulkLoad().expect(3, KEYS);
         for (StoreFixture each : new StoreFixture[] {store, grown}) {
             fill(each, KEYS / 100);
             each.set(3, key(1), key(2), 5_000, 0);
         }
-        store.keyspace.endBulk();
+        store.keyspace.bulkLoad().end();
         assertThat((double) indexBytes(store) / indexBytes(grown)).isBetween(0.9, times < 4 ? 1.6 : 1.02);
         assertThat(store.get(0, key(77), 0)).isEqualTo(key(77));
         assertThat(store.get(3, key(1), 5_000)).isEqualTo(key(2));
@@ -105,16 +105,16 @@ class BulkTest {
 
     @Test
     void aNumberHoldsForOneLoad() {
-        store.keyspace.beginBulk();
-        store.keyspace.expect(0, KEYS);
+        store.keyspace.bulkLoad().begin();
+        store.keyspace.bulkLoad().expect(0, KEYS);
         fill(store, KEYS / 2);
-        store.keyspace.endBulk();
+        store.keyspace.bulkLoad().end();
         for (int i = KEYS / 100; i < KEYS / 2; i++) {
             assertThat(store.delete(0, key(i))).isTrue();
         }
         Index index = store.keyspace.partition(0).index(0);
-        store.keyspace.beginBulk();
-        store.keyspace.endBulk();
+        store.keyspace.bulkLoad().begin();
+        store.keyspace.bulkLoad().end();
         assertThat(store.keyspace.partition(0).index(0))
                 .as("not built anew for few keys: nobody announced more this time")
                 .isSameAs(index);
@@ -124,8 +124,8 @@ class BulkTest {
     void changesNothingWhereKeysAreAlready() {
         fill(store, 1000);
         long before = indexBytes(store);
-        store.keyspace.beginBulk();
-        store.keyspace.expect(0, KEYS);
+        store.keyspace.bulkLoad().begin();
+        store.keyspace.bulkLoad().expect(0, KEYS);
         fill(store, 1000);
         assertThat(indexBytes(store)).isEqualTo(before);
     }

@@ -191,10 +191,10 @@ class FieldExpiryTest {
 
     @Test
     void areFreedAfterALoadThatExpectedMoreKeys() {
-        store.keyspace.beginBulk();
-        store.keyspace.expect(0, 1_000);
+        store.keyspace.bulkLoad().begin();
+        store.keyspace.bulkLoad().expect(0, 1_000);
         make("hash", 3, 0);
-        store.keyspace.endBulk();
+        store.keyspace.bulkLoad().end();
         crawl(NOW + 3);
         assertThat(store.keyspace.size(0)).isZero();
     }

@@ -284,7 +284,7 @@ final class ReplicaData {
     }
 
     private synchronized void beginBulk() {
-        keyspace.beginBulk();
+        keyspace.bulkLoad().begin();
         isBulk = true;
     }
 
@@ -296,7 +296,7 @@ final class ReplicaData {
     private synchronized void endBulk(Executor executor) {
         if (isBulk) {
             isBulk = false;
-            keyspace.endBulk(executor);
+            keyspace.bulkLoad().end(executor);
         }
     }
 
