@@ -1,5 +1,6 @@
 package dev.torc.app.process;
 
+import dev.torc.text.TextFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -51,7 +52,7 @@ public record AddressFile(Path path) {
     private List<InetAddress> addressesOf(String host) {
         try {
             List<InetAddress> addresses = new ArrayList<>();
-            for (String line : Files.readAllLines(path)) {
+            for (String line : TextFile.read(path).utf8().lines().toList()) {
                 if (line.endsWith(" " + host)) {
                     addresses.add(InetAddress.getByAddress(
                             host, InetAddress.ofLiteral(line.split(" ", 2)[0]).getAddress()));

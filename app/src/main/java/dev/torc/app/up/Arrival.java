@@ -54,6 +54,10 @@ final class Arrival implements AutoCloseable {
         return isPartlyServed;
     }
 
+    boolean isPasswordRefused() {
+        return view.isPasswordRefused();
+    }
+
     private void follow(boolean isChange, boolean isRejoining) {
         try (view) {
             await(() -> view.managedCluster().hasData());

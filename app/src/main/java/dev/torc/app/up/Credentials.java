@@ -91,8 +91,7 @@ final class Credentials {
 
     boolean opensMetrics(String given) {
         return secrets().stream()
-                .anyMatch(secret -> secret.hasSigned(secret.metricsPassword(), secret.sign(given))
-                        || secret.hasSigned(secret.adminPassword(), secret.sign(given)));
+                .anyMatch(secret -> secret.hasSigned(secret.metricsPassword(), secret.sign(given)));
     }
 
     /**

@@ -39,6 +39,7 @@ final class LocalView implements AutoCloseable {
     private final @Nullable Path publicCertificate;
     private final PeerList peers;
     private @Nullable ClusterObserver observer;
+    private volatile boolean isPasswordRefused;
 
     LocalView(Configuration configuration, @Nullable TlsFiles tls, PeerList peers) {
         this.self = configuration.self();
@@ -69,13 +70,20 @@ final class LocalView implements AutoCloseable {
         try (NodeClient client = connect(self.port(), credentials.applicationPassword())) {
             client.call("DBSIZE");
             client.call("EXISTS", "");
+            isPasswordRefused = false;
             return true;
         } catch (RefusedException e) {
+            isPasswordRefused = e.isWrongLogin();
             // An operator may have disabled or restricted the default user. The proxy has learned that from a primary.
             return (e.isWrongLogin() || e.error().startsWith("NOPERM")) && isClusterServed();
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /** Whether the proxy refused the applications' password in the last {@link #isServing}. */
+    boolean isPasswordRefused() {
+        return isPasswordRefused;
     }
 
     boolean isPartlyServed() {

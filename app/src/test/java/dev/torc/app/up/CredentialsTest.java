@@ -178,7 +178,7 @@ class CredentialsTest {
                 for (Host other : hosts.subList(0, 3)) {
                     assertThat(other.accepted()).contains(user.credentials.applicationPassword());
                     assertThat(other.credentials.opensMetrics(
-                                    user.credentials.secret().adminPassword()))
+                                    user.credentials.secret().metricsPassword()))
                             .isTrue();
                 }
             }
@@ -293,5 +293,11 @@ class CredentialsTest {
         host.step();
         assertThat(host.accepted()).containsExactly("old ");
         assertThat(host.log).singleElement().asString().contains("begins or ends with whitespace");
+    }
+
+    @Test
+    void theAdminPasswordDoesNotOpenTheMetrics() throws IOException {
+        Credentials credentials = new Host("a", OLD, "old").credentials;
+        assertThat(credentials.opensMetrics(new Secret(OLD).adminPassword())).isFalse();
     }
 }
